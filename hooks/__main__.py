@@ -120,10 +120,11 @@ def main(argv: Sequence[str] | None = None) -> int:
     except SystemExit as error:
         raise SystemExit(error.code and getattr(module, "USAGE_ERROR", error.code)) from None
     if hasattr(args, "local") and (not hasattr(module, "uses_cluster") or module.uses_cluster(args)):
+        from hooks.cli.shared.formatting import print_stderr  # noqa: PLC0415 - only for commands that use a cluster
         from hooks.cli.shared.local_cluster import select_cluster  # noqa: PLC0415 - only for commands that use a cluster
 
         if error_message := select_cluster(args, os.environ):
-            print(f"{args.command}: {error_message}", file=sys.stderr)
+            print_stderr(args.command, error_message)
             return int(getattr(module, "USAGE_ERROR", 2))
     return int(module.run(args))
 

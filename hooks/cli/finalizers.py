@@ -3,9 +3,10 @@
 The chart runs it before `helm uninstall`, which stops if the exit code is not 0.
 """
 
+import os
 from argparse import ArgumentParser, Namespace
 from collections.abc import Mapping
-from functools import partial
+from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import (
@@ -18,7 +19,10 @@ from hooks.cli.shared.cluster import (
     path_name,
     with_cluster,
 )
-from hooks.cli.shared.formatting import print_line
+from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.formatting import print_message
+from hooks.cli.shared.setup.remedies import DELETE_COMPONENTS, KEEP_OPERATOR, REMOVE_FINALIZERS
+from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.text import list_first
@@ -28,14 +32,9 @@ from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME
 from hooks.component.names import PLURALS
 from hooks.kube.transport import path_of
 
-_ADVICE = (
-    "Without the operator, they would stay in Terminating when you delete them. "
-    "To delete them with all dependents, run `kubectl delete components.core.cs.sap.com,blueprints.core.cs.sap.com "
-    "--all --all-namespaces` before you uninstall it. "
-    "To keep the dependents, uninstall with --no-hooks, then run `aruba-hooks finalizers --remove`. "
-    "To keep the operator, run `helm rollback` with the last revision in `helm history`."
-)
-"""One line, because Helm 4 prints line breaks in a log as escapes."""
+_HOOK_VARIABLES = ("HELM_RELEASE", "HELM_NAMESPACE", "HELM_REVISION")
+"""The chart sets them for its hook, which may have no permission to find its release."""
+_REMOVE = REMOVE_FINALIZERS.advise(first="", uninstall=())
 _API_COLLECTIONS = ((CRD_API, "customresourcedefinitions"), ("/apis/apiregistration.k8s.io/v1", "apiservices"))
 """The dependents that get a finalizer."""
 
@@ -71,22 +70,52 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0 if no object has our finalizer, 1 if some do or may, 2 for an unusable kubeconfig."""
-    return with_cluster("finalizers", args, partial(process_finalizers, remove=args.remove, hand_back=args.hand_back))
+
+    async def report(cluster: ApiClient) -> int:
+        problem = await process_finalizers(cluster, remove=args.remove, hand_back=args.hand_back, environ=os.environ)
+        if _HOOK_VARIABLES[-1] not in os.environ:  # the reader of the hook's log has another kubeconfig
+            problem = for_cluster(problem, args)
+        # In the hook's Pod this is one line, as it must be: Helm 4 prints line breaks in a log as escapes.
+        print_message(problem or "No Component and no Blueprint has the operator's finalizer.")
+        return 1 if problem else 0
+
+    return with_cluster("finalizers", args, report)
 
 
-async def process_finalizers(cluster: ApiClient, *, remove: bool, hand_back: bool = False) -> int:
+async def process_finalizers(
+    cluster: ApiClient, *, remove: bool, hand_back: bool = False, environ: Mapping[str, str] = MappingProxyType({})
+) -> Message:
+    """Returns why objects may still have the finalizer, or an empty message."""
     finalizers = {(f"/apis/{API_VERSION}", plural): finalizer_name(plural, GROUP) for plural in PLURALS}
     held = await _list_held(cluster, finalizers)
     if isinstance(held, str):
-        problem = held
-    elif remove or hand_back:
-        release = _remove_finalizers if remove else _hand_back
-        problem = await _check_uninstalled(cluster) or await (release)(cluster, held)
-    else:
-        names = list_first([str(obj) for obj in held])
-        problem = f"These objects have the Component operator's finalizer: {names}. {_ADVICE}" if held else ""
-    print_line(problem or "No Component and no Blueprint has the operator's finalizer.")
-    return 1 if problem else 0
+        return Message(held)
+    if not (held or remove or hand_back):
+        return Message()
+    obstacle = await _check_uninstalled(cluster)
+    if not (remove or hand_back):
+        cause = (
+            f"These objects have the Component operator's finalizer: {list_first([str(obj) for obj in held])}. "
+            "Without the operator, they would stay in Terminating when you delete them"
+        )
+        return Message(cause, _advise(environ) if obstacle else (_REMOVE,))
+    if obstacle:
+        return Message(obstacle)
+    return Message(await _remove_finalizers(cluster, held)) if remove else await _hand_back(cluster, held)
+
+
+def _advise(environ: Mapping[str, str]) -> tuple[Advice, ...]:
+    """Returns the choices while the operator is installed."""
+    release, namespace, revision = (environ.get(name) for name in _HOOK_VARIABLES)
+    if not (release and namespace and revision):
+        first = "uninstall it (docs/operate/uninstall.md)"
+        return REMOVE_FINALIZERS.advise(first=first, uninstall=()), DELETE_COMPONENTS.advise()
+    uninstall = ("helm", "uninstall", release, "-n", namespace, "--no-hooks", "&&")
+    return (
+        REMOVE_FINALIZERS.advise(first="", uninstall=uninstall),
+        KEEP_OPERATOR.advise(release=release, namespace=namespace, revision=revision),
+        DELETE_COMPONENTS.advise(),
+    )
 
 
 async def _list_held(cluster: ApiClient, finalizers: Mapping[tuple[str, str], str]) -> list[HeldObject] | str:
@@ -129,7 +158,7 @@ async def _remove_finalizers(cluster: ApiClient, held: list[HeldObject]) -> str:
     return ""
 
 
-async def _hand_back(cluster: ApiClient, held: list[HeldObject]) -> str:
+async def _hand_back(cluster: ApiClient, held: list[HeldObject]) -> Message:
     """Leaves the finalizer of SAP's operator in place of ours. CRDs and APIServices have the same one with both."""
     problems = []
     for obj in held:
@@ -137,23 +166,21 @@ async def _hand_back(cluster: ApiClient, held: list[HeldObject]) -> str:
             problems.append(problem)
         else:
             print(f"{obj}: handed back")
-    return "\n".join(problems)
+    return Message.join(problems, " ")
 
 
-async def _hand_back_object(cluster: ApiClient, obj: HeldObject) -> str:
+async def _hand_back_object(cluster: ApiClient, obj: HeldObject) -> Message:
     lacks_sap_finalizer = SAP_OPERATOR_NAME not in meta(obj.item)["finalizers"]
     if lacks_sap_finalizer and meta(obj.item).get("deletionTimestamp"):
-        return (
-            f"{obj} is being deleted, and cannot get another finalizer: install this operator again to finish the "
-            "deletion, or run `aruba-hooks finalizers --remove` to keep the dependents."
-        )
+        cause = f"{obj} is being deleted, and cannot get another finalizer. Install this operator again to finish that."
+        return Message(cause, (_REMOVE,))
     if lacks_sap_finalizer and obj.plural == "components" and not dig(obj.item, "status", "releaseService"):
         # Otherwise this operator would take the status for one of SAP's, even if that operator never starts.
         response = await cluster.patch(f"{obj.path}/status", {"status": {"releaseService": "Helm"}}, SAP_OPERATOR_NAME)
         if not isinstance(response, Patched):
-            return f"{obj} was not released: {response.text}. Run the command again."
+            return Message(f"{obj} was not released: {response.text}. Run the command again.")
         obj = obj._replace(item=response.raw)
-    return await _replace_finalizer(cluster, obj, [SAP_OPERATOR_NAME])
+    return Message(await _replace_finalizer(cluster, obj, [SAP_OPERATOR_NAME]))
 
 
 async def _replace_finalizer(cluster: ApiClient, obj: HeldObject, finalizers: list[str]) -> str:

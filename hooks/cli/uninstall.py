@@ -7,11 +7,12 @@ from typing import TYPE_CHECKING
 
 from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
 from hooks.cli.install import add_installation_options, api, requested_charts, run_with_helm
-from hooks.cli.install.charts import ARUBA, CHARTS
 from hooks.cli.install.values import has_metacontroller
+from hooks.cli.shared.charts import ARUBA, CHARTS
 from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, cluster_access, dig, meta, with_cluster
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup.remedies import KEEP_EXTRA_OBJECTS
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
@@ -41,7 +42,7 @@ def add_arguments(parser: ArgumentParser) -> None:
 def run(args: Namespace) -> int:
     """Returns 0 if the operators are no longer installed, 1 if one cannot be removed, and 130 after Ctrl-C."""
     return run_with_helm(
-        "uninstall", lambda: with_cluster("uninstall", args, lambda cluster: _uninstall(cluster, args))
+        "uninstall", args, lambda: with_cluster("uninstall", args, lambda cluster: _uninstall(cluster, args))
     )
 
 
@@ -91,12 +92,13 @@ async def _stop_controllers(cluster: ApiClient, installation: ChartInstallation)
 
 async def _check_safe(cluster: ApiClient, installed: list[ChartInstallation]) -> None:
     """Raises `CommandError` if Helm would delete data, or a Metacontroller that something else needs."""
-    objects = [item for installation in installed if installation.release for item in installation.release.objects]
-    if risky := [f"{item['kind']} {meta(item).get('name')}" for item in objects if _would_delete_data(item)]:
-        raise CommandError(
-            f"Helm would also delete {list_first(risky)}, which can delete data. Give these objects the annotation "
-            "helm.sh/resource-policy: keep in the chart's values, run `install`, and then run this command again"
-        )
+    objects: list[Raw] = []
+    for installation in installed:
+        items = installation.release.objects if installation.release else []
+        if risky := [f"{item['kind']} {meta(item).get('name')}" for item in items if _would_delete_data(item)]:
+            advice = KEEP_EXTRA_OBJECTS.advise(operator=installation.chart.operator)
+            raise CommandError(f"Helm would also delete {list_first(risky)}, which can delete data", advice)
+        objects += items
     if not any(map(_has_metacontroller, installed)):
         return
     own = {meta(item).get("name") for item in objects if item["kind"] in _CONTROLLER_KINDS}

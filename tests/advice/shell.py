@@ -12,6 +12,7 @@ import os
 import shlex
 import socket
 import subprocess
+import sys
 import tempfile
 from argparse import ArgumentParser
 from http.server import BaseHTTPRequestHandler
@@ -29,6 +30,8 @@ from tests.support.time import LoopClock
 
 _KUBECTL = 'kubectl() { [[ " $* " == *" delete "* ]] && set -- "$@" --wait=false; command kubectl "$@"; }'
 """`kubectl delete` must not wait for a controller, because no time passes."""
+OUR_COMMAND = f"env PYTHONPATH={Path(__file__).parents[2]} {sys.executable} -m hooks"
+_OURS = f'aruba-hooks() {{ {OUR_COMMAND} "$@"; }}'
 _FORWARDED_HEADERS = ("Accept", "Content-Type", "User-Agent")
 
 
@@ -60,7 +63,7 @@ async def _run_shell(line: str, client: AsyncClient) -> None:
         config, output = Path(folder, "kubeconfig"), Path(folder, "output")
         config.write_text(kubeconfig(f"http://127.0.0.1:{server.getsockname()[1]}"))
         environ = {"PATH": f"{KUBECTL.parent}:{os.environ['PATH']}", "HOME": folder, "KUBECONFIG": str(config)}
-        script = f"set -o pipefail; exec >{output} 2>&1; {_KUBECTL}; {line}"
+        script = f"set -o pipefail; exec >{output} 2>&1; {_KUBECTL}; {_OURS}; {line}"
         server.settimeout(0.005)
         with subprocess.Popen(["bash", "-c", script], env=environ, stdin=subprocess.DEVNULL) as shell:
             while shell.poll() is None:

@@ -24,9 +24,30 @@ NO_ADVICE = (
 """Simulated servers, generators of manifests and pages, and the demos, which run the commands that they print."""
 MENTIONS = {
     "hooks/__main__.py": ("kubectl ", "aruba-hooks "),
+    "hooks/cli/completion.py": ("function __aruba_hooks", "the kubectl plugins use"),
+    "hooks/cli/doctor/installation.py": ("`kubectl get {}` shows only one",),
+    "hooks/cli/import_/next_steps.py": ("kubectl create namespace", "kubectl annotate namespace", " -f {}"),
+    "hooks/cli/install/manifests.py": ("create secret generic",),
+    "hooks/cli/local/running.py": ("aruba-hooks finds this cluster", "For a live page"),
+    "hooks/cli/new_kind.py": ("$kind: what it is",),
+    "hooks/cli/shared/inputs.py": ("kubectl needs a lowercase",),
+    "hooks/cli/shared/operators.py": ("kubectl apply -f {folder}", "kubectl wait", "aruba tree", "kubectl delete"),
 }
 """Texts that name a command or an annotation, but are no advice for a problem: the beginnings or parts, by file."""
-PENDING = ("aruba", "component", "cli", "kube")
+PENDING = ("aruba", "component", "kube")
+PENDING_COMMANDS = (
+    "deploy/",
+    "plan/",
+    "remove/",
+    "shared/arguments.py",
+    "shared/components.py",
+    "shared/object_client.py",
+    "shared/operator_requests.py",
+    "shared/views.py",
+    "test.py",
+    "undelete/",
+    "why/",
+)
 _COMMAND = re.compile(r"\b(kubectl|aruba-hooks|helm|flux) (-|\{|(?!and |or |does |is |has |would |can)[a-z]+\b)")
 _ANNOTATION = re.compile(
     r"\b(set|remove|add|give|change|annotate|patch|with the annotation)\b[^.:;]*<annotation>", re.IGNORECASE
@@ -62,7 +83,9 @@ def test_the_reference_is_fresh():
 def test_no_advice_is_written_outside_of_the_remedies(package):
     if package in PENDING:
         pytest.xfail("not converted yet")
-    assert [found for path in sorted(TOP.glob(f"hooks/{package}/**/*.py")) for found in undeclared_advice(path)] == []
+    pending = tuple(str(TOP / "hooks" / "cli" / name) for name in PENDING_COMMANDS)
+    paths = [path for path in sorted(TOP.glob(f"hooks/{package}/**/*.py")) if not str(path).startswith(pending)]
+    assert [found for path in paths for found in undeclared_advice(path)] == []
 
 
 def undeclared_advice(path: Path) -> Iterator[str]:

@@ -10,6 +10,7 @@ import pytest
 
 from hooks.cli.finalizers import process_finalizers
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.formatting import print_message
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.gojson import checksum
@@ -68,7 +69,9 @@ def record(component: Object, name: str) -> Object:
 
 
 async def hand_back(cluster: RunningCluster) -> int:
-    return await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=False, hand_back=True)
+    problem = await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=False, hand_back=True)
+    print_message(problem)
+    return int(bool(problem))
 
 
 @pytest.mark.quick
@@ -214,7 +217,7 @@ async def test_a_component_that_was_handed_back_in_vain_stays_ours() -> None:
 
 async def test_to_keep_only_the_dependents_removes_saps_finalizer_too() -> None:
     async with observed() as (cluster, user):
-        assert await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=True) == 0
+        assert not await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=True)
         assert SAP_OPERATOR_NAME not in (await user.live(*APP))["metadata"].get("finalizers", ())
 
 

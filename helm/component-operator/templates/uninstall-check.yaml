@@ -23,6 +23,10 @@ spec:
       image: {{ include "component.image" . }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
       args: [finalizers]
+      env:
+        - {name: HELM_RELEASE, value: {{ quote .Release.Name }}}
+        - {name: HELM_NAMESPACE, value: {{ quote .Release.Namespace }}}
+        - {name: HELM_REVISION, value: {{ quote .Release.Revision }}}
       resources:
         {{- toYaml .Values.controller.manager.resources | nindent 8 }}
       securityContext:

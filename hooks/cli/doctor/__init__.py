@@ -24,29 +24,23 @@ from hooks.cli.doctor.aruba_settings import check_aruba_settings
 from hooks.cli.doctor.downgrade import check_downgrade, shares_any_crd
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, Level, skip, warn
-from hooks.cli.doctor.installation import check_installation
+from hooks.cli.doctor.installation import check_any_is_installed, check_installation
 from hooks.cli.doctor.kind_groups import check_kind_groups, find_enabled_kinds
 from hooks.cli.doctor.permissions import permissions_in
-from hooks.cli.shared.cluster import (
-    ARUBA_API,
-    CRD_API,
-    METACONTROLLER_API,
-    ApiClient,
-    add_kubeconfig,
-    dig,
-    with_cluster,
-)
-from hooks.cli.shared.cluster_guard import SESSION_ANNOTATION
-from hooks.cli.shared.formatting import print_line
+from hooks.cli.shared.charts import ARUBA, CHARTS, COMPONENT
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, dig, with_cluster
+from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.inputs import read_named_files
 from hooks.cli.shared.operators import OPERATORS
+from hooks.cli.shared.setup import InstallMethod, find_setup
+from hooks.common.advice.details import advice_as_json
 from hooks.common.http import AsyncClient
 from hooks.common.http.clients import outbound_client
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.manifests.kinds import crds as component_crds
-from hooks.component.model.names import API_VERSION, GROUP
+from hooks.component.model.names import API_VERSION
 from hooks.kube.transport import path_of
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 
@@ -77,15 +71,18 @@ def run(args: Namespace) -> int:
 
     async def report(cluster: ApiClient) -> int:
         checks, as_text = [], args.output == "text"
-        async for name, finding in _run_all_checks(cluster, args, older_crds):
-            checks.append({"operator": name, "level": finding.level, "what": finding.what, "fix": finding.fix})
+        charts = [chart for name, chart in CHARTS.items() if args.operator in (None, name)]
+        absent = None if args.back_to else await check_any_is_installed(cluster, charts)
+        async for name, found in _run_all_checks(cluster, args, older_crds, absent):
+            finding = for_selected_cluster(found, args)
+            checks.append({"operator": name, **_as_json(finding)})
             if as_text:
-                print_line(str(finding))
+                finding.print()
         counts = Counter(Level(check["level"]) for check in checks)
-        if as_text:
-            print(_summarize(counts))
-        else:
+        if not as_text:
             print(json.dumps({"checks": checks, "summary": {level: counts[level] for level in Level}}, indent=2))
+        elif absent is None:
+            print(_summarize(counts))
         return int(Level.FAIL in counts)
 
     try:
@@ -102,18 +99,34 @@ def run(args: Namespace) -> int:
 
 
 async def _run_all_checks(
-    cluster: ApiClient, args: Namespace, older_crds: list[Raw]
+    cluster: ApiClient, args: Namespace, older_crds: list[Raw], absent: Finding | None
 ) -> AsyncIterator[tuple[str, Finding]]:
     """Yields each finding with its operator. In the text, a heading precedes the findings of each operator."""
+    if absent:
+        yield args.operator or "aruba", absent
+        return
+    seen: set[Finding] = set()
     operators, left_out = ([args.operator], []) if args.operator else await find_installed_operators(cluster)
     async with outbound_client(timeout=10.0) as http:
         for name in operators:
             if args.output == "text" and len(operators) > 1:
                 print(f"--operator {name}")
             async for finding in _run_checks(name, operators, cluster, http, args, older_crds):
-                yield name, finding
+                if finding not in seen or finding.level in (Level.OK, Level.SKIP):  # both may share a Metacontroller
+                    yield name, finding
+                seen.add(finding)
     for finding in left_out:
         yield "component", finding
+
+
+def for_selected_cluster(finding: Finding, args: Namespace) -> Finding:
+    steps = (step if isinstance(step, str) else with_cluster_flags(step, args) for step in finding.steps)
+    return finding._replace(steps=tuple(steps))
+
+
+def _as_json(finding: Finding) -> Raw:
+    advice = [advice_as_json(item) for item in finding.fix.advice]
+    return {"level": finding.level, "what": finding.what, "fix": str(finding.fix), "advice": advice}
 
 
 async def check_operators(cluster: ApiClient, operators: list[str]) -> list[Finding]:
@@ -123,9 +136,9 @@ async def check_operators(cluster: ApiClient, operators: list[str]) -> list[Find
 
 def print_problems(findings: list[Finding]) -> bool:
     """Prints the warnings and failures, and a summary. Returns whether no check failed."""
-    for finding in findings:
+    for finding in dict.fromkeys(findings):
         if finding.level in (Level.WARN, Level.FAIL):
-            print_line(f"  {finding}")
+            finding.print("  ")
     counts = Counter(finding.level for finding in findings)
     print(f"  {_summarize(counts)}")
     return Level.FAIL not in counts
@@ -179,12 +192,9 @@ async def find_installed_operators(cluster: ApiClient) -> tuple[list[str], list[
         # Other operators of SAP have kinds in the same group.
         if any(kind in ("", dig(resource, "kind")) for resource in dig(await cluster.get(path), "resources") or ()):
             found.append(name)
-    if len(found) > 1 and await cluster.get(f"{METACONTROLLER_API}/compositecontrollers/components.{GROUP}") is None:
-        crd = await cluster.get(f"{CRD_API}/customresourcedefinitions/components.{GROUP}")
-        if dig(crd, "metadata", "annotations", SESSION_ANNOTATION) is None:  # local mode needs no CompositeController
-            cause = "it has no CompositeController, so its CRDs are those of SAP's operator, or are left over"
-            text = f"Component operator not checked: {cause}. To check it anyway, run: kubectl component doctor"
-            return ["aruba"], [skip(text)]
+    if len(found) > 1 and (await find_setup(cluster, COMPONENT)).method is InstallMethod.NONE:
+        cause = "it is not installed, so its CRDs are those of SAP's operator, or are left over"
+        return ["aruba"], [skip(f"Component operator not checked: {cause}")]
     return found or ["aruba"], []
 
 
@@ -194,7 +204,7 @@ async def check_aruba(
     """Runs all checks of the Aruba operator. `http` sends requests to URLs outside the cluster's API."""
     all_kinds, catalog = catalog, await find_enabled_kinds(cluster, catalog)
     names = operator_names(catalog)
-    expected = ExpectedManifests(names, aruba_crds(catalog), groups=catalog.groups)
+    expected = ExpectedManifests(ARUBA, names, aruba_crds(catalog), catalog.groups)
     findings, operator = await check_installation(cluster, http, expected, namespace)
     for finding in findings:
         yield finding
@@ -206,12 +216,16 @@ async def check_aruba(
         yield finding
     async for finding in check_kind_groups(cluster, all_kinds, catalog.groups, operator):
         yield finding
-    if operator.local and operator.workload is None:
+    if operator.setup.method is InstallMethod.LOCAL and operator.workload is None:
         yield skip("settings not checked: local mode uses its own settings")
     else:
-        for finding in await check_aruba_settings(cluster, http, operator.namespace, operator.workload, operator.peers):
+        for finding in await check_aruba_settings(cluster, http, operator.namespace, operator.setup, operator.peers):
             yield finding
     objects = await check_objects(cluster, catalog)
     go_findings = check_go_operator(operator.workloads, objects.with_go_finalizer, operator.controllers.base_urls)
-    for finding in (*go_findings, *objects.findings, *operator.check_rate_limits(objects.counts)):
+    for finding in (
+        *go_findings,
+        *operator.explain_progress(objects.findings),
+        *operator.check_rate_limits(objects.counts),
+    ):
         yield finding

@@ -5,10 +5,13 @@ from typing import NamedTuple
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.doctor import remedies
+from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.doctor.progress import check_progress
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import Workload, find_go_operators
+from hooks.common.advice import Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -26,14 +29,15 @@ class ObjectReport(NamedTuple):
 
 async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
     """Lists all objects and reports those that need attention."""
-    findings: list[Finding] = []
-    with_go_finalizer, stalled, no_login, counts = [], [], [], {}
+    unread: dict[str, Finding] = {}
+    with_go_finalizer, no_login, counts = [], [], {}
+    stalled: dict[str, Subject] = {}
     by_name: dict[str, Raw] = {}
     with cluster.progress.display():
         listed = await cluster.list_kinds(catalog, slim=True)
     for kind, items in listed.items():
         if isinstance(items, KubeFailure):
-            findings.append(not_checked(f"{kind} objects", items))
+            unread[kind] = not_checked(f"{kind} objects", items)
         else:
             counts[kind] = len(items or ())
         finalizer = f"{catalog[kind].names.singular}.{GROUP}/finalizer"
@@ -42,21 +46,23 @@ async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
             by_name[name] = item
             conditions = conditions_by_type(dig(item, "status", "conditions"))
             with_go_finalizer += [name] if finalizer in (meta(item).get("finalizers") or ()) else []
-            stalled += [name] if dig(conditions, "Stalled", "status") == "True" else []
+            stalled |= (
+                {name: Subject.of("", kind, meta(item))} if dig(conditions, "Stalled", "status") == "True" else {}
+            )
             no_login += [name] if dig(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
     problems = [*check_progress(by_name, cluster.now()), *_summarize(stalled, no_login)]
-    findings += problems or [ok(f"objects: {len(by_name)}, none stalled")]
+    findings = [*merge_by_fix(unread), *(problems or [ok(f"objects: {len(by_name)}, none stalled")])]
     return ObjectReport(findings, with_go_finalizer, counts)
 
 
-def _summarize(stalled: list[str], no_login: list[str]) -> list[Finding]:
+def _summarize(stalled: Mapping[str, Subject], no_login: list[str]) -> list[Finding]:
     findings = []
     if no_login:
         fix = "check client-id, client-secret and realm-api; the objects' status.message quotes the response"
         findings.append(fail(f"credentials are refused or missing for {_format_names(no_login)}", fix))
     if stalled:
-        fix = "for the cause, run: kubectl aruba why NAME"
-        findings.append(warn(f"stalled: {_format_names(stalled)}", fix))
+        steps = (remedies.EXPLAIN.advise(subject, plugin="aruba") for subject in list(stalled.values())[:MAX_NAMED])
+        findings.append(warn(f"stalled: {_format_names(list(stalled))}", *steps))
     return findings
 
 
@@ -70,9 +76,9 @@ def check_go_operator(
         message = f"the Go operator is running ({workload})"
         if any(base_urls):
             message = f"{message}, and this operator is active too: both act on every object"
-            findings.append(fail(message, workload.stop_command))
+            findings.append(fail(message, scale(workload, 0, "To stop the Go operator")))
         else:
-            findings.append(warn(message, f"before you activate this operator: {workload.stop_command}"))
+            findings.append(warn(message, scale(workload, 0, "To stop it before you activate this operator")))
     if with_go_finalizer and not running:
         message = f"the Go operator's finalizer is on {_format_names(with_go_finalizer)}"
         fix = "before you activate this operator, make sure that the Go operator is scaled to 0, also in other clusters"

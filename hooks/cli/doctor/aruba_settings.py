@@ -7,7 +7,7 @@ from hooks.cli.doctor.finding import Finding, fail, ok, warn
 from hooks.cli.doctor.readiness import fetch_url
 from hooks.cli.doctor.settings_sources import SettingsSources, read_sources
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.workloads import Workload
+from hooks.cli.shared.setup import OperatorSetup
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.results import KubeFailure
 
@@ -17,21 +17,20 @@ _DEFAULTS = Settings()
 
 
 async def check_aruba_settings(
-    cluster: ApiClient, http: AsyncClient, namespace: str, workload: Workload | None, peers: Mapping[str, str]
+    cluster: ApiClient, http: AsyncClient, namespace: str, setup: OperatorSetup, peers: Mapping[str, str]
 ) -> list[Finding]:
     """Reports missing and invalid keys, and unreachable addresses. `peers` are the operator's connection states."""
-    sources, findings = await read_sources(cluster, namespace, workload)
+    sources, findings = await read_sources(cluster, namespace, setup.workload)
     if sources is None:
         return findings
-    return [*findings, *_check_keys(sources), *await _check_addresses(http, sources, peers)]
+    return [*findings, *_check_keys(sources, setup), *await _check_addresses(http, sources, peers)]
 
 
-def _check_keys(sources: SettingsSources) -> Iterator[Finding]:
+def _check_keys(sources: SettingsSources, setup: OperatorSetup) -> Iterator[Finding]:
     loaded = Settings.load(sources.config, sources.secret, sources.environ)
     errors = [error for error in loaded.faults if error.partition(":")[0] not in sources.unreadable]
-    yield from (
-        fail(f"settings of {sources.origin}: {error}", "correct it, then restart the operator") for error in errors
-    )
+    fix = f"correct it there, or in {setup.settings_place} if that is its source"
+    yield from (fail(f"settings of {sources.origin}: {error}", fix) for error in errors)
     fix = "remove it or correct its name"
     yield from (warn(f"settings of {sources.origin}: {note}", fix) for note in loaded.warnings)
     for key in REQUIRED_KEYS:
@@ -47,8 +46,8 @@ def _check_keys(sources: SettingsSources) -> Iterator[Finding]:
         yield ok(
             "reference-policy is any, so anyone with permission to create objects in one Namespace can use the objects "
             "of all others without consent: tunnel into their subnets, peer with their VPCs, open ports in their "
-            "SecurityGroups, and read their Snapshots and Backups through new volumes. For several teams, set "
-            "reference-policy: granted (docs/operate/teams-cloud.md)"
+            "SecurityGroups, and read their Snapshots and Backups through new volumes (docs/operate/teams-cloud.md)",
+            setup.change_settings("To require consent", {"reference-policy": "granted"}),
         )
     if not errors:
         yield ok(f"settings: {sources.origin} are complete")

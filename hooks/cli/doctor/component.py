@@ -10,7 +10,10 @@ from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.installation import InstalledOperator, check_installation
 from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in, review_access
 from hooks.cli.doctor.teams import check_teams
+from hooks.cli.shared.charts import COMPONENT
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.setup import OperatorSetup, Step
+from hooks.cli.shared.setup.steps import as_list
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -27,22 +30,24 @@ async def check_component_operator(
     cluster: ApiClient, http: AsyncClient, namespace: str = ""
 ) -> AsyncIterator[Finding]:
     """Runs all checks. `http` sends requests to URLs outside the cluster's API."""
-    expected = ExpectedManifests(operator_names(), crds(), "component-operator/")
+    expected = ExpectedManifests(COMPONENT, operator_names(), crds())
     findings, installed = await check_installation(cluster, http, expected, namespace)
     for finding in findings:
         yield finding
     if installed is None:
         return
-    loaded, findings = await check_settings(cluster, installed.workload)
+    loaded, findings = await check_settings(cluster, installed.setup)
     settings = loaded or Settings(namespace=installed.namespace)
     with cluster.progress.display():
         listed = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
     items = listed if isinstance(listed, list) else []
     findings += await _check_own_permissions(cluster, installed, settings)
     if installed.account:
-        findings += await _check_impersonation(cluster, installed.account, items, settings.default_service_account)
+        findings += await _check_impersonation(
+            cluster, installed.account, items, settings.default_service_account, installed.setup
+        )
         if loaded:
-            findings += await check_teams(cluster, loaded, installed.account, items)
+            findings += await check_teams(cluster, loaded, installed.account, items, installed.setup)
         if loaded and not loaded.default_service_account:
             findings += await _check_without_default_account(cluster, installed.account, items)
     findings.append(await _check_random_key(cluster, settings.namespace, is_unused=listed == []))
@@ -51,7 +56,7 @@ async def check_component_operator(
     if isinstance(listed, KubeFailure):
         findings.append(not_checked("Components", listed))
     else:
-        findings += check_components(items, cluster.now())
+        findings += installed.explain_progress(check_components(items, cluster.now()))
     for finding in (*findings, *installed.check_rate_limits({"Component": len(items)})):
         yield finding
 
@@ -64,8 +69,8 @@ async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperato
     roles: list[Raw] = [{"rules": rules["cluster"]}, key_role]
     watch_rbac = metacontroller_watch_rbac(names)
     findings = await installed.check_rbac(cluster, permissions_in(roles), permissions_in(watch_rbac))
-    if installed.metacontroller and settings.watched:
-        account = (installed.metacontroller.namespace, installed.metacontroller.account)
+    if (metacontroller := installed.metacontroller.workload) and settings.watched:
+        account = (metacontroller.namespace, metacontroller.account)
         subject = "Metacontroller (for the setting watched)"
         fix = "add them to its ClusterRole, or remove the kinds from watched. Until then, no Component is reconciled"
         findings += await check_permissions(cluster, subject, account, list(_watch_permissions(settings)), fix)
@@ -79,7 +84,7 @@ def _watch_permissions(settings: Settings) -> Iterator[Permission]:
 
 
 async def _check_impersonation(
-    cluster: ApiClient, account: tuple[str, str], items: list[Raw], default: str
+    cluster: ApiClient, account: tuple[str, str], items: list[Raw], default: str, setup: OperatorSetup
 ) -> list[Finding]:
     """Checks the ServiceAccounts that Components use in this cluster."""
     local = [item for item in items if not dig(item, "spec", "kubeConfig")]
@@ -88,7 +93,7 @@ async def _check_impersonation(
     if not accounts:
         return []
     required = [Permission("", "serviceaccounts", "impersonate", name, namespace) for namespace, name in accounts]
-    fix = "run install with --restrict-to for these Namespaces, or add them to rbac.namespaces of the chart"
+    fix = _allow_namespaces(setup, sorted({namespace for namespace, _ in accounts}))
     findings = await check_permissions(cluster, "the operator (for impersonation)", account, required, fix)
     path = "/api/v1/namespaces/{}/serviceaccounts/{}"
     live = await run_concurrently(cluster.get(path.format(*item)) for item in accounts)
@@ -96,6 +101,20 @@ async def _check_impersonation(
         message = f"Components use ServiceAccounts that do not exist: {list_first(absent)}"
         findings.append(warn(message, "create them with their roles, or correct spec.serviceAccountName"))
     return findings
+
+
+def _allow_namespaces(setup: OperatorSetup, used: list[str]) -> Step:
+    """Returns the step that lets the operator act in Namespaces. The value is a list, so it must repeat the others."""
+    if setup.release is None:
+        return (
+            "if these Namespaces may have Components, add them to rbac.namespaces of the chart, or bind its role there"
+        )
+    allowed = dig(setup.release.values, "rbac", "namespaces") or []
+    if not allowed or not (added := [name for name in used if name not in allowed]):
+        return setup.restore_roles()
+    return setup.change(
+        f"To allow Components in {', '.join(added)}", {"rbac.namespaces": as_list([*allowed, *added])}, ""
+    )
 
 
 async def _check_without_default_account(

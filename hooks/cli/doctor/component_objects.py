@@ -3,11 +3,13 @@
 import re
 from datetime import datetime, timedelta
 
+from hooks.cli.doctor import remedies
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.progress import check_progress
 from hooks.cli.shared.cluster import dig, meta, path_name
-from hooks.cli.shared.views import component_key
+from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import Workload
+from hooks.common.advice import Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -25,7 +27,9 @@ def check_components(items: list[Raw], now: datetime) -> list[Finding]:
     progress = check_progress({f"Component {path_name(item)}": item for item in items}, now)
     stuck = [finding for item in items if (finding := _check_stuck(item, now))]
     if len(stuck) > MAX_LISTED:
-        summary = warn(f"{len(stuck) - MAX_LISTED} more Components are stuck", "kubectl get components -A")
+        summary = warn(
+            f"{len(stuck) - MAX_LISTED} more Components are stuck", "check again after you have fixed those above"
+        )
         stuck = [*stuck[:MAX_LISTED], summary]
     return [*progress, *stuck] or [ok(f"Components: {len(items)}, none stuck")]
 
@@ -43,7 +47,7 @@ def _check_stuck(item: Raw, now: datetime) -> Finding | None:
         return None
     message = f"{name} has been {state} for {age // timedelta(minutes=1)} min: "
     message += one_line(ready.get("message") or "", 200)
-    return warn(message, component_key(meta(item).get("namespace", ""), meta(item).get("name", "")).command("why"))
+    return warn(message, remedies.EXPLAIN.advise(Subject.of("", "Component", meta(item)), plugin="component"))
 
 
 def find_sap_operators(workloads: list[Workload]) -> list[Workload]:
@@ -58,9 +62,12 @@ def check_sap_operator(workloads: list[Workload] | KubeFailure | None, items: li
     findings = []
     for workload in find_sap_operators(workloads):
         if workload.replicas or workload.ready_replicas:
-            message, stop = f"SAP's operator is running ({workload})", f"{workload.scale_command}0"
-            conflict = fail(f"{message}, and this operator is active too: both act on every Component", stop)
-            findings.append(conflict if active else warn(message, f"before you activate this operator: {stop}"))
+            message = f"SAP's operator is running ({workload})"
+            if active:
+                message += ", and this operator is active too: both act on every Component"
+                findings.append(fail(message, scale(workload, 0, "To stop SAP's operator")))
+            else:
+                findings.append(warn(message, scale(workload, 0, "To stop it before you activate this operator")))
     written_by_sap = [path_name(item) for item in items if is_from_sap(item)]
     if written_by_sap and not findings:
         fix = "make sure that it is stopped; it may run with another image name (docs/apps/from-sap.md)"

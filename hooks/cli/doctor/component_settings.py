@@ -1,28 +1,37 @@
 """Reads the settings with which the Component operator is installed, for `doctor` and `plan`."""
 
-from hooks.cli.doctor.finding import Finding, fail, ok, warn
+from hooks.cli.doctor.finding import Finding, fail, ok, skip, warn
 from hooks.cli.doctor.settings_sources import read_sources
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload, list_workloads
 from hooks.common.text import list_first
 from hooks.component.names import NAMESPACE
 from hooks.component.settings import Settings
 
 
-async def check_settings(cluster: ApiClient, workload: Workload | None) -> tuple[Settings | None, list[Finding]]:
+async def check_settings(cluster: ApiClient, setup: OperatorSetup) -> tuple[Settings | None, list[Finding]]:
     """Returns the operator's settings if they are readable and valid, and findings about them."""
-    if workload is None:
-        fix = "if the operator runs in this cluster, look for its Deployment with: kubectl get deployments -A"
-        return None, [warn("settings not checked: the operator's Deployment was not found", fix)]
+    if setup.method is InstallMethod.LOCAL and setup.workload is None:
+        return None, [skip("settings not checked: local mode uses its own settings")]
+    if (workload := setup.workload) is None:
+        text = "settings not checked: the operator's Deployment was not found"
+        return None, [warn(text, "ignore this if the operator runs outside the cluster")]
     sources, findings = await read_sources(cluster, workload.namespace, workload, Settings.PREFIX, ())
     assert sources is not None, "a workload without settings has the defaults"
     # A mounted file such as ca.crt is no setting.
     config, secret = ({key: data[key] for key in data if "." not in key} for data in (sources.config, sources.secret))
     loaded = Settings.load(config, secret, sources.environ)
-    findings += [fail(f"settings of {workload}: {text}", "correct it") for text in loaded.faults]
-    findings += [warn(f"settings of {workload}: {text}", "remove it or correct its name") for text in loaded.warnings]
+    findings += [
+        fail(f"settings of {workload}: {text}", f"correct it in {setup.settings_place}") for text in loaded.faults
+    ]
+    findings += [
+        warn(f"settings of {workload}: {text}", f"remove it or correct its name in {setup.settings_place}")
+        for text in loaded.warnings
+    ]
     if loaded.settings and loaded.settings.mode == "observe":
-        findings.append(warn("the setting mode is observe: nothing is applied", "set it to manage when you are ready"))
+        fix = setup.change_settings("To apply Components when you are ready", {"mode": "manage"})
+        findings.append(warn("the setting mode is observe: nothing is applied", fix))
     return loaded.settings, findings or [ok(f"settings of {workload} are valid")]
 
 
@@ -37,10 +46,10 @@ async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], l
     if len(servers) != 1:
         cause = f"it has {len(servers)} Deployments" if servers else "its Deployment was not found"
         return {}, [f"the operator's settings are unknown, because {cause}. {advice}"]
-    sources, findings = await read_sources(cluster, servers[0].namespace, servers[0], Settings.PREFIX, ())
+    sources, _ = await read_sources(cluster, servers[0].namespace, servers[0], Settings.PREFIX, ())
     assert sources is not None, "a workload without settings has the defaults"
     files = {Settings.variable(key.removeprefix(Settings.PREFIX)): text for key, text in sources.config.items()}
-    unreadable = [finding.what for finding in findings if finding.what.startswith("ConfigMap")]
+    unreadable = list(sources.unread_config_maps)
     public = [field.name for field in Settings.all_fields() if field.repr]
     unreadable += [name for name in public if name.replace("_", "-") in sources.unreadable]
     notes = [f"some settings of the operator are unknown: {list_first(unreadable)}. {advice}"] if unreadable else []

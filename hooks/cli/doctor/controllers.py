@@ -4,10 +4,13 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from hooks.cli.doctor import remedies
 from hooks.cli.doctor.expected import ExpectedManifests
-from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, skip, warn
-from hooks.cli.doctor.metacontroller import INSTALL_HINT
+from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, skip, warn
+from hooks.cli.doctor.metacontroller import apply_crds
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step
+from hooks.common.advice import Subject, Tool
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_duration
@@ -27,33 +30,33 @@ class ControllerReport(NamedTuple):
     resync_periods: Mapping[str, float] = MappingProxyType({})
 
 
-async def check_controllers(cluster: ApiClient, expected: ExpectedManifests, local: bool) -> ControllerReport:
-    """Returns one finding for all controllers that match this version, and one for each that does not."""
+async def check_controllers(cluster: ApiClient, expected: ExpectedManifests, setup: OperatorSetup) -> ControllerReport:
+    """Returns one finding for all controllers that match this version, and one for each fix that the others need."""
     crd = await cluster.get(f"{CRD_API}/customresourcedefinitions/compositecontrollers.metacontroller.k8s.io")
-    if crd is None and local:
+    if crd is None and setup.method is InstallMethod.LOCAL:
         return ControllerReport([skip("CompositeControllers not checked: local mode has them built in")])
+    fix = setup.restore_controllers()
     if crd is None:
-        fix = f"{INSTALL_HINT}, then {expected.apply_command()}"
-        return ControllerReport([fail("Metacontroller's CRD compositecontrollers is missing", fix)])
+        return ControllerReport([fail("Metacontroller's CRD compositecontrollers is missing", apply_crds(), fix)])
     controllers = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
     if not isinstance(controllers, list):
         return ControllerReport([not_checked("CompositeControllers", controllers)])
-    bases, problems, matching = [], [], 0
-    for plural in expected.kinds:
-        base, finding = _check_controller(expected, plural, controllers)
-        bases += [base] if base else []
-        problems += [finding] if finding is not None else []
-        matching += finding is None
+    results = {plural: _check_controller(expected, plural, controllers, setup, fix) for plural in expected.kinds}
+    bases = [base for base, _ in results.values() if base]
+    problems = {f"{plural}.{expected.names.group}": finding for plural, (_, finding) in results.items() if finding}
+    matching = len(results) - len(problems)
     urls = _format_urls(bases)
     summary = [ok(f"CompositeControllers: {matching} of {len(expected.kinds)} match this version and call {urls}")]
-    findings = [*(summary if matching else []), *problems, *_check_duplicates(expected, controllers)]
-    findings += await _check_decorators(cluster, expected, controllers) if expected.names.decorators else []
+    findings = [*(summary if matching else []), *merge_by_fix(problems), *_check_duplicates(expected, controllers)]
+    findings += await _check_decorators(cluster, expected, controllers, setup) if expected.names.decorators else []
     return ControllerReport(findings, tuple(dict.fromkeys(bases)), _resync_periods(expected, controllers))
 
 
-async def _check_decorators(cluster: ApiClient, expected: ExpectedManifests, composites: list[Raw]) -> list[Finding]:
+async def _check_decorators(
+    cluster: ApiClient, expected: ExpectedManifests, composites: list[Raw], setup: OperatorSetup
+) -> list[Finding]:
     """Checks that each kind that the CompositeControllers leave to a DecoratorController has one."""
-    names, fix = expected.names, expected.apply_command()
+    names, fix = expected.names, setup.restore_controllers()
     own = [item for item in composites if meta(item).get("name") == f"{names.decorators[0].plural}.{names.group}"]
     if not own:
         return []
@@ -68,10 +71,11 @@ async def _check_decorators(cluster: ApiClient, expected: ExpectedManifests, com
     needed = {kind.plural for item in names.decorators for kind in item.kinds} | (decorated - {*names.decorated})
     if missing := sorted(needed - reported):
         return [fail(f"no DecoratorController reports {', '.join(missing)}: Components notice their changes late", fix)]
-    return [ok(f"DecoratorControllers: all {len(needed)} kinds are reported"), *await _check_flux(cluster, own[0])]
+    flux_findings = [] if setup.is_exported else await _check_flux(cluster, own[0], fix)  # an export never has them
+    return [ok(f"DecoratorControllers: all {len(needed)} kinds are reported"), *flux_findings]
 
 
-async def _check_flux(cluster: ApiClient, controller: Raw) -> list[Finding]:
+async def _check_flux(cluster: ApiClient, controller: Raw, fix: Step) -> list[Finding]:
     """Checks that the chart was last installed with the kinds of Flux that the cluster serves now."""
     if dig(controller, "metadata", "labels", "app.kubernetes.io/managed-by") != "Helm":
         return []  # only the chart has DecoratorControllers for them
@@ -81,7 +85,6 @@ async def _check_flux(cluster: ApiClient, controller: Raw) -> list[Finding]:
     plurals = {kind.plural for kind in flux.KINDS}
     served = plurals & {dig(kind, "name") for kind in dig(discovery, "resources") or ()}
     decorated, findings = plurals & decorated_plurals(controller), []
-    fix = "run aruba-hooks install again, or helm upgrade with the same values. Metacontroller needs no restart"
     if added := ", ".join(sorted(served - decorated)):
         findings.append(
             warn(f"Flux's {added} were installed after the chart, which is slower with many Components", fix)
@@ -101,8 +104,10 @@ def _format_urls(bases: list[str]) -> str:
     return " and ".join(dict.fromkeys(bases)) or "no URL"
 
 
-def _check_controller(expected: ExpectedManifests, plural: str, controllers: list[Raw]) -> tuple[str, Finding | None]:
-    name, kind, fix = f"{plural}.{expected.names.group}", expected.kinds[plural], expected.apply_command()
+def _check_controller(
+    expected: ExpectedManifests, plural: str, controllers: list[Raw], setup: OperatorSetup, fix: Step
+) -> tuple[str, Finding | None]:
+    name, kind = f"{plural}.{expected.names.group}", expected.kinds[plural]
     live = next((item for item in controllers if meta(item).get("name") == name), None)
     if live is None:
         return "", fail(f"CompositeController {name} is missing: {kind} objects are not reconciled", fix)
@@ -115,7 +120,7 @@ def _check_controller(expected: ExpectedManifests, plural: str, controllers: lis
     difference = _first_difference(_comparable_spec(desired["spec"]), _comparable_spec(dig(live, "spec")), "spec")
     if difference:
         return base, fail(f"CompositeController {name} differs from the generated one at {difference}", fix)
-    return base, _check_timeouts(name, hooks)
+    return base, _check_timeouts(name, hooks, setup)
 
 
 def webhook_url(hook: Any) -> str:
@@ -145,7 +150,7 @@ def _first_difference(desired: Any, live: Any, path: str) -> str:
     return "" if desired == live else path
 
 
-def _check_timeouts(name: str, hooks: Raw) -> Finding | None:
+def _check_timeouts(name: str, hooks: Raw, setup: OperatorSetup) -> Finding | None:
     for hook in (hook for hook in ("sync", "finalize") if hooks[hook] is not None):
         text = str(dig(hooks[hook], "webhook", "timeout") or "10s")
         try:
@@ -154,7 +159,8 @@ def _check_timeouts(name: str, hooks: Raw) -> Finding | None:
             too_short = True
         if too_short:
             message = f"CompositeController {name} has a timeout of {text} for {hook}, which aborts slower reconciles"
-            return warn(message, f"set spec.hooks.{hook}.webhook.timeout to {WEBHOOK_TIMEOUT}s")
+            edit = f"set spec.hooks.{hook}.webhook.timeout of the CompositeControllers to {WEBHOOK_TIMEOUT}s"
+            return warn(message, setup.change("To raise it", {}, edit))
     return None
 
 
@@ -167,5 +173,7 @@ def _check_duplicates(expected: ExpectedManifests, controllers: list[Raw]) -> li
         resource = dig(parent, "resource")
         if group == expected.names.group and resource in expected.names.plurals and name != f"{resource}.{group}":
             message = f"CompositeController {name} also serves {resource}: both controllers would create resources"
-            findings.append(fail(message, f"kubectl delete compositecontroller {name}"))
+            applier = Subject.of("", "CompositeController", meta(item)).applier
+            source = "" if applier.tool is Tool.HAND else f"remove it from {applier.manifests}"
+            findings.append(fail(message, remedies.DELETE_DUPLICATE.advise(name=name, source=source)))
     return findings

@@ -1,58 +1,52 @@
 """Checks that the CRDs are installed and match this version."""
 
 import asyncio
-from typing import Any, NamedTuple
+from typing import Any
 
 from hooks.cli.doctor.expected import ExpectedManifests
-from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.shared.cluster import CRD_API, ApiClient, dig, meta
-from hooks.cli.shared.cluster_guard import SESSION_ANNOTATION
+from hooks.cli.shared.setup import OperatorSetup, Step
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
 
-class CrdReport(NamedTuple):
-    """Findings, and whether local mode created the CRDs: its built-in parts are not visible in the cluster."""
-
-    findings: list[Finding]
-    local: bool
-
-
-async def check_crds(cluster: ApiClient, expected: ExpectedManifests) -> CrdReport:
-    """Returns one finding for all CRDs that match this version, and one for each that does not."""
-    desired = expected.crds
-    paths = [f"{CRD_API}/customresourcedefinitions/{crd['metadata']['name']}" for crd in desired]
-    found = await asyncio.gather(*(cluster.get(path) for path in paths))
+async def check_crds(cluster: ApiClient, expected: ExpectedManifests, setup: OperatorSetup) -> list[Finding]:
+    """Returns one finding for all CRDs that match this version, and one for each fix that the others need."""
+    desired = {crd["metadata"]["name"]: crd for crd in expected.crds}
+    found = await asyncio.gather(*(cluster.get(f"{CRD_API}/customresourcedefinitions/{name}") for name in desired))
     if all(isinstance(live, KubeFailure) for live in found):
-        return CrdReport([not_checked("CRDs", next(live for live in found if isinstance(live, KubeFailure)))], False)
-    pairs = zip(desired, found, strict=True)
-    results = [_check_crd(crd, live, expected.names.version, expected.apply_command("crds")) for crd, live in pairs]
-    problems = [finding for finding in results if finding is not None]
-    local = any(isinstance(crd, dict) and SESSION_ANNOTATION in (meta(crd).get("annotations") or {}) for crd in found)
+        return [not_checked("CRDs", next(live for live in found if isinstance(live, KubeFailure)))]
+    fix = setup.reinstall_crds("To install the CRDs of this version", expected.groups)
+    problems = {
+        name: finding
+        for (name, crd), live in zip(desired.items(), found, strict=True)
+        if (finding := _check_crd(crd, live, expected.names.version, fix))
+    }
     matching = len(desired) - len(problems)
     count = f"{matching} of {len(desired)}" if problems else f"all {len(desired)}"
     summary = [ok(f"CRDs: {count} are established and match this version")] if matching else []
-    return CrdReport([*summary, *problems], local)
+    return [*summary, *merge_by_fix(problems)]
 
 
-def _check_crd(desired: Raw, live: Raw | KubeFailure | None, version: str, fix: str) -> Finding | None:
+def _check_crd(desired: Raw, live: Raw | KubeFailure | None, version: str, fix: Step) -> Finding | None:
     name = desired["metadata"]["name"]
     if live is None:
         return fail(f"CRD {name} is missing", fix)
     if isinstance(live, KubeFailure):
         return not_checked(f"CRD {name}", live)
     if meta(live).get("deletionTimestamp"):
-        return fail(f"CRD {name} and all its objects are being deleted", f"wait until it is gone, then {fix}")
+        return fail(f"CRD {name} and all its objects are being deleted", "wait until it is gone", fix)
     conditions = conditions_by_type(dig(live, "status", "conditions"))
     for condition in ("NamesAccepted", "Established"):
         if dig(conditions, condition, "status") != "True":
             reason = dig(conditions, condition, "message") or "the API server gives no reason"
-            return fail(f"CRD {name} is not {condition}: {reason}", f"kubectl describe crd {name}")
+            return fail(f"CRD {name} is not {condition}: {reason}", "look for another CRD with the same names")
     return _compare_version(name, _find_version(desired, version), _find_version(live, version), fix)
 
 
-def _compare_version(name: str, desired: Raw, live: Raw, fix: str) -> Finding | None:
+def _compare_version(name: str, desired: Raw, live: Raw, fix: Step) -> Finding | None:
     if not live.get("served"):
         return fail(f"CRD {name} does not serve {desired['name']}", fix)
     for part in ("schema", "subresources"):
@@ -60,7 +54,7 @@ def _compare_version(name: str, desired: Raw, live: Raw, fix: str) -> Finding | 
         if field:
             return fail(f"CRD {name} differs from this version at {field}", fix)
     field = find_difference(desired.get("additionalPrinterColumns"), live.get("additionalPrinterColumns"), "columns")
-    return warn(f"CRD {name} differs from this version in its kubectl columns, at {field}", fix) if field else None
+    return warn(f"CRD {name} differs from this version in its printer columns, at {field}", fix) if field else None
 
 
 def _find_version(crd: Raw, name: str) -> Raw:

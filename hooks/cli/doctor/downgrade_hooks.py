@@ -7,6 +7,7 @@ itself for the present version of the Component. It runs an install hook that ha
 import json
 from collections.abc import AsyncIterator, Sequence
 
+from hooks.cli.doctor import remedies
 from hooks.cli.doctor.finding import Finding, fail, warn
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
 from hooks.common.kube_types.objects import Raw
@@ -31,7 +32,7 @@ async def check_repeated_hooks(cluster: ApiClient, items: Sequence[Raw]) -> Asyn
         if not isinstance(component, Component) or component.deleting or dig(item, "spec", "suspend"):
             continue
         name = f"Component {path_name(item)}"
-        fix = f"suspend it first: kubectl component suspend {meta(item)['name']} -n {meta(item)['namespace']}"
+        fix = remedies.SUSPEND.advise(name=meta(item)["name"], namespace=meta(item)["namespace"])
         if hooks := [str(record.key) for record in component.hooks if _runs_again(record, component)]:
             yield fail(f"{name}: the older version would run its upgrade hooks again: {list_first(hooks)}", fix)
         elif _has_skipped_events(component) and await _may_have_hooks(component, cluster):

@@ -1,20 +1,26 @@
 """The checks that are the same for all operators: Kubernetes API, CRDs, controllers, Metacontroller, webhooks."""
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from hooks.cli.doctor import progress
+from hooks.cli.doctor.component_objects import find_sap_operators
 from hooks.cli.doctor.controllers import ControllerReport, check_controllers
 from hooks.cli.doctor.crds import check_crds
 from hooks.cli.doctor.expected import ExpectedManifests
-from hooks.cli.doctor.finding import Finding, fail, ok, skip, warn
-from hooks.cli.doctor.memory import check_memory
-from hooks.cli.doctor.metacontroller import check_metacontroller
+from hooks.cli.doctor.finding import Finding, Level, fail, ok, skip, warn
+from hooks.cli.doctor.metacontroller import MetacontrollerReport, check_metacontroller
 from hooks.cli.doctor.permissions import Permission, check_permissions
 from hooks.cli.doctor.rate_limits import KindLoad, check_limits
 from hooks.cli.doctor.webhook_server import ServerReport, check_server
-from hooks.cli.shared.cluster import ApiClient, dig
-from hooks.cli.shared.workloads import Workload, list_workloads
+from hooks.cli.shared.charts import ARUBA, OperatorChart
+from hooks.cli.shared.cluster import ApiClient, dig, meta
+from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step, find_setup
+from hooks.cli.shared.setup.detection import PART_OF
+from hooks.cli.shared.setup.remedies import RESTART
+from hooks.cli.shared.setup.steps import install, read_log
+from hooks.cli.shared.workloads import Workload, find_go_operators, list_workloads
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.results import KubeFailure
 
@@ -23,16 +29,18 @@ class InstalledOperator(NamedTuple):
     """The parts of an operator that were found in the cluster."""
 
     expected: ExpectedManifests
+    setup: OperatorSetup
     controllers: ControllerReport
     workloads: list[Workload] | KubeFailure | None
-    metacontroller: Workload | None
+    metacontroller: MetacontrollerReport
     servers: list[ServerReport]
     namespace: str
-    local: bool
+    is_down: bool
+    """A check of the parts has failed, which explains why nothing is reconciled."""
 
     @property
     def workload(self) -> Workload | None:
-        return next((server.workload for server in self.servers if server.workload is not None), None)
+        return self.setup.workload
 
     @property
     def peers(self) -> dict[str, str]:
@@ -41,7 +49,7 @@ class InstalledOperator(NamedTuple):
     @property
     def account(self) -> tuple[str, str] | None:
         """Namespace and name of the webhooks' ServiceAccount; None if they run outside the cluster."""
-        if any(server.service is None for server in self.servers):
+        if self.setup.method is InstallMethod.LOCAL or any(server.service is None for server in self.servers):
             return None
         workload = self.workload
         default = (self.namespace, self.expected.names.service_account)
@@ -53,50 +61,96 @@ class InstalledOperator(NamedTuple):
         """Checks the permissions of the webhooks, and those of Metacontroller if it was found."""
         if self.account is None:
             return [skip("permissions of the operator not checked: it runs outside the cluster")]
-        findings = await check_permissions(
-            cluster, "the operator", self.account, webhooks, self.expected.apply_command()
-        )
-        if self.metacontroller is not None:
-            account = self.metacontroller.namespace, self.metacontroller.account
-            fix = f"bind the ClusterRole in {self.expected.folder}metacontroller/ to it"
+        fix = self.setup.restore_roles()
+        findings = await check_permissions(cluster, "the operator", self.account, webhooks, fix)
+        if (workload := self.metacontroller.workload) is not None:
+            values = {"metacontroller.namespace": workload.namespace, "metacontroller.serviceAccount": workload.account}
+            is_own = workload.labels.get(PART_OF) == self.setup.chart.name
+            edit = f"bind the ClusterRole {self.expected.names.metacontroller_role} to this service account"
+            fix = self.setup.change("To grant them", {} if is_own else values, edit)
+            account = workload.namespace, workload.account
             findings += await check_permissions(cluster, "Metacontroller", account, metacontroller, fix)
         return findings
+
+    def explain_progress(self, findings: Iterable[Finding]) -> Iterator[Finding]:
+        """Adds steps to the findings about objects without a status, or omits those if their cause is known."""
+        metacontroller = self.metacontroller.workload
+        steps: list[Step] = [read_log(workload) for workload in (self.workload, metacontroller) if workload]
+        steps.append(RESTART.advise(metacontroller.subject) if metacontroller else "check that Metacontroller runs")
+        for finding in findings:
+            if finding.topic != progress.TOPIC:
+                yield finding
+            elif not self.is_down:
+                yield finding._replace(steps=(*finding.steps, *steps))
 
     def check_rate_limits(self, counts: Mapping[str, int]) -> list[Finding]:
         """Checks Metacontroller's limits if it was found. `counts` has the objects of each readable kind."""
         loads = {kind: KindLoad(count, self.controllers.resync_periods.get(kind)) for kind, count in counts.items()}
-        return check_limits(self.metacontroller, loads) if self.metacontroller else []
+        _, setup, workload = self.metacontroller
+        return check_limits(workload, loads, setup) if workload else []
 
 
 async def check_installation(
     cluster: ApiClient, http: AsyncClient, expected: ExpectedManifests, namespace: str
 ) -> tuple[list[Finding], InstalledOperator | None]:
-    """Runs the shared checks. Returns None as the operator if the Kubernetes API does not respond."""
+    """Runs the shared checks. Returns None as the operator if the API does not respond, or if it is not installed."""
     version = await cluster.get("/version")
     if not isinstance(version, dict):
         reason = "there is no Kubernetes API at this address" if version is None else version.text
         return [fail(f"{cluster.server}: {reason}", "check the server and the credentials in the kubeconfig")], None
     api_ok = ok(f"the Kubernetes API responds: {version.get('gitVersion', 'unknown version')} at {cluster.server}")
-    crd_report = await check_crds(cluster, expected)
-    controller_report = await check_controllers(cluster, expected, crd_report.local)
-    workloads = await list_workloads(cluster)
-    mc_findings, metacontroller = check_metacontroller(workloads)
-    if crd_report.local and metacontroller is None:
-        mc_findings = [skip("Metacontroller not checked: in local mode, it runs outside the cluster")]
-    if metacontroller is not None:
-        mc_findings.append(await check_memory(cluster, metacontroller))
-    listed_workloads = workloads if isinstance(workloads, list) else []
-    servers = [await check_server(cluster, http, base, listed_workloads) for base in controller_report.base_urls]
+    setup, workloads = await find_setup(cluster, expected.chart), await list_workloads(cluster)
+    if _is_absent(setup, workloads):
+        return [_report_absent(cluster, [setup])], None
+    listed = workloads if isinstance(workloads, list) else []
+    setup = setup._replace(workload=next((item for item in listed if _runs_webhooks(item, setup)), None))
+    crd_findings = await check_crds(cluster, expected, setup)
+    controllers = await check_controllers(cluster, expected, setup)
+    metacontroller = await check_metacontroller(cluster, workloads, setup)
+    servers = [await check_server(cluster, http, base, listed, setup) for base in controllers.base_urls]
+    setup = setup._replace(workload=next((server.workload for server in servers if server.workload), setup.workload))
     server_findings = [finding for server in servers for finding in server.findings]
     server_findings = server_findings or [skip("webhooks not checked: no CompositeController has their URL")]
-    operator_namespace = namespace or next(
-        (server.service.namespace for server in servers if server.service), expected.names.namespace
-    )
-    findings = [api_ok, *crd_report.findings, *await _check_ambiguous_names(cluster, expected)]
-    findings += [*controller_report.findings, *mc_findings, *server_findings]
+    namespaces = (item.namespace for item in (*(server.service for server in servers), setup.workload) if item)
+    namespace = namespace or next(namespaces, expected.names.namespace)
+    parts = [*controllers.findings, *metacontroller.findings, *server_findings]
+    is_down = any(finding.level is Level.FAIL for finding in parts)
+    findings = [api_ok, *crd_findings, *await _check_ambiguous_names(cluster, expected), *parts]
     return findings, InstalledOperator(
-        expected, controller_report, workloads, metacontroller, servers, operator_namespace, crd_report.local
+        expected, setup, controllers, workloads, metacontroller, servers, namespace, is_down
     )
+
+
+async def check_any_is_installed(cluster: ApiClient, charts: Iterable[OperatorChart]) -> Finding | None:
+    """Returns the only finding for a cluster that has none of these operators."""
+    if not isinstance(await cluster.get("/version"), dict):
+        return None
+    setups = [await find_setup(cluster, chart) for chart in charts]
+    if any(setup.method is not InstallMethod.NONE for setup in setups):
+        return None
+    workloads = await list_workloads(cluster)
+    return _report_absent(cluster, setups) if all(_is_absent(setup, workloads) for setup in setups) else None
+
+
+def _is_absent(setup: OperatorSetup, workloads: list[Workload] | KubeFailure | None) -> bool:
+    """Whether neither the operator nor the one that it replaces is there. `install` would refuse the latter."""
+    if setup.method is not InstallMethod.NONE or isinstance(workloads, KubeFailure):
+        return False
+    others = (find_go_operators if setup.chart is ARUBA else find_sap_operators)(workloads or [])
+    return not others and not any(_runs_webhooks(workload, setup) for workload in workloads or ())
+
+
+def _report_absent(cluster: ApiClient, setups: Sequence[OperatorSetup]) -> Finding:
+    subject = f"the {setups[0].chart.title} is" if len(setups) == 1 else "the operators are"
+    return fail(f"{subject} not installed at {cluster.server}", install(setups))
+
+
+def _runs_webhooks(workload: Workload, setup: OperatorSetup) -> bool:
+    """Recognizes the operator's Deployment without its Service. A Deployment that is being deleted does not count."""
+    if meta(workload.raw).get("deletionTimestamp") or workload.subject.applier != setup.applier:
+        return False
+    labels = {PART_OF: setup.chart.name, "app.kubernetes.io/component": "hooks"}
+    return labels.items() <= workload.labels.items() or workload.name == f"{setup.chart.name}-hooks"
 
 
 async def _check_ambiguous_names(cluster: ApiClient, expected: ExpectedManifests) -> list[Finding]:

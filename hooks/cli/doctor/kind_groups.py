@@ -1,19 +1,19 @@
 """Checks that CRDs, CompositeControllers and the setting `kind-groups` agree on the groups of kinds."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 
 from hooks.aruba.manifests.secrets import POLICY
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.doctor.installation import InstalledOperator
 from hooks.cli.doctor.settings_sources import read_sources
 from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, dig
+from hooks.cli.shared.setup import OperatorSetup
 from hooks.common.kube_types.results import KubeFailure
 
-ENABLE_HINT = "see docs/operate/install.md#enable-more-kinds"
 SECRET_ACCESS_OBJECTS = (
     ("ClusterRole", "rbac.authorization.k8s.io/v1/clusterroles", SECRETS_ROLE),
     ("admission policy", "admissionregistration.k8s.io/v1/validatingadmissionpolicies", POLICY),
@@ -37,24 +37,36 @@ async def check_kind_groups(
     setting = await _read_groups_setting(cluster, installed)
     disabled = [kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups]
     in_use = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled)).items() if dig(items, 0)}
+    setup = installed.setup
     for group in catalog.groups:
         if group in enabled_groups and setting is not None and group not in setting:
             text = f"the group {group} has CompositeControllers, but the operator does not serve it"
-            yield fail(text, f"add it to the setting kind-groups, and restart the operator: {ENABLE_HINT}")
         elif group not in enabled_groups and group in (setting or ()):
             text = f"the setting kind-groups includes {group}, but the group has no CompositeControllers"
-            yield fail(text, f"install its CRDs, RBAC and controllers, or remove it from the setting: {ENABLE_HINT}")
         elif group in in_use:
-            yield fail(f"the group {group} is disabled, so its objects are not reconciled", f"enable it: {ENABLE_HINT}")
+            text = f"the group {group} is disabled, so its objects are not reconciled"
+        else:
+            text = ""
+        if text:
+            yield fail(text, *setup.enable_group(group))
         elif group in enabled_groups:
             yield ok(f"the group {group} is enabled")
-    for text, path, name in SECRET_ACCESS_OBJECTS if enabled_groups and installed.workload is not None else ():
-        live = await cluster.get(f"/apis/{path}/{name}")
+    if enabled_groups and installed.workload is not None:
+        for finding in await _check_secret_access(cluster, setup):
+            yield finding
+
+
+async def _check_secret_access(cluster: ApiClient, setup: OperatorSetup) -> Iterator[Finding]:
+    values, edit = {"admission.connectionSecrets.enabled": "true"}, "add the resource metacontroller/secrets"
+    problems = {}
+    for text, path, name in SECRET_ACCESS_OBJECTS:
+        live, title = await cluster.get(f"/apis/{path}/{name}"), f"{text} {name}"
         if isinstance(live, KubeFailure):
-            yield not_checked(f"{text} {name}", live)
+            problems[title] = not_checked(title, live)
         elif live is None:
-            fix = "kubectl apply -k metacontroller/secrets"
-            yield warn(f"the {text} {name} for connection Secrets is missing", fix)
+            fix = setup.change("To install it", values, edit)
+            problems[title] = warn(f"the {title} for connection Secrets is missing", fix)
+    return merge_by_fix(problems)
 
 
 async def _read_groups_setting(cluster: ApiClient, installed: InstalledOperator) -> tuple[str, ...] | None:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from hooks.cli.doctor.finding import Finding, not_checked, ok, warn
 from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -82,7 +83,7 @@ class MemoryEstimate(NamedTuple):
         return f"{text}, mostly to cache the cluster's {self.sizes[largest].objects:,} {largest.plural}"
 
 
-async def check_memory(cluster: ApiClient, metacontroller: Workload) -> Finding:
+async def check_memory(cluster: ApiClient, metacontroller: Workload, setup: OperatorSetup) -> Finding:
     subject, limit = f"Metacontroller ({metacontroller})", memory_limit(metacontroller)
     if limit is None:
         return ok(f"{subject} has no memory limit")
@@ -92,10 +93,11 @@ async def check_memory(cluster: ApiClient, metacontroller: Workload) -> Finding:
     text = f"{subject} needs {estimate}, and its limit is {limit / MIB:,.0f} MiB"
     if estimate.peak < WARN_SHARE * limit:
         return ok(text)
-    fix = (
-        f"raise its memory limit to {estimate.limit}. A chart has the value metacontroller.memoryLimit for that, which "
-        "install sets, unless you use metacontroller.resources (docs/operate/sizing.md)"
-    )
+    # The chart ignores memoryLimit if the values have `resources`, which a release that cannot be read may have.
+    is_plain = setup.release is not None and not dig(setup.release.values, "metacontroller", "resources")
+    value = "metacontroller.memoryLimit" if is_plain else "metacontroller.resources.limits.memory"
+    edit = f"set the memory limit of {metacontroller} to {estimate.limit}"
+    fix = setup.change("To raise the limit", {value: estimate.limit}, edit)
     return warn(f"{text}: {'it may not start again' if estimate.peak > limit else 'little is left for growth'}", fix)
 
 

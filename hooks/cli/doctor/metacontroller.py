@@ -1,25 +1,55 @@
 """Checks that Metacontroller runs in a supported version."""
 
 import re
+from typing import NamedTuple
 
-from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, skip, warn
+from hooks.cli.doctor.memory import check_memory
+from hooks.cli.shared.charts import parse_version
+from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step, find_workload_setup, remedies
+from hooks.cli.shared.setup.steps import describe_pods
 from hooks.cli.shared.workloads import Workload
+from hooks.common.advice import Advice
 from hooks.common.kube_types.results import KubeFailure
 
-INSTALL_HINT = "install Metacontroller 4.17.2 or later"
-MIN_VERSION = (4, 17, 2)
-_VERSION = re.compile(r":v?(\d+)\.(\d+)\.(\d+)")
+MIN_VERSION = "4.17.2"
+GUIDE = "docs/reference/installation.md#use-your-own-metacontroller"
+_VERSION = re.compile(r":(v?\d+\.\d+\.\d+)")
 
 
-def check_metacontroller(workloads: list[Workload] | KubeFailure | None) -> tuple[list[Finding], Workload | None]:
+class MetacontrollerReport(NamedTuple):
+    """Findings, the workload of Metacontroller, and how it was installed. That may be with the other operator."""
+
+    findings: list[Finding]
+    setup: OperatorSetup
+    workload: Workload | None = None
+
+
+async def check_metacontroller(
+    cluster: ApiClient, workloads: list[Workload] | KubeFailure | None, setup: OperatorSetup
+) -> MetacontrollerReport:
     """Finds Metacontroller by its usual names. Not finding it is only a warning: it may run under another name."""
-    if not isinstance(workloads, list):
-        return [not_checked("Metacontroller", workloads)], None
-    candidates = [workload for workload in workloads if is_metacontroller(workload)]
-    if not candidates:
-        fix = f"{INSTALL_HINT}, unless it runs under another name or outside the cluster"
-        return [warn("Metacontroller was not found under its usual names", fix)], None
-    return [_check_running(candidates[0]), *_check_duplicates(candidates)], candidates[0]
+    candidates = list(filter(is_metacontroller, workloads)) if isinstance(workloads, list) else []
+    if candidates:
+        own = await find_workload_setup(cluster, candidates[0], setup.chart)
+        findings = [check_running(candidates[0], own), *_check_duplicates(candidates)]
+        return MetacontrollerReport([*findings, await check_memory(cluster, candidates[0], own)], own, candidates[0])
+    if setup.method is InstallMethod.LOCAL:
+        finding = skip("Metacontroller not checked: in local mode, it runs outside the cluster")
+    elif not isinstance(workloads, list):
+        finding = not_checked("Metacontroller", workloads)
+    else:
+        fix: Step = f"install version {MIN_VERSION} or later, unless it runs under another name or elsewhere ({GUIDE})"
+        if setup.release and dig(setup.release.values, "metacontroller", "enabled"):
+            fix = setup.reinstall("To restore it")
+        finding = warn("Metacontroller was not found under its usual names", fix)
+    return MetacontrollerReport([finding], setup)
+
+
+def apply_crds() -> Advice:
+    """Returns the step that installs Metacontroller's CRDs, which no upgrade of a chart does."""
+    return remedies.APPLY_METACONTROLLER_CRDS.advise(version=MIN_VERSION)
 
 
 def is_metacontroller(workload: Workload) -> bool:
@@ -28,15 +58,17 @@ def is_metacontroller(workload: Workload) -> bool:
     return label in ("metacontroller", "metacontroller-helm") or "metacontroller" in (workload.name, *images)
 
 
-def _check_running(workload: Workload) -> Finding:
+def check_running(workload: Workload, setup: OperatorSetup) -> Finding:
     image = next((image for image in workload.images if "metacontroller" in image), "".join(workload.images[:1]))
     if workload.ready_replicas == 0:
         reason = "it is scaled to 0" if workload.replicas == 0 else "no replica is ready"
-        fix = f"{workload.scale_command}1" if workload.replicas == 0 else f"kubectl -n {workload.namespace} get pods"
+        fix = describe_pods(workload) if workload.replicas else setup.start(workload, "To start it")
         return fail(f"Metacontroller ({workload}, {image}) is not running: {reason}", fix)
     version = _VERSION.search(image)
-    if version and tuple(map(int, version.groups())) < MIN_VERSION:
-        return fail(f"Metacontroller ({workload}) is too old: {image}", INSTALL_HINT)
+    if version and parse_version(version[1]) < parse_version(MIN_VERSION):
+        edit = f"give the image of {workload} the tag v{MIN_VERSION}"
+        fix = setup.change("To upgrade it", {"metacontroller.image.tag": f"v{MIN_VERSION}"}, edit)
+        return fail(f"Metacontroller ({workload}) is too old: {image}", fix)
     return ok(f"Metacontroller is running: {workload}, {image}, {workload.ready_replicas} of {workload.replicas} ready")
 
 

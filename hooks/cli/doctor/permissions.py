@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
 from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.setup import Step
 from hooks.common.kube_types.results import KubeFailure
 
 REVIEWS_PATH = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
@@ -40,7 +41,7 @@ def permissions_in(objects: Iterable[dict[str, Any]]) -> list[Permission]:
 
 
 async def check_permissions(
-    cluster: ApiClient, subject: str, account: tuple[str, str], required: Sequence[Permission], fix: str
+    cluster: ApiClient, subject: str, account: tuple[str, str], required: Sequence[Permission], fix: Step
 ) -> list[Finding]:
     """Reports which of the required permissions a service account (namespace, name) lacks."""
     label = f"service account {'/'.join(account)} of {subject}"

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 
-from hooks.cli.doctor.finding import Finding, fail, warn
+from hooks.cli.doctor.finding import Finding, Level
 from hooks.cli.shared.cluster import dig, meta
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
@@ -13,10 +13,8 @@ from hooks.component.model.names import RECONCILE_AT
 WARN_AFTER = timedelta(seconds=10)
 FAIL_AFTER = timedelta(seconds=30)
 """A change has waited for this long, and no object has got a new status in that time."""
-_FIX = (
-    "check that Metacontroller and the operator are running, read their logs, and restart Metacontroller "
-    "(docs/troubleshooting.md#the-operator-is-down)"
-)
+TOPIC = "progress"
+"""These findings get their steps from `InstalledOperator.explain_progress`."""
 
 
 def check_progress(objects: Mapping[str, Raw], now: datetime) -> list[Finding]:
@@ -29,8 +27,8 @@ def check_progress(objects: Mapping[str, Raw], now: datetime) -> list[Finding]:
     message = f"no status for the last change of {list_first(waiting)}, for up to {longest.total_seconds():.0f} s"
     status_times = (time for raw in objects.values() for time in _write_times(raw, "status"))
     if longest >= FAIL_AFTER and not any(now - time < FAIL_AFTER for time in status_times):
-        return [fail(f"nothing is being reconciled: {message}", _FIX)]
-    return [warn(message, f"the operator may be busy. If this persists, {_FIX}")]
+        return [Finding(Level.FAIL, f"nothing is being reconciled: {message}", topic=TOPIC)]
+    return [Finding(Level.WARN, message, ("the operator may be busy, so act only if this persists",), TOPIC)]
 
 
 def _waiting_since(raw: Raw) -> datetime | None:

@@ -45,6 +45,8 @@ class SettingsSources(NamedTuple):
     environ: Mapping[str, str]
     unreadable: frozenset[str]
     origin: str
+    unread_config_maps: tuple[str, ...] = ()
+    """Those that are missing or cannot be read."""
 
     def value(self, key: str) -> str:
         """Returns the value as the Aruba operator reads it, or an empty string."""
@@ -66,10 +68,11 @@ async def read_sources(
     environ, references = read_environment(workload, prefix)
     mounted = tuple(dict.fromkeys(_mounted_objects(workload)))
     data: dict[str, dict[str, str]] = {"ConfigMap": {}, "Secret": {}}
-    read_names, findings, secret_unreadable = [], [], False
+    read_names, unread, findings, secret_unreadable = [], [], [], False
     for source in mounted or tuple(MountedObject(kind, name) for name in default_names for kind in data):
         raw = await cluster.get(f"/api/v1/namespaces/{namespace}/{source.kind.lower()}s/{source.name}")
         name = f"{source.kind} {namespace}/{source.name}"
+        unread += [name] if source.kind == "ConfigMap" and not isinstance(raw, dict) else []
         if isinstance(raw, dict):
             data[source.kind] |= source.by_file_name(_decode_data(raw))
             read_names.append(name)
@@ -87,7 +90,8 @@ async def read_sources(
         {"client-id", "client-secret"} if secret_unreadable else set()
     )
     origin = ", ".join(read_names) or str(workload)
-    return SettingsSources(data["ConfigMap"], data["Secret"], environ, frozenset(unreadable), origin), findings
+    sources = SettingsSources(data["ConfigMap"], data["Secret"], environ, frozenset(unreadable), origin, tuple(unread))
+    return sources, findings
 
 
 def _setting_key(variable: str) -> str:

@@ -6,9 +6,15 @@
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.doctor.finding import Finding, Level, not_checked
+from pydantic.alias_generators import to_snake
+
+from hooks.cli.doctor import remedies
+from hooks.cli.doctor.finding import Finding, not_checked, ok, warn
 from hooks.cli.doctor.permissions import Permission, review_access
+from hooks.cli.shared.charts import CHARTS
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, meta, path_name
+from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step
+from hooks.cli.shared.setup.steps import as_list
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -35,10 +41,12 @@ class TeamOption(NamedTuple):
     is_open: Callable[[Settings], bool]
     is_used_by: Callable[[Raw], bool]
 
-    def __str__(self) -> str:
-        """Returns the closed value as an argument of `--set`."""
-        value = "false" if self.closed is False else "{none}"
-        return f"options.{self.name}={value}"
+    @property
+    def setting(self) -> dict[str, str]:
+        """The setting that closes it, with the value as `--set` takes it."""
+        return {
+            to_snake(self.name).replace("_", "-"): as_list(self.closed) if isinstance(self.closed, list) else "false"
+        }
 
 
 def _leaves_namespace(component: Raw, references: Sequence[Raw]) -> bool:
@@ -88,10 +96,15 @@ class TeamSetup(NamedTuple):
     objects: Sequence[Raw]
     """Bindings of roles, ResourceQuotas and Components. Others are ignored."""
     has_cloud_kinds: bool
+    installation: OperatorSetup
 
 
 async def check_teams(
-    cluster: ApiClient, settings: Settings, operator: tuple[str, str], components: Sequence[Raw]
+    cluster: ApiClient,
+    settings: Settings,
+    operator: tuple[str, str],
+    components: Sequence[Raw],
+    installation: OperatorSetup,
 ) -> list[Finding]:
     """Reads the setup of a cluster, and describes it."""
     is_cluster_wide = await review_access(cluster, operator, Permission("", "serviceaccounts", "impersonate"))
@@ -104,7 +117,7 @@ async def check_teams(
             return [not_checked("the separation of teams", listed)._replace(topic=TOPIC)]
         objects += listed or ()
     has_cloud_kinds = await cluster.get(ARUBA_API) is not None
-    return describe_teams(TeamSetup(settings, operator, is_cluster_wide, objects, has_cloud_kinds))
+    return describe_teams(TeamSetup(settings, operator, is_cluster_wide, objects, has_cloud_kinds, installation))
 
 
 def describe_teams(setup: TeamSetup) -> list[Finding]:
@@ -114,39 +127,47 @@ def describe_teams(setup: TeamSetup) -> list[Finding]:
 
 def _describe(setup: TeamSetup) -> Iterator[Finding]:
     if not setup.settings.default_service_account:
-        fix = f"run install with --restrict-to NAMESPACE, or set default-service-account ({GUIDE})"
         rights = "all permissions in the cluster" if setup.is_cluster_wide else "the operator's permissions"
-        yield Finding(Level.WARN, f"Components are not restricted: anyone who can create a Component has {rights}", fix)
+        yield warn(f"Components are not restricted: anyone who can create a Component has {rights}", _restrict(setup))
         return
     teams = _find_teams(setup)
     place = f"only in {list_first(teams)}" if teams and not setup.is_cluster_wide else "in any Namespace"
     identity = f"the ServiceAccount {setup.settings.default_service_account}{_describe_roles(setup, teams)}"
-    yield Finding(Level.OK, f"Components are restricted: they run {place}, by default as {identity}")
+    yield ok(f"Components are restricted: they run {place}, by default as {identity}")
     open_options = [option for option in TEAM_OPTIONS if option.is_open(setup.settings)]
     if closed := [option.feature for option in TEAM_OPTIONS if option not in open_options]:
-        yield Finding(Level.OK, f"Components cannot {_join(closed, 'or')}")
+        yield ok(f"Components cannot {_join(closed, 'or')}")
     if open_options:
         features = _join([option.feature for option in open_options], "and")
-        values = ",".join(map(str, open_options))
-        fix = f"if no Component needs that, give install or Helm these values of the Component chart: --set '{values}'"
-        yield Finding(Level.WARN, f"Teams are not separated: Components can {features}", fix)
+        settings = {key: value for option in open_options for key, value in option.setting.items()}
+        fix = setup.installation.change_settings("To forbid that if no Component needs it", settings)
+        yield warn(f"Teams are not separated: Components can {features}", fix)
     yield from _describe_open(setup, teams)
+
+
+def _restrict(setup: TeamSetup) -> Step:
+    """Only `install` also creates the ServiceAccounts, without which the setting would stop all Components."""
+    used = sorted({meta(item)["namespace"] for item in setup.objects if item.get("kind") == "Component"}) or ["default"]
+    is_refused = {"kube-system", setup.operator[0], *(chart.namespace for chart in CHARTS.values())} & set(used)
+    if setup.installation.method is not InstallMethod.INSTALL or is_refused:
+        return f"to restrict them, follow {GUIDE}"
+    flags = tuple(word for namespace in used for word in ("--restrict-to", namespace))
+    return remedies.RESTRICT.advise(namespaces=list_first(used), flags=flags)
 
 
 def _describe_open(setup: TeamSetup, teams: list[str]) -> Iterator[Finding]:
     """Yields what no setting of the operator closes."""
-    yield Finding(Level.OK, "Still open: a Component can use every ServiceAccount and Secret of its own Namespace")
+    yield ok("Still open: a Component can use every ServiceAccount and Secret of its own Namespace")
     if outside := sorted(set(_permissions_outside(setup.objects, teams))):
         text = f"Still open: Components can use ServiceAccounts with permissions elsewhere: {list_first(outside)}"
-        yield Finding(Level.WARN, text, "delete these bindings, unless the team is meant to have them")
+        yield warn(text, "delete these bindings, unless the team is meant to have them")
     limited = {meta(item).get("namespace") for item in setup.objects if _QUOTA in (dig(item, "spec", "hard") or ())}
     if unlimited := [team for team in teams if team not in limited]:
         text = f"Still open: no quota limits the number of Components in {list_first(unlimited)}"
-        command = f"kubectl -n {unlimited[0]} create quota components --hard={_QUOTA}=200"
-        yield Finding(Level.OK, text, f"to add one, run: {command}")
+        yield ok(text, remedies.ADD_QUOTA.advise(namespace=unlimited[0], resource=_QUOTA))
     if setup.has_cloud_kinds:
         text = "Still open: these settings do not separate cloud objects, not even those inside Components"
-        yield Finding(Level.OK, text, "see docs/operate/teams-cloud.md")
+        yield ok(text, "see docs/operate/teams-cloud.md")
 
 
 def _find_teams(setup: TeamSetup) -> list[str]:

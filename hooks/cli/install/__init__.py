@@ -16,14 +16,16 @@ from hooks.cli.deploy.values import add_value_options, merge_values
 from hooks.cli.doctor import teams
 from hooks.cli.doctor.finding import Finding
 from hooks.cli.install.api_key import read_offered_key
-from hooks.cli.install.charts import CHARTS, OperatorChart
 from hooks.cli.install.values import Choices, choose_values, split_choices
 from hooks.cli.shared.arguments import report_errors
+from hooks.cli.shared.charts import CHARTS, OperatorChart
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, cluster_access, with_cluster
+from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message, print_stderr
 from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import BOTH
+from hooks.common.advice import Message
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import capitalize
 from hooks.common.times import parse_duration
@@ -51,6 +53,8 @@ def add_arguments(parser: ArgumentParser) -> None:
         help_text = f"file with the API key's client {name} (default: $ARUBA_CLIENT_{part.upper()}, or a prompt)"
         parser.add_argument(f"--client-{part}-file", metavar="FILE", help=help_text)
     add_value_options(parser)
+    help_text = "overwrite the chart's fields that somebody has changed in the cluster"
+    parser.add_argument("--force-conflicts", action="store_true", help=help_text)
     help_text = "print the manifests without Secrets, for a GitOps tool, and use no cluster"
     parser.add_argument("--export", action="store_true", help=help_text)
     help_text = "how long to wait for the Pods of each operator (default: %(default)s)"
@@ -77,18 +81,25 @@ def run(args: Namespace) -> int:
     try:
         values = merge_values(args.values, args.set, args.set_string, args.set_file)
         choices = Choices(values, args.registry, tuple(args.restrict_to))
-        return run_with_helm("install", lambda: (_export if args.export else _install)(args, choices))
+        return run_with_helm("install", args, lambda: (_export if args.export else _install)(args, choices))
     except InvalidFileError as error:
         print_stderr("install", *error.args)
         return 2
 
 
-def run_with_helm(command: str, action: Callable[[], int]) -> int:
+def run_with_helm(command: str, args: Namespace, action: Callable[[], int]) -> int:
     """Runs a command that needs Helm's library, and turns its errors into a message and an exit code."""
     if find_spec("helm_python") is None:
         print_stderr(command, f"this needs Helm's library. To install it, run: {install_command('component')}")
         return 2
-    return report_errors(command, action)
+
+    def run_action() -> int:
+        try:
+            return action()
+        except CommandError as error:
+            raise CommandError(for_cluster(error.message, args)) from None
+
+    return report_errors(command, run_action)
 
 
 def requested_charts(args: Namespace) -> tuple[OperatorChart, ...]:
@@ -104,13 +115,16 @@ def _install(args: Namespace, choices: Choices) -> int:
         if args.operator == "component"
         else read_offered_key(args.client_id_file, args.client_secret_file, os.environ)
     )
-    request = Request(requested_charts(args), choices, args.namespace or "", key, args.timeout.total_seconds())
+    request = Request(
+        requested_charts(args), choices, args.namespace or "", key, args.timeout.total_seconds(), args.force_conflicts
+    )
 
     async def install(cluster: ApiClient) -> int:
         targets = await Installer(cluster, Helm(cluster_access(args)), request, print_message).run()
         charts = [target.installation.chart for target in targets]
         print_message("Checking the installation")
         findings = await doctor.check_operators(cluster, [name for name, chart in CHARTS.items() if chart in charts])
+        findings = [doctor.for_selected_cluster(finding, args) for finding in findings]
         if not doctor.print_problems([finding for finding in findings if finding.topic != teams.TOPIC]):
             raise CommandError("a check failed. Apply the fix that it names, and run the command again")
         for chart in charts:
@@ -139,9 +153,9 @@ def _export(args: Namespace, choices: Choices) -> int:
     return 0
 
 
-def _as_sentences(findings: Iterable[Finding]) -> Iterator[str]:
-    for finding in findings:
-        yield f"{capitalize(finding.what)}. {capitalize(finding.fix)}".strip()
+def _as_sentences(findings: Iterable[Finding]) -> Iterator[Message]:
+    for message in (finding.message for finding in findings):
+        yield message.with_cause(capitalize(message.cause) + "." * (not message.cause.endswith(".")))
 
 
 def _parse_namespace(text: str) -> str:

@@ -1,14 +1,13 @@
 """Checks the prerequisites before `install` writes anything."""
 
 import asyncio
-import re
 from collections.abc import Iterable, Sequence
 
 from hooks.cli.doctor.component_objects import find_sap_operators
 from hooks.cli.doctor.teams import GUIDE, TeamOption
 from hooks.cli.install import api
-from hooks.cli.install.charts import ARUBA
 from hooks.cli.install.installations import ChartInstallation
+from hooks.cli.shared.charts import ARUBA, parse_version
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.workloads import Workload, find_go_operators
@@ -108,9 +107,3 @@ def check_namespaces(allowed: Iterable[str], protected: set[str]) -> None:
             f"--restrict-to {unsafe[0]}: a Component in this Namespace could act as an operator or as Kubernetes "
             "itself. Choose another Namespace"
         )
-
-
-def parse_version(text: str) -> tuple[int, ...]:
-    """Returns the numbers at the start of a version, such as (1, 34, 3) for v1.34.3-gke.1."""
-    match = re.match(r"v?(\d+(?:\.\d+)*)", text)
-    return tuple(map(int, match[1].split("."))) if match else ()

@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from helm_python import Chart, Config, HelmError, HelmNotFoundError
 
-from hooks.cli.install.charts import OperatorChart
 from hooks.cli.install.helm_access import lend_access
 from hooks.cli.install.helm_process import HelmAction
+from hooks.cli.shared.charts import INSTALL_LABELS, OperatorChart
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.installation import PACKAGE
 from hooks.cli.shared.kubeconfigs import ClusterAccess
@@ -84,11 +84,14 @@ class Helm:
 
     async def install(self, chart: OperatorChart, name: str, namespace: str, values: Raw) -> None:
         """Installs a release. It may replace the history that `helm uninstall --keep-history` has left."""
-        options = {"namespace": namespace, "replace": True}
+        options = {"namespace": namespace, "replace": True, "labels": dict(INSTALL_LABELS)}
         await _run(self._access, HelmAction("install", name, namespace, options, str(chart.folder), values))
 
-    async def upgrade(self, chart: OperatorChart, name: str, namespace: str, values: Raw) -> None:
+    async def upgrade(
+        self, chart: OperatorChart, name: str, namespace: str, values: Raw, *, force_conflicts: bool
+    ) -> None:
         options = {"namespace": namespace, "reset_values": True, "max_history": MAX_HISTORY}
+        options |= {"labels": dict(INSTALL_LABELS), "force_conflicts": force_conflicts}
         await _run(self._access, HelmAction("upgrade", name, namespace, options, str(chart.folder), values))
 
     async def uninstall(self, name: str, namespace: str) -> None:
@@ -117,10 +120,13 @@ async def _run(access: ClusterAccess, action: HelmAction) -> None:
     done = await asyncio.to_thread(run_process)
     if done.returncode:
         cause = done.stdout.strip() or done.stderr.strip().rpartition("\n")[2] or f"exit code {done.returncode}"
-        raise CommandError(
-            f"cannot {action.verb} the Helm release {action.release}: {one_line(cause, 1500)}. "
-            "Fix the cause, and run the command again"
+        is_conflict = action.verb == "upgrade" and "Apply failed with" in cause  # Helm's library gives only a text
+        step = (
+            "To overwrite these fields, add --force-conflicts"
+            if is_conflict
+            else "Fix the cause, and run the command again"
         )
+        raise CommandError(f"cannot {action.verb} the Helm release {action.release}: {one_line(cause, 1500)}. {step}")
 
 
 def has_webhooks(release: Release) -> bool:

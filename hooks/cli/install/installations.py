@@ -6,20 +6,21 @@ Namespaces would let any user plant a release, whose values the administrator wo
 
 import gzip
 import json
-from base64 import b64decode, b64encode
+from base64 import b64encode
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from hooks.cli.install import api
-from hooks.cli.install.charts import OperatorChart
 from hooks.cli.install.helm import Helm, Release, has_webhooks
+from hooks.cli.shared.charts import OperatorChart
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup.detection import decode_release, release_of
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import FLUX_RELEASE
 
 ABANDONED_AFTER = timedelta(minutes=5)
 """Helm's default timeout. A release that is pending for longer belongs to a process that was killed."""
-_FLUX_LABEL = "helm.toolkit.fluxcd.io/name"
 
 
 class ChartInstallation(NamedTuple):
@@ -57,8 +58,8 @@ async def find_installation(cluster: ApiClient, helm: Helm, chart: OperatorChart
     """Returns the state of an operator. `namespace` is the user's choice for a new installation, or empty."""
     controller = await api.read(cluster, f"{METACONTROLLER_API}/compositecontrollers/{chart.main_kind}")
     crd = await api.read(cluster, f"{CRD_API}/customresourcedefinitions/{chart.main_kind}")
-    owner = _release_of(controller) or _release_of(crd) or (chart.release, namespace or chart.namespace)
-    found = ChartInstallation(chart, *owner, has_crds=crd is not None, owns_crds=_release_of(crd) == owner)
+    owner = release_of(controller) or release_of(crd) or (chart.release, namespace or chart.namespace)
+    found = ChartInstallation(chart, *owner, has_crds=crd is not None, owns_crds=release_of(crd) == owner)
     release = await helm.read(*owner)
     if foreign := _find_other_manager(found, controller, release):
         return found._replace(foreign=foreign)
@@ -92,19 +93,12 @@ async def unlock_release(cluster: ApiClient, installation: ChartInstallation, re
             f"another Helm operation on the release {installation.name} is running, or was killed. "
             f"Run the command again when it has finished, or in {remaining:.0f} seconds"
         )
-    record = json.loads(gzip.decompress(b64decode(b64decode(stored["data"]["release"]))))
+    record = decode_release(stored)
     record["info"] |= {"status": "failed", "description": "The operation was interrupted"}
     data = api.secret(namespace, name, {"release": b64encode(gzip.compress(json.dumps(record).encode()))})["data"]
     metadata = {"resourceVersion": meta(stored)["resourceVersion"], "labels": {"status": "failed"}}
     # If this fails, Helm refuses the upgrade with its own message.
     await cluster.patch(api.secret_path(namespace, name), {"metadata": metadata, "data": data}, api.MANAGER)
-
-
-def _release_of(item: Raw | None) -> tuple[str, str] | None:
-    name, namespace = (
-        dig(item, "metadata", "annotations", f"meta.helm.sh/release-{key}") for key in ("name", "namespace")
-    )
-    return (name, namespace) if name and namespace else None
 
 
 def _find_other_manager(found: ChartInstallation, controller: Raw | None, release: Release | None) -> str:
@@ -114,7 +108,7 @@ def _find_other_manager(found: ChartInstallation, controller: Raw | None, releas
             f"the {title} conflicts with the Helm release {found.namespace}/{found.name} of another chart "
             f"({release.chart}). To switch from that operator, follow {found.chart.migration_guide}"
         )
-    if helm_release := dig(controller, "metadata", "labels", _FLUX_LABEL):
+    if helm_release := dig(controller, "metadata", "labels", FLUX_RELEASE[1]):
         return f"Flux manages the {title}: change its HelmRelease {helm_release} instead"
     if controller and not release:
         return f"the {title} was installed without a Helm release: change it with the tool that installed it"

@@ -11,7 +11,6 @@ from hooks.aruba.credentials.credential import Credential
 from hooks.cli.doctor.memory import estimate_memory
 from hooks.cli.install import api, metacontroller, team_namespaces
 from hooks.cli.install.api_key import choose_key, from_secret, to_secret
-from hooks.cli.install.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
 from hooks.cli.install.helm import Helm, chart_metadata, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation, save_values, unlock_release
@@ -30,8 +29,10 @@ from hooks.cli.install.values import (
     split_choices,
     with_closed,
 )
+from hooks.cli.shared.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup import find_workload_setup
 from hooks.cli.shared.workloads import Workload, list_workloads
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -46,6 +47,7 @@ class Request(NamedTuple):
     namespace: str
     api_key: Credential | None
     timeout: float
+    force_conflicts: bool = False
 
 
 class PlannedInstallation(NamedTuple):
@@ -157,7 +159,8 @@ class Installer:
         owner = next((other for other in others if has_metacontroller(other.values)), None)
         existing = None if owner else await metacontroller.find_metacontroller(self._cluster, workloads)
         if existing:
-            metacontroller.check_usable(existing)
+            setup = await find_workload_setup(self._cluster, existing, target.installation.chart)
+            metacontroller.check_usable(existing, setup)
             self._report(f"The {target.installation.chart.title} uses the existing Metacontroller ({existing})")
         if target.installation.release:
             return values
@@ -223,7 +226,7 @@ class Installer:
             self._report(f"  The values pin its image to {pin}. To use the image of this version, pass --registry.")
         if release:
             await unlock_release(self._cluster, installation, release)
-            await self._helm.upgrade(chart, name, namespace, values)
+            await self._helm.upgrade(chart, name, namespace, values, force_conflicts=self._request.force_conflicts)
         else:
             await self._helm.install(chart, name, namespace, values)
         await api.delete_secret(self._cluster, namespace, installation.values_secret)

@@ -6,7 +6,6 @@ from hooks.cli.doctor.component_settings import serves_components
 from hooks.cli.doctor.finding import Finding
 from hooks.cli.doctor.settings_sources import read_environment
 from hooks.cli.doctor.teams import TeamSetup, describe_teams
-from hooks.cli.install.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.install.checks import check_namespaces
 from hooks.cli.install.helm import effective_values, metacontroller_crds, render_chart
 from hooks.cli.install.values import (
@@ -18,8 +17,10 @@ from hooks.cli.install.values import (
     shared_metacontroller,
     with_closed,
 )
+from hooks.cli.shared.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import merge_values
@@ -99,7 +100,16 @@ def _describe_teams(objects: list[Raw], *, has_cloud_kinds: bool) -> list[Findin
         return []
     is_cluster_wide = any("*" in rule.get("resources", ()) for item in objects for rule in item.get("rules") or ())
     account = (operator.namespace, operator.account)
-    return describe_teams(TeamSetup(settings, account, is_cluster_wide, objects, has_cloud_kinds))
+    return describe_teams(
+        TeamSetup(
+            settings,
+            account,
+            is_cluster_wide,
+            objects,
+            has_cloud_kinds,
+            OperatorSetup(COMPONENT, InstallMethod.RENDERED),
+        )
+    )
 
 
 def _for_gitops(item: Raw) -> Raw:

@@ -1,14 +1,14 @@
 """Finds the Metacontroller of a cluster, and checks that it can serve the operators."""
 
 from hooks.cli.doctor.finding import Level
-from hooks.cli.doctor.metacontroller import check_metacontroller, is_metacontroller
+from hooks.cli.doctor.metacontroller import GUIDE, MIN_VERSION, apply_crds, check_running, is_metacontroller
 from hooks.cli.install import api
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.text import list_first
 
-GUIDE = "docs/reference/installation.md#use-your-own-metacontroller"
 _CONTROLLERS = "compositecontrollers.metacontroller.k8s.io"
 
 
@@ -30,11 +30,11 @@ async def find_metacontroller(cluster: ApiClient, workloads: list[Workload]) -> 
     return None
 
 
-def check_usable(workload: Workload) -> None:
+def check_usable(workload: Workload, setup: OperatorSetup) -> None:
     """Raises `CommandError` if a Metacontroller that the charts did not install cannot serve the operators."""
-    [finding], _ = check_metacontroller([workload])
+    finding = check_running(workload, setup)
     if finding.level is Level.FAIL:
-        raise CommandError(f"{finding.what}. Fix that first ({finding.fix}), and run the command again")
+        raise CommandError(finding._replace(what=f"{finding.what}. Fix that first").message)
     words = [str(word) for item in workload.containers for word in (*item.get("command", ()), *item.get("args", ()))]
     if any(word.lstrip("-").startswith("target-label-selector") and not word.endswith("=") for word in words):
         raise CommandError(
@@ -50,11 +50,7 @@ async def check_crd(cluster: ApiClient) -> None:
     for field in ("spec", "hooks", "sync", "webhook"):
         schema = dig(schema, "properties", field)
     if dig(schema, "properties") and not dig(schema, "properties", "authorization"):
-        raise CommandError(
-            f"the CRD {_CONTROLLERS} is older than Metacontroller 4.17.2. Apply the file "
-            "manifests/production/metacontroller-crds-v1.yaml of that release with `kubectl apply --server-side`, "
-            "and run the command again"
-        )
+        raise CommandError(f"the CRD {_CONTROLLERS} is older than Metacontroller {MIN_VERSION}", apply_crds())
 
 
 async def check_none_is_hidden(cluster: ApiClient) -> None:

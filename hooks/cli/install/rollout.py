@@ -5,8 +5,10 @@ from collections.abc import Callable
 from hooks.cli.install import api
 from hooks.cli.shared.cluster import ApiClient, dig, meta
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup.steps import describe_pods, read_log
 from hooks.cli.shared.workloads import Workload
 from hooks.cli.why.pod import PULL_ERRORS, blocks_workload, find_problem
+from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.kube.transport import path_of
@@ -25,38 +27,40 @@ async def wait_for_rollout(
     reported: dict[str, str] = {}
     while True:
         states = await _read_states(cluster, release, namespace)
-        for workload, (_, text) in states.items():
-            if reported.get(workload) != text:
-                report(f"  {workload}: {text}")
-                reported[workload] = text
+        for workload, (_, message) in states.items():
+            if reported.get(workload) != message.cause:
+                report(f"  {workload}: {message.cause}")
+                reported[workload] = message.cause
         waiting = {workload: state for workload, state in states.items() if state[0]}
         if not waiting:
             return
-        failed = [f"{workload}: {text}" for workload, (reason, text) in waiting.items() if reason in FAILURES]
+        failed = [workload for workload, (reason, _) in waiting.items() if reason in FAILURES]
         now = cluster.clock.monotonic()
         healthy_at = healthy_at if failed else now
-        if failed and (now - healthy_at >= FAILURE_GRACE or now - started >= timeout):
-            raise CommandError(f"{failed[0].rstrip('.')}. Fix the cause, and run the command again")
-        if now - started >= timeout:
-            workload, (_, text) = next(iter(waiting.items()))
-            raise CommandError(
-                f"{workload} is not ready within --timeout: {text}. See `kubectl -n {namespace} describe pods`, or run "
-                "the command again to continue waiting"
+        if now - healthy_at >= FAILURE_GRACE or now - started >= timeout:
+            workload = next(iter(failed or waiting))
+            message = waiting[workload][1]
+            state = message.cause.rstrip(".")
+            cause = (
+                f"{workload}: {state}. Fix the cause, and run the command again"
+                if failed
+                else f"{workload} is not ready within --timeout: {state}. Run the command again to continue waiting"
             )
+            raise CommandError(message.with_cause(cause))
         await cluster.clock.sleep(POLL_INTERVAL)
 
 
-def describe_rollout(workload: Workload, pods: list[Raw]) -> tuple[str, str]:
-    """Returns the reason why a workload is not rolled out, which is empty if it is, and a text about its state."""
+def describe_rollout(workload: Workload, pods: list[Raw]) -> tuple[str, Message]:
+    """Returns the reason why a workload is not rolled out, which is empty if it is, and its state."""
     status, wanted = workload.raw.get("status") or {}, workload.replicas
     counts = {status.get(key, 0) for key in ("replicas", "updatedReplicas", "readyReplicas")}
     if status.get("observedGeneration", 0) < meta(workload.raw)["generation"]:
-        return "Progressing", "starting"
+        return "Progressing", Message("starting")
     if counts == {wanted}:
-        return "", "ready"
+        return "", Message("ready")
     refusal = conditions_by_type(status.get("conditions")).get("ReplicaFailure", {})
     if refusal.get("status") == "True":
-        return "FailedCreate", f"its Pods are refused: {refusal.get('message')}"
+        return "FailedCreate", Message(f"its Pods are refused: {refusal.get('message')}")
     # A Pod of an earlier attempt may still fail with the image that has now been corrected.
     current = [
         pod
@@ -67,14 +71,16 @@ def describe_rollout(workload: Workload, pods: list[Raw]) -> tuple[str, str]:
     for pod in current:
         problem = find_problem(pod)
         if blocks_workload(pod, job=False) and problem.reason in (*FAILURES, "Unschedulable"):
-            log = f"For its log, run: kubectl -n {workload.namespace} logs {meta(pod)['name']} {problem.log_flags}"
-            advice = problem.advice or ("" if problem.log_flags is None else log)
-            return problem.reason, f"{problem.text.rstrip('.')}. {advice}".strip()
+            has_log = problem.log_flags is not None
+            log = read_log(workload, meta(pod)["name"], previous=problem.reason == "CrashLoopBackOff")
+            cause = f"{problem.text.rstrip('.')}. {problem.advice}".strip()
+            return problem.reason, Message(cause, (log if has_log else describe_pods(workload),))
     ready = sum(not blocks_workload(pod, job=False) for pod in current)
-    return "Progressing", f"{min(ready, dig(status, 'updatedReplicas') or 0)} of {wanted} new Pods are ready"
+    state = f"{min(ready, dig(status, 'updatedReplicas') or 0)} of {wanted} new Pods are ready"
+    return "Progressing", Message(state, (describe_pods(workload),))
 
 
-async def _read_states(cluster: ApiClient, release: str, namespace: str) -> dict[str, tuple[str, str]]:
+async def _read_states(cluster: ApiClient, release: str, namespace: str) -> dict[str, tuple[str, Message]]:
     selector = f"app.kubernetes.io/instance={release}"
     workloads = [
         Workload(kind, item)

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from hooks.cli.doctor.memory import HEADROOM, MemoryEstimate
 from hooks.cli.doctor.teams import TEAM_OPTIONS, TeamOption
-from hooks.cli.install.charts import API_KEY_SECRET, ARUBA, CHARTS, COMPONENT, DEPLOYER, OperatorChart
+from hooks.cli.shared.charts import API_KEY_SECRET, ARUBA, CHARTS, COMPONENT, DEPLOYER, OperatorChart
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw

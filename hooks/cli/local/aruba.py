@@ -8,12 +8,12 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.manifests.admission import admission_warnings, warning_rules
-from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.names import operator_names
 from hooks.aruba.operator import METRICS_PREFIX, assemble
 from hooks.aruba.settings import Settings
+from hooks.cli.local.remedies import ORPHAN_BY_POLICY
 from hooks.cli.local.stack import (
     LocalOptions,
     install_operator,
@@ -22,16 +22,14 @@ from hooks.cli.local.stack import (
     open_cluster,
     serve_app,
 )
+from hooks.common.advice import Message
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import clients
 from hooks.fakes.aruba_cloud import ADMIN_PATH, Simulator, load_timings, token_path
 from hooks.server import assembly
 
 ADMIN_VARIABLE = "SIMULATOR_ADMIN"
-NO_ORPHANS = (
-    "--cascade=orphan would not keep what belongs to it: to keep all cloud resources, set "
-    f"{DELETE_POLICY}=orphan on it, and delete it without --cascade=orphan"
-)
+NO_ORPHANS = Message("--cascade=orphan would not keep what belongs to it", (ORPHAN_BY_POLICY.advise(),))
 
 
 @asynccontextmanager
@@ -53,7 +51,7 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
             clock,
             name="aruba-hooks-local",
             group=GROUP,
-            no_orphans=NO_ORPHANS,
+            no_orphans=str(NO_ORPHANS),
             warn=partial(admission_warnings, warning_rules(discover())),
         )
         variables = _without_earlier_session(environ)

@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import json
 import os
-import shlex
 import sys
 from argparse import ArgumentParser, Namespace
 from datetime import timedelta
@@ -28,9 +27,11 @@ from hooks.cli.probe.needs import NeedChecker
 from hooks.cli.probe.optional_trials import TRIALS
 from hooks.cli.probe.options import MONTHLY_TRIAL, OPTION_BY_KIND, ProbeScope
 from hooks.cli.probe.read_only import probe_project
+from hooks.cli.probe.remedies import CLEAN_UP
 from hooks.cli.probe.session import ProbeSession
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.formatting import print_stderr
+from hooks.common.advice import Message
 from hooks.common.clock import Clock, SystemClock
 from hooks.common.http import AsyncClient, clients
 from hooks.common.parsing.errors import InvalidFileError
@@ -213,7 +214,10 @@ async def _clean_up_journal(account: AccountReader, file: Path, settings: Settin
 
 def _warn_of_leftovers(args: Namespace) -> None:
     if not args.cleanup and args.journal.exists():
-        _log(f"billed resources may be left. Run: aruba-hooks probe --cleanup {shlex.quote(str(args.journal))}")
+        sources = {"--tenant": args.tenant, "--config-dir": args.config_dir, "--secret-dir": args.secret_dir}
+        flags = tuple(word for flag, value in sources.items() if value for word in (flag, str(value)))
+        advice = CLEAN_UP.advise(journal=args.journal, flags=flags)
+        print_stderr("probe", Message("billed resources may be left", (advice,)))
 
 
 def _log(text: str) -> None:

@@ -17,9 +17,12 @@ from hooks.cli.probe.data_loss import check_kept
 from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, rejection_of
 from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork
+from hooks.cli.shared.cluster import dig
 from hooks.common.http import AsyncClient, HTTPError
 from hooks.common.http.errors import describe_connection_error
 from hooks.common.kube_types.objects import Raw
+from hooks.common.parsing.documents import read_map
+from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.times import format_time
 from hooks.kube.config import client_for
 from hooks.kube.kubeconfig import KubeconfigError, RestConfig, parse_untrusted
@@ -170,6 +173,14 @@ async def _download_kubeconfig(session: ProbeSession, kaas: CreatedResource) -> 
     return text
 
 
+def _has_plugin(kubeconfig: str) -> bool:
+    try:
+        users = read_map("kubeconfig", kubeconfig).get("users")
+    except InvalidFileError:
+        return False
+    return isinstance(users, list) and any(dig(user, "user", "exec") for user in users)
+
+
 def _probe_login(session: ProbeSession, kubeconfig: str) -> RestConfig | None:
     """Parses the kubeconfig as the Component operator does, and records the type and lifetime of its login."""
     if not kubeconfig:
@@ -178,7 +189,7 @@ def _probe_login(session: ProbeSession, kubeconfig: str) -> RestConfig | None:
         access = parse_untrusted(kubeconfig)
     except KubeconfigError as error:
         session.log(str(error))
-        session.findings.record("kubeconfig-login", "exec" if "'exec'" in str(error) else "not usable")
+        session.findings.record("kubeconfig-login", "exec" if _has_plugin(kubeconfig) else "not usable")
         return None
     session.findings.record("kubeconfig-login", "" if access.token or access.certificate else "no login")
     if (end := login_expiry(access)) is not None:

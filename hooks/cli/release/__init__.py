@@ -13,18 +13,15 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.release.active_operators import ActiveOperator, find_active_operators
-from hooks.cli.release.metadata import ReleaseTarget, release_object
+from hooks.cli.release.active_operators import ActiveOperator, explain_stop, find_active_operators
+from hooks.cli.release.metadata import ReleaseResult, ReleaseTarget, release_object
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, meta, with_cluster
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.formatting import print_message, print_stderr
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.transport import path_of
 
-PREAMBLE = """\
-This command never calls the cloud: the cloud resources of these objects are not changed.
-Stop the operator first, or it restores the finalizers: kubectl delete compositecontroller {names}
-(this deletes no object and no resource; kubectl apply -k metacontroller starts the operator again).
-"""
+PREAMBLE = "This command never calls the cloud: the cloud resources of these objects are not changed.\n"
 
 EXAMPLES = """
 %(prog)s vpc shop-net -n shop          # shows the changes
@@ -50,24 +47,29 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Returns 0, 1 if some object was not released, 2 for invalid arguments or an unusable kubeconfig."""
-    catalog = discover()
     try:
-        kinds = _resolve_kinds(catalog, args.kind)
+        kinds = _resolve_kinds(discover(), args.kind)
         paths = _parse_names(kinds, args)
     except ValueError as error:
         print_stderr("release", str(error))
         return 2
 
-    async def release_all(cluster: ApiClient) -> int:
-        selected = kinds if args.kind else list(await cluster.served_kinds(catalog))
-        print(PREAMBLE.format(names=" ".join(f"{kind.names.plural}.{GROUP}" for kind in selected)))
-        names = list(dict.fromkeys((namespace or cluster.namespace, name) for namespace, name in paths))
-        results = [await _release_kind(cluster, kind, names, args) for kind in selected]
-        count, refused = sum(result[0] for result in results), [name for result in results for name in result[1]]
-        print(_format_summary(count, refused, args.yes))
-        return 1 if refused else 0
+    return with_cluster("release", args, lambda cluster: release_all(cluster, kinds, paths, args))
 
-    return with_cluster("release", args, release_all)
+
+async def release_all(cluster: ApiClient, kinds: list[Kind], paths: list[tuple[str, str]], args: Namespace) -> int:
+    selected = kinds if args.kind else list(await cluster.served_kinds(discover()))
+    print(PREAMBLE)
+    names = list(dict.fromkeys((namespace or cluster.namespace, name) for namespace, name in paths))
+    results: dict[str, ReleaseResult] = {}
+    for kind in selected:
+        results |= await _release_kind(cluster, kind, names, args)
+    refused = [name for name, result in results.items() if not result.succeeded]
+    print(_format_summary(len(results), refused, args.yes))
+    if stop := explain_stop(operator for result in results.values() for operator in result.obstacles):
+        cause = f"Stop the operator first, or use --force. {stop.cause}".strip()
+        print_message(for_cluster(stop.with_cause(cause), args))
+    return 1 if refused else 0
 
 
 def _resolve_kinds(catalog: Catalog, kind_name: str | None) -> list[Kind]:
@@ -103,34 +105,32 @@ def _parse_names(kinds: list[Kind], args: Namespace) -> list[tuple[str, str]]:
 
 async def _release_kind(
     cluster: ApiClient, kind: Kind, paths: list[tuple[str, str]], args: Namespace
-) -> tuple[int, list[str]]:
-    """Returns the number of objects that were shown, and the names of those that were not released."""
+) -> dict[str, ReleaseResult]:
+    """Prints and returns the result for each object, by its name."""
     if args.all:
         listed = await cluster.list_items(path_of(ARUBA_API, kind.names.plural, args.namespace))
         if isinstance(listed, KubeFailure):
             print(f"{kind}: {listed.text}")
-            return 0, [f"every {kind}"]
+            return {f"every {kind}": ReleaseResult(False, listed.text)}
         paths = [(str(meta(item)["namespace"]), str(meta(item)["name"])) for item in listed or ()]
     if not paths:
-        return 0, []
+        return {}
     operators = await find_active_operators(cluster, kind)
-    refused = []
-    for namespace, name in paths:
-        if not await _release_and_print(cluster, kind, (namespace, name), operators, args):
-            refused.append(f"{kind} {namespace}/{name}")
-    return len(paths), refused
+    return {
+        f"{kind} {'/'.join(path)}": await _release_and_print(cluster, kind, path, operators, args) for path in paths
+    }
 
 
 async def _release_and_print(
     cluster: ApiClient, kind: Kind, namespaced_name: tuple[str, str], operators: list[ActiveOperator], args: Namespace
-) -> bool:
+) -> ReleaseResult:
     path = path_of(ARUBA_API, kind.names.plural, *namespaced_name)
     target = ReleaseTarget(kind, path, () if args.force else tuple(operators))
     report = await release_object(cluster, target, apply=args.yes)
     print(f"{kind} {'/'.join(namespaced_name)}: {report.text}")
     for line in report.lines:
         print(f"  {line}")
-    return report.succeeded
+    return report
 
 
 def _format_summary(count: int, refused: list[str], applied: bool) -> str:

@@ -1,20 +1,41 @@
 """Finds the operators that would manage an object again after its release. Used by `release`."""
 
+from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
+from hooks.cli.release import remedies
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
 from hooks.cli.shared.cluster_guard import SESSION_ANNOTATION
+from hooks.cli.shared.setup import Step
+from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import find_go_operators, list_workloads
+from hooks.common.advice import Message, Subject, Tool
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import capitalize
 
 
 class ActiveOperator(NamedTuple):
     """An active operator, and how to stop it."""
 
     name: str
-    stop_hint: str
+    stop: Step = ""
+    controller: Subject | None = None
+    """Instead of `stop`: one command deletes the CompositeControllers of all kinds."""
+
+
+def explain_stop(operators: Iterable[ActiveOperator]) -> Message:
+    """Returns how to stop these operators."""
+    listed = list(operators)
+    steps = list(dict.fromkeys(operator.stop for operator in listed if operator.stop))
+    if controllers := {item.controller.key.name: item.controller.applier for item in listed if item.controller}:
+        # Helm applies them again only at an upgrade, but a HelmRelease of Flux may correct drift.
+        places = dict.fromkeys(item.manifests for item in controllers.values() if item.tool is not Tool.HAND)
+        source = f"make sure that nothing applies {' or '.join(places)} meanwhile" if places else ""
+        steps.append(remedies.STOP_CONTROLLERS.advise(names=tuple(controllers), source=source))
+    texts = (capitalize(step) for step in steps if isinstance(step, str))
+    return Message(". ".join(texts), tuple(step for step in steps if not isinstance(step, str)))
 
 
 async def find_active_operators(cluster: ApiClient, kind: Kind) -> list[ActiveOperator]:
@@ -27,12 +48,10 @@ async def _find_controllers(cluster: ApiClient, kind: Kind) -> list[ActiveOperat
     found = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
     if isinstance(found, KubeFailure):
         unknown = f"a possible CompositeController (lookup failed: {found.text})"
-        return [ActiveOperator(unknown, "make sure that none exists for this kind")]
+        return [ActiveOperator(unknown, "make sure that no CompositeController exists for the kind")]
     matching = [item for item in found or () if _is_parent_kind(kind, dig(item, "spec", "parentResource"))]
-    names = [str(meta(item).get("name", "")) for item in matching]
-    return [
-        ActiveOperator(f"CompositeController {item}", f"kubectl delete compositecontroller {item}") for item in names
-    ]
+    subjects = [Subject.of("", "CompositeController", meta(item)) for item in matching]
+    return [ActiveOperator(str(subject.key), controller=subject) for subject in subjects]
 
 
 def _is_parent_kind(kind: Kind, parent: Any) -> bool:
@@ -51,6 +70,13 @@ async def _find_local_mode(cluster: ApiClient, kind: Kind) -> list[ActiveOperato
 async def _find_go_operators(cluster: ApiClient) -> list[ActiveOperator]:
     found = await list_workloads(cluster)
     if isinstance(found, KubeFailure):
-        return [ActiveOperator(f"a possible Go operator (lookup failed: {found.text})", "make sure that none runs")]
+        return [
+            ActiveOperator(
+                f"a possible Go operator (lookup failed: {found.text})", "make sure that the Go operator is stopped"
+            )
+        ]
     running = [workload for workload in find_go_operators(found or []) if workload.replicas]
-    return [ActiveOperator(f"the Go operator ({workload})", workload.stop_command) for workload in running]
+    return [
+        ActiveOperator(f"the Go operator ({workload})", scale(workload, 0, "To stop the Go operator"))
+        for workload in running
+    ]

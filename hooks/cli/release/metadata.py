@@ -50,6 +50,8 @@ class ReleaseResult(NamedTuple):
     succeeded: bool
     text: str
     lines: tuple[str, ...] = ()
+    obstacles: tuple[ActiveOperator, ...] = ()
+    """The operators because of which it was refused."""
 
 
 def read_metadata(kind: Kind, item: Raw) -> OperatorMetadata:
@@ -96,7 +98,7 @@ async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, app
     if not lines:
         return ReleaseResult(True, f"nothing to remove; {_describe_effect(metadata)}")
     if target.operators and not metadata.completes_deletion:
-        return ReleaseResult(False, _refusal_message(target.operators[0]), lines)
+        return ReleaseResult(False, _refusal_message(target.operators[0]), lines, target.operators)
     if not apply:
         message = f"would be released; {_describe_effect(metadata)}{_in_flight_warning(target)}"
         return ReleaseResult(True, message, lines)
@@ -108,7 +110,7 @@ async def _try_release(cluster: ApiClient, target: ReleaseTarget, item: Raw, app
 
 def _refusal_message(operator: ActiveOperator) -> str:
     """Explains a refusal. The operator would restore the metadata, or delete the resource of a terminating object."""
-    return f"refused, because {operator.name} would immediately manage it again: {operator.stop_hint}, or use --force"
+    return f"refused, because {operator.name} would immediately manage it again"
 
 
 def _in_flight_warning(target: ReleaseTarget) -> str:

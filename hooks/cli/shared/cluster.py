@@ -21,7 +21,7 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.shared.formatting import print_stderr
-from hooks.cli.shared.kubeconfigs import ClusterAccess, resolve_access
+from hooks.cli.shared.kubeconfigs import AccessError, ClusterAccess, resolve_access
 from hooks.cli.shared.progress import ProgressLine
 from hooks.common.clock import Clock, SystemClock
 from hooks.common.deadline import Deadline
@@ -206,7 +206,7 @@ def with_cluster(command: str, args: Namespace, action: Callable[[ApiClient], Aw
         code = asyncio.run(run_action())
         sys.stdout.flush()
     except (KubeconfigError, InvalidURL) as error:
-        print_stderr(command, str(error))
+        print_stderr(command, error.message if isinstance(error, AccessError) else str(error))
         return 2
     except BrokenPipeError:  # the reader of a pipe, such as head, closed it
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())

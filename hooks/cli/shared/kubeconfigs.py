@@ -7,6 +7,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from hooks.cli.shared.credential_plugin import CredentialPlugin, PluginTransport
+from hooks.cli.shared.remedies import START_LOCAL, START_PROXY
+from hooks.common.advice import Advice, Message
 from hooks.common.clock import Clock
 from hooks.common.http import URL, AsyncClient
 from hooks.common.http.proxies import ProxyAddress, go_proxy_variable, parse_proxy
@@ -25,6 +27,14 @@ from hooks.kube.kubeconfig import (
     read_bearer_token,
     to_rest_config,
 )
+
+
+class AccessError(KubeconfigError):
+    """A `KubeconfigError` with advice."""
+
+    def __init__(self, message: Message) -> None:
+        self.message = message
+        super().__init__(str(message))
 
 
 class ClusterAccess(NamedTuple):
@@ -65,20 +75,21 @@ def resolve_access(
         namespace = file.read_text("utf-8").strip() if file.is_file() else "default"
         return ClusterAccess(config._replace(proxy=_find_proxy(config, {}, environ)), namespace)
     if not files:
-        raise KubeconfigError(_describe_missing(context, environ))
+        raise AccessError(_describe_missing(context, environ))
     selected = find_entry(merged, "context", name, label)
     cluster = find_entry(merged, "cluster", selected.get("cluster"), label)
     user = find_entry(merged, "user", selected["user"], label) if selected.get("user") else {}
-    config, plugin = _read_context(cluster, user, label, environ, clock)
+    flags = (*(("--kubeconfig", str(explicit)) if explicit else ()), "--context", name)
+    config, plugin = _read_context(cluster, user, label, environ, clock, START_PROXY.advise(flags=flags))
     return ClusterAccess(config, str(selected.get("namespace") or "default"), plugin)
 
 
-def _describe_missing(context: str, environ: Mapping[str, str]) -> str:
+def _describe_missing(context: str, environ: Mapping[str, str]) -> Message:
     if listed := environ.get("KUBECONFIG"):
-        return f"KUBECONFIG={listed} names no file that exists: correct it, or pass --kubeconfig FILE"
+        return Message(f"KUBECONFIG={listed} names no file that exists: correct it, or pass --kubeconfig FILE")
     if context:
-        return f"--context {context} needs a kubeconfig, but there is none: pass --kubeconfig FILE"
-    return "there is no kubeconfig: pass --kubeconfig FILE, or start a cluster with: aruba-hooks local"
+        return Message(f"--context {context} needs a kubeconfig, but there is none: pass --kubeconfig FILE")
+    return Message("there is no kubeconfig: pass --kubeconfig FILE", (START_LOCAL.advise(),))
 
 
 def merge_kubeconfigs(files: Sequence[Path]) -> Raw:
@@ -107,7 +118,7 @@ def _resolve_paths(part: Raw, folder: Path) -> None:
 
 
 def _read_context(
-    cluster: Raw, user: Raw, file: Path, environ: Mapping[str, str], clock: Clock
+    cluster: Raw, user: Raw, file: Path, environ: Mapping[str, str], clock: Clock, proxy: Advice
 ) -> tuple[RestConfig, CredentialPlugin | None]:
     server = str(cluster.get("server") or "")
     server = f"http://{server}" if server and "://" not in server else server  # as in kubectl, even with a CA
@@ -117,10 +128,8 @@ def _read_context(
     if not server.lower().startswith("https://"):
         user = {}  # kubectl sends no credentials without TLS
     if user.get("auth-provider"):
-        raise KubeconfigError(
-            f"{file}: 'auth-provider' is not supported: use an exec plugin such as kubelogin, "
-            "or run `kubectl proxy` and pass a kubeconfig with its URL"
-        )
+        cause = f"{file}: 'auth-provider' is not supported: use an exec plugin such as kubelogin"
+        raise AccessError(Message(cause, (proxy,)))
     config = to_rest_config(cluster, user, file)
     _check_token_file(config.token)
     username, password = (str(user.get(field) or "") for field in ("username", "password"))

@@ -17,6 +17,8 @@ from typing import IO
 
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.kubeconfigs import find_kubeconfigs
+from hooks.cli.shared.remedies import START_LOCAL
+from hooks.common.advice import Message
 
 Variables = Mapping[str, str]
 """The environment that leads a command to a local cluster and its simulated cloud."""
@@ -59,22 +61,22 @@ def find_running(state: Path) -> Variables | None:
         return None
 
 
-def select_cluster(args: Namespace, environ: MutableMapping[str, str]) -> str:
+def select_cluster(args: Namespace, environ: MutableMapping[str, str]) -> Message:
     """Points `environ` at the local cluster, with `--local` or if nothing else is configured. Returns any error."""
     if args.local and (args.kubeconfig or args.context):
-        return "--local cannot be combined with --kubeconfig or --context: remove one of them"
+        return Message("--local cannot be combined with --kubeconfig or --context: remove one of them")
     if not args.local and (args.kubeconfig or args.context or environ.get("KUBECONFIG")):
-        return ""
+        return Message()
     variables = find_running(default_state_dir(environ))
     if variables is None:
-        return "--local: no local cluster is running. Start it with: aruba-hooks local" if args.local else ""
+        return Message("--local: no local cluster is running", (START_LOCAL.advise(),)) if args.local else Message()
     if not args.local and _is_configured(args, environ):
         print_stderr(args.command, "note: using your own configuration. For the local cluster, add --local")
-        return ""
+        return Message()
     if not args.local:
         print_stderr(args.command, "note: there is no kubeconfig, so the local cluster is used")
     environ.update(variables)
-    return ""
+    return Message()
 
 
 def _is_configured(args: Namespace, environ: Mapping[str, str]) -> bool:

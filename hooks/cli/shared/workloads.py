@@ -2,13 +2,13 @@
 
 from typing import NamedTuple
 
-from hooks.cli.shared.cluster import ApiClient, dig, path_name
+from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.common.advice import Subject
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
 GO_LABEL, GO_IMAGE = ("control-plane", "controller-manager"), "arubacloud-resource-operator"
 """Pod label and image of the Go operator's Deployment."""
-GO_HELM_STOP_ARGS = "<its chart> --version <as installed> --reuse-values --set controller.replicas=0"
 
 
 class Workload(NamedTuple):
@@ -61,18 +61,12 @@ class Workload(NamedTuple):
         return replicas if isinstance(replicas, int) else 0
 
     @property
-    def scale_command(self) -> str:
-        """The scale command without the number of replicas."""
-        return f"kubectl -n {self.namespace} scale {self.kind.lower()} {self.name} --replicas="
+    def is_running(self) -> bool:
+        return bool(self.replicas and self.ready_replicas)
 
     @property
-    def stop_command(self) -> str:
-        """Stops the Go operator permanently: the next upgrade of its Helm release would revert `kubectl scale`."""
-        release = dig(self.raw, "metadata", "annotations", "meta.helm.sh/release-name")
-        if not isinstance(release, str):
-            return f"{self.scale_command}0"
-        command = f"helm -n {self.namespace} upgrade {release} {GO_HELM_STOP_ARGS}"
-        return f"{command} (otherwise the next upgrade of this release starts it again)"
+    def subject(self) -> Subject:
+        return Subject.of("", self.kind, meta(self.raw))
 
     def __str__(self) -> str:
         return f"{self.kind} {self.namespaced_name}"

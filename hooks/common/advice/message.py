@@ -12,7 +12,7 @@ from hooks.common.text import one_line
 MAX_MESSAGE_LENGTH = 4096
 MIN_CAUSE_LENGTH = 1024
 """The part of a message that advice cannot take."""
-_SHELL_OPERATORS = ("|", "&&")
+SHELL_OPERATORS = ("|", "&&")
 
 
 class ObjectName(NamedTuple):
@@ -41,7 +41,7 @@ class Advice(NamedTuple):
     @property
     def command_line(self) -> str:
         """The command, quoted for a shell."""
-        return " ".join(word if word in _SHELL_OPERATORS else quote(word) for word in self.command)
+        return " ".join(word if word in SHELL_OPERATORS else quote(word) for word in self.command)
 
     def __str__(self) -> str:
         return f"{self.action} `{self.command_line}`" if self.command else self.action

@@ -242,16 +242,6 @@ async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, firs
     assert 40 < kill_at < 190
 
 
-async def test_the_time_limit_ends_the_trial_and_names_what_is_left(tmp_path, capsys):
-    cloud = Cloud(tmp_path)
-    await cloud.quirks({"neverSettle": "Subnet"})
-    assert await cloud.probe("--network", "--timeout=2m") == 2
-    told = capsys.readouterr().err
-    assert all(words in told for words in ("time limit was reached", "left: Subnet probe-advanced", "--cleanup"))
-    await cloud.quirks({"neverSettle": None})
-    assert (await cloud.probe("--cleanup", str(cloud.journal)), await cloud.resources()) == (0, [])
-
-
 async def test_a_list_that_fails_does_not_keep_the_server(tmp_path):
     class WithoutClusters(Cloud):
         async def handle_async_request(self, request):

@@ -66,7 +66,7 @@ def test_release_accepts_every_name_and_needs_yes(local: Local, capsys: pytest.C
     local.kubectl("wait", "--for=create", f"{COMPOSITES}/vpcs.arubacloud.com", "--timeout=90s")
     assert main(["release", "--all", "--yes"]) == 1
     shown = capsys.readouterr().out
-    assert "kubectl delete compositecontroller backups.arubacloud.com blockstorages.arubacloud.com " in shown
+    assert "kubectl delete compositecontroller vpcs.arubacloud.com`" in shown
     assert "refused, because CompositeController vpcs.arubacloud.com" in shown
     assert finalizers(local)
     assert main(["doctor"]) == 0

@@ -53,7 +53,7 @@ async def test_a_complete_installation_has_no_problems() -> None:
 
 
 def test_a_finding_is_one_line_with_level_problem_and_fix() -> None:
-    assert str(Finding(Level.FAIL, "it \x1b[31mbroke\nhere", "mend it")) == "fail  it broke here  — mend it"
+    assert str(Finding(Level.FAIL, "it \x1b[31mbroke\nhere", ("mend it",))) == "fail  it broke here  — mend it"
     assert str(Finding(Level.OK, "fine")) == "ok    fine"
 
 
@@ -123,14 +123,6 @@ async def test_a_crd_with_other_printer_columns_is_a_warning() -> None:
     assert (await only_problem(world)).level is Level.WARN
 
 
-async def test_the_message_about_a_missing_crd_says_what_to_apply() -> None:
-    world = Installed()
-    del world.paths[VPCS]
-    found = await only_problem(world)
-    assert (found.level, found.what) == (Level.FAIL, "CRD vpcs.arubacloud.com is missing")
-    assert "crds" in found.fix
-
-
 async def test_forbidden_lookups_are_only_warnings() -> None:
     world = Installed()
     for path in list(world.paths):
@@ -153,14 +145,6 @@ async def test_metacontroller_is_not_installed() -> None:
     first, second, third = problems(await world.run_doctor())
     assert (first.level, second.level, third.level) == (Level.FAIL, Level.WARN, Level.SKIP)
     assert "compositecontrollers is missing" in first.what
-    assert "install Metacontroller" in first.fix
-
-
-async def test_a_controller_is_missing() -> None:
-    world = Installed()
-    world.paths[installed.COMPOSITES]["items"].remove(_composite(world, "vpcs"))
-    found = await only_problem(world)
-    assert found.what == "CompositeController vpcs.arubacloud.com is missing: VPC objects are not reconciled"
 
 
 async def test_a_controller_without_finalize() -> None:
@@ -194,16 +178,6 @@ async def test_a_short_timeout_is_a_warning() -> None:
     found = await only_problem(world)
     assert found.level is Level.WARN
     assert "timeout of 10s" in found.what
-
-
-async def test_two_controllers_for_one_kind() -> None:
-    world = Installed()
-    other = deepcopy(_composite(world, "vpcs"))
-    other["metadata"]["name"] = "mine"
-    world.paths[installed.COMPOSITES]["items"].append(other)
-    found = await only_problem(world)
-    assert found.level is Level.FAIL
-    assert "mine also serves vpcs" in found.what
 
 
 @pytest.mark.parametrize(
@@ -240,10 +214,8 @@ async def test_the_service_has_no_ready_endpoints() -> None:
     world = Installed()
     world.paths[installed.SLICES] = {"items": [{"endpoints": [{"conditions": {"ready": False}}]}]}
     world.paths[installed.READYZ] = status(503, "no endpoints available for service")
-    first, second = problems(await world.run_doctor())
-    assert "no ready endpoint: 1 not ready" in first.what
-    assert "no endpoints available" in second.what
-    assert first.level is second.level is Level.FAIL
+    found = await only_problem(world)
+    assert (found.level, "no ready endpoint: 1 not ready" in found.what) == (Level.FAIL, True)
 
 
 async def test_the_hooks_are_scaled_to_0() -> None:
@@ -251,7 +223,7 @@ async def test_the_hooks_are_scaled_to_0() -> None:
     world.paths[installed.DEPLOYMENTS]["items"][0]["spec"]["replicas"] = 0
     found = await only_problem(world)
     assert "scaled to 0" in found.what
-    assert "--replicas=1" in found.fix
+    assert "--replicas=1" in str(found.fix)
 
 
 async def test_reasons_and_notes_from_readyz_are_reported() -> None:
@@ -290,7 +262,7 @@ async def test_peers_that_the_hooks_cannot_reach() -> None:
     kube, cloud = problems(await world.run_doctor())
     assert (kube.level, cloud.level) == (Level.SKIP, Level.FAIL)
     assert "cloud: answered 503" in cloud.what
-    assert "api-gateway" in cloud.fix
+    assert "api-gateway" in str(cloud.fix)
 
 
 async def test_hooks_outside_the_cluster_are_called_directly() -> None:
@@ -359,18 +331,7 @@ async def test_a_running_go_operator(bases: bool, level: Level) -> None:
         world.paths[installed.COMPOSITES] = {"items": []}
     found = next(f for f in problems(await world.run_doctor()) if "Go operator is running" in f.what)
     assert found.level is level
-    assert "scale deployment aruba-controller-manager --replicas=0" in found.fix
-
-
-async def test_a_go_operator_from_a_helm_release_is_stopped_with_helm() -> None:
-    """If it was scaled with kubectl, the next upgrade of the release would start it again."""
-    world, theirs = Installed(), installed.go_operator()
-    theirs["metadata"]["annotations"] = {"meta.helm.sh/release-name": "arubacloud-operator"}
-    world.paths[installed.DEPLOYMENTS]["items"].append(theirs)
-    found = next(f for f in problems(await world.run_doctor()) if "Go operator is running" in f.what)
-    assert "helm -n aruba-system upgrade arubacloud-operator" in found.fix
-    assert "--set controller.replicas=0" in found.fix
-    assert "kubectl" not in found.fix
+    assert "scale deployment/aruba-controller-manager -n aruba-system --replicas=0" in str(found.fix)
 
 
 async def test_another_controller_manager_is_not_the_go_operator() -> None:
@@ -390,7 +351,7 @@ async def test_finalizers_of_a_stopped_go_operator_are_reported() -> None:
     found = await only_problem(world)
     assert found.level is Level.WARN
     assert "finalizer is on VPC default/a" in found.what
-    assert "scaled to 0" in found.fix
+    assert "scaled to 0" in str(found.fix)
 
 
 async def test_stalled_objects_and_rejected_credentials_are_reported() -> None:

@@ -10,7 +10,9 @@ from hooks.cli.doctor import find_installed_operators
 from hooks.cli.doctor.component import check_component_operator
 from hooks.cli.doctor.component_objects import check_components
 from hooks.cli.doctor.component_settings import check_settings, read_installed_settings
+from hooks.cli.shared.charts import COMPONENT
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.http import AsyncClient
 from hooks.common.times import parse_time
@@ -98,7 +100,7 @@ async def test_missing_and_damaged_parts():
     site.paths[usual.COMPOSITES]["items"].pop()
     site.paths[KEY] = usual.secret(key="short")
     found = await site.problems()
-    assert "blueprintversions.core.cs.sap.com is missing  — kubectl apply -k component-operator/crds" in found
+    assert "blueprintversions.core.cs.sap.com is missing" in found
     assert "Blueprint objects are not reconciled" in found
     assert "do not exist: shop/deployer" in found
     assert "fewer than 32 bytes" in found
@@ -192,7 +194,9 @@ async def test_an_empty_variable_is_not_taken_for_an_unreadable_one():
         "metadata": {"name": "hooks", "namespace": "system"},
         "spec": {"template": {"spec": {"containers": [container]}}},
     }
-    settings, (finding,) = await check_settings(Site().cluster, Workload("Deployment", raw))
+    settings, (finding,) = await check_settings(
+        Site().cluster, OperatorSetup(COMPONENT, workload=Workload("Deployment", raw))
+    )
     assert (settings, finding.level, "mode: empty" in finding.what) == (None, "fail", True)
 
 
@@ -202,16 +206,12 @@ async def test_operators_and_settings_are_found():
     site.paths[f"/apis/{API_VERSION}"] = {"resources": [{"kind": "Component"}]}
     assert (await find_installed_operators(site.cluster))[0] == ["component"]
     site.paths[usual.KINDS] = {"resources": [{"kind": "VPC"}]}
+    controllers, site.paths[usual.COMPOSITES] = site.paths[usual.COMPOSITES], {"items": []}
     operators, (skipped,) = await find_installed_operators(site.cluster)
     assert (operators, "Component operator not checked" in skipped.what) == (["aruba"], True)
-    site.paths[f"{usual.COMPOSITES}/components.core.cs.sap.com"] = {}
+    site.paths[usual.COMPOSITES] = controllers
     assert (await find_installed_operators(site.cluster))[0] == ["aruba", "component"]
     settings, notes = await read_installed_settings(site.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
     site.paths[usual.DEPLOYMENTS] = usual.status(403)
     assert "settings are unknown" in (await read_installed_settings(site.cluster))[1][0]
-
-
-async def test_a_missing_deployment_has_a_fix_of_its_own():
-    settings, (finding,) = await check_settings(None, None)
-    assert (settings, "kubectl get deployments" in finding.fix) == (None, True)

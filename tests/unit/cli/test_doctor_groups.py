@@ -19,10 +19,10 @@ async def test_a_group_is_checked_like_the_other_kinds() -> None:
     world = installed("containers", "containers")
     assert problems(await world.run_doctor()) == []
     world.may = lambda spec: "hooks" not in spec["user"] or spec["resourceAttributes"]["resource"] != "kaases"
-    assert "-k metacontroller/containers" in (await only_problem(world)).fix
+    assert "kaases" in (await only_problem(world)).what
     world = installed("containers", "containers")
     del world.paths[f"{DEFINITIONS}/kaases.arubacloud.com"]
-    assert "-k crds/containers" in (await only_problem(world)).fix
+    assert "--kind-groups containers" in str(await only_problem(world))
 
 
 async def test_controllers_and_setting_must_agree() -> None:
@@ -49,7 +49,6 @@ async def test_it_says_what_the_default_reference_policy_allows() -> None:
     world = installed("", "")
     [finding] = [finding for finding in await world.run_doctor() if "reference-policy" in finding.what]
     assert (finding.level, "peer with their VPCs" in str(finding)) == ("ok", True)
-    assert str(finding).endswith("(docs/operate/teams-cloud.md)")
     granted = [{"name": "ARUBA_REFERENCE_POLICY", "value": "granted"}]
     world.paths[DEPLOYMENTS] = {"items": [hooks_deployment(env=granted)]}
     assert [finding for finding in await world.run_doctor() if "reference-policy" in finding.what] == []

@@ -3,6 +3,8 @@
 import pytest
 
 from hooks.cli.doctor.memory import SAMPLE_SIZE, check_memory
+from hooks.cli.shared.charts import ARUBA
+from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure
 from tests.unit.cli.installed import engine
@@ -44,19 +46,19 @@ def metacontroller(limit):
 )
 async def test_the_estimate_is_compared_with_the_limit(limit, level, text):
     cluster = Cluster()
-    finding = await check_memory(cluster, metacontroller(limit))
+    finding = await check_memory(cluster, metacontroller(limit), OperatorSetup(ARUBA))
     assert "about 1,400 MiB at a start, mostly to cache the cluster's 10,000 secrets" in finding.what
-    assert (finding.level, text in finding.what, "limit to 3Gi" in finding.fix) == (level, True, level == "warn")
+    assert (finding.level, text in finding.what, "to 3Gi" in str(finding.fix)) == (level, True, level == "warn")
     assert cluster.reads == SAMPLE_SIZE + 1
 
 
 @pytest.mark.parametrize(("controller", "limit"), [({"spec": {"parentResource": {}}}, "1Gi"), (WITH_TOKEN, None)])
 async def test_no_secret_is_read_without_a_reference_to_one_or_without_a_limit(controller, limit):
     cluster = Cluster(controller | {"spec": controller["spec"] | {"resources": [{"resource": "in/valid"}]}})
-    assert (await check_memory(cluster, metacontroller(limit))).level == "ok"
+    assert (await check_memory(cluster, metacontroller(limit), OperatorSetup(ARUBA))).level == "ok"
     assert cluster.reads == 0
 
 
 async def test_secrets_that_cannot_be_read_do_not_count_as_empty():
-    finding = await check_memory(Cluster(failure=KubeFailure("forbidden")), metacontroller("2Gi"))
+    finding = await check_memory(Cluster(failure=KubeFailure("forbidden")), metacontroller("2Gi"), OperatorSetup(ARUBA))
     assert (finding.level, finding.what) == ("warn", "Metacontroller's memory not checked: forbidden")

@@ -6,6 +6,8 @@ import pytest
 
 from hooks.cli.doctor.finding import Finding, Level
 from hooks.cli.doctor.rate_limits import KindLoad, check_limits, parse_flags
+from hooks.cli.shared.charts import ARUBA
+from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from tests.unit.cli import installed
 from tests.unit.cli.installed import Installed
@@ -19,7 +21,11 @@ def engine(*args: str) -> Workload:
 
 def check(args: tuple[str, ...], objects: int, period: float | None = 300.0) -> list[Finding]:
     """Checks the flags for this number of objects of three kinds."""
-    return check_limits(engine(*args), {kind: KindLoad(objects // 3, period) for kind in ("VPC", "Subnet", "KeyPair")})
+    return check_limits(
+        engine(*args),
+        {kind: KindLoad(objects // 3, period) for kind in ("VPC", "Subnet", "KeyPair")},
+        OperatorSetup(ARUBA, InstallMethod.RENDERED),
+    )
 
 
 def rate(qps: float, burst: int) -> tuple[str, ...]:
@@ -77,9 +83,10 @@ def test_flags_are_compared_with_the_number_of_objects(
     ],
 )
 def test_the_recommended_flags_are_sufficient(args: tuple[str, ...], objects: int, flags: str) -> None:
-    found = check(args, objects)[0]
-    assert found.fix == f"set {flags}"
-    again = check((*args, *(word for item in check(args, objects) for word in item.fix.split()[1:])), objects)
+    fix = str(check(("--zap-log-level", "4", *args), objects)[0].fix)
+    advised = fix.partition("metacontroller.args={")[2].partition("}")[0].split(",")
+    assert (advised[:2], set(flags.split()) <= set(advised)) == (["--zap-log-level", "4"], True)
+    again = check(tuple(advised), objects)
     assert [finding.level for finding in again] == [Level.OK], again
 
 
@@ -161,4 +168,4 @@ async def test_a_closed_metrics_port_of_ready_pods_is_only_a_warning() -> None:
     world.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
     world.paths[METRICS_READYZ] = installed.status(503, "error trying to reach service: i/o timeout")
     (found,) = [f for f in await world.run_doctor() if f.level is not Level.OK]
-    assert (found.level, "metricsFrom" in found.fix) == (Level.WARN, True)
+    assert (found.level, "metricsFrom" in str(found.fix)) == (Level.WARN, True)

@@ -1,9 +1,12 @@
 """`doctor` and `install` say how far teams are separated, from what the cluster has."""
 
 from hooks.cli.doctor.teams import TeamSetup, describe_teams
+from hooks.cli.shared.charts import COMPONENT
+from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.component.settings import Settings
 
 OPERATOR = ("component-system", "hooks")
+EXPORTED = OperatorSetup(COMPONENT, InstallMethod.RENDERED)
 CLOSED = {"cross_namespace_sources": False, "cross_namespace_dependencies": False, "remote_clusters": False}
 
 
@@ -19,7 +22,7 @@ def team(namespace, role="admin"):
 
 def lines(objects, cluster_wide=False, **settings):
     chosen = Settings(**{"default_service_account": "deployer", "http_sources": (), **CLOSED, **settings})
-    return [str(item) for item in describe_teams(TeamSetup(chosen, OPERATOR, cluster_wide, objects, False))]
+    return [str(item) for item in describe_teams(TeamSetup(chosen, OPERATOR, cluster_wide, objects, False, EXPORTED))]
 
 
 def test_the_summary_has_the_namespaces_and_roles_that_are_bound():
@@ -37,7 +40,7 @@ def test_an_open_setting_is_a_warning_with_the_value_that_closes_it():
     _, closed, warning, *_ = lines(team("a"), http_sources=("any",), remote_clusters=True)
     assert closed.endswith("cannot read sources in other Namespaces or depend on Components in other Namespaces")
     assert warning.startswith("warn  Teams are not separated")
-    assert warning.endswith("--set 'options.httpSources={none},options.remoteClusters=false'")
+    assert "set options.httpSources={none} and options.remoteClusters=false for" in warning
 
 
 def test_every_way_to_bind_an_account_elsewhere_is_named():

@@ -8,6 +8,7 @@ import pytest
 
 from hooks.cli.finalizers import process_finalizers
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.formatting import print_message
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import API_VERSION, OWNER_ID, SAP_OPERATOR_NAME
@@ -58,7 +59,9 @@ class Api(AsyncBaseTransport):
 async def run(changes, *, remove=False):
     api = Api(changes)
     async with AsyncClient(transport=api, base_url="http://kube.test") as client:
-        return await process_finalizers(ApiClient(client, LoopClock()), remove=remove), api.patches
+        problem = await process_finalizers(ApiClient(client, LoopClock()), remove=remove)
+    print_message(problem)
+    return int(bool(problem)), api.patches
 
 
 async def test_it_names_the_objects_with_the_finalizer(capsys):

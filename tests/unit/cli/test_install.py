@@ -10,14 +10,15 @@ from hooks.aruba.credentials.credential import Credential
 from hooks.cli import uninstall
 from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
 from hooks.cli.install import api_key, metacontroller
-from hooks.cli.install.charts import ARUBA, COMPONENT
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
 from hooks.cli.install.helm import Release, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation
 from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
 from hooks.cli.install.values import Choices, choose_values, raise_memory
+from hooks.cli.shared.charts import ARUBA, COMPONENT
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure
 
@@ -242,7 +243,9 @@ async def test_a_workload_that_only_has_the_name_of_metacontroller_gets_no_permi
 
 async def test_metacontrollers_that_cannot_serve():
     with pytest.raises(CommandError, match="target-label-selector"):
-        metacontroller.check_usable(workload("metacontroller:v4.17.2", args=["--target-label-selector=a=b"]))
+        metacontroller.check_usable(
+            workload("metacontroller:v4.17.2", args=["--target-label-selector=a=b"]), OperatorSetup(ARUBA)
+        )
     with pytest.raises(CommandError, match="was not found"):
         await metacontroller.check_none_is_hidden(Cluster({"/decoratorcontrollers": [{"metadata": {"name": "a"}}]}))
     schema = {"properties": {"url": {}}}

@@ -21,7 +21,7 @@ def chosen(environ, **options):
     """Returns what is wrong, or the kubeconfig that the command then sees."""
     args = Namespace(**{"command": "tree", "local": False, "kubeconfig": None, "context": ""} | options)
     environ = dict(environ)
-    return select_cluster(args, environ) or environ.get("KUBECONFIG")
+    return str(select_cluster(args, environ)) or environ.get("KUBECONFIG")
 
 
 def test_the_local_cluster_counts_only_while_it_runs(tmp_path):

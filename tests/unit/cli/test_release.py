@@ -29,9 +29,7 @@ VPC = KINDS["VPC"]
 PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
 METACONTROLLER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
 GO = "vpc.arubacloud.com/finalizer"
-CONTROLLER = ActiveOperator(
-    "CompositeController vpcs.arubacloud.com", "kubectl delete compositecontroller vpcs.arubacloud.com"
-)
+CONTROLLER = ActiveOperator("CompositeController vpcs.arubacloud.com")
 
 
 @asynccontextmanager
@@ -114,7 +112,7 @@ async def test_an_object_that_remains_is_not_released_while_an_operator_runs(del
         before = await system.get("VPC", "net-a")
         report = await released(system, CONTROLLER)
         assert not report.succeeded
-        assert "kubectl delete compositecontroller vpcs.arubacloud.com, or use --force" in report.text
+        assert report.obstacles == (CONTROLLER,)
         assert await system.get("VPC", "net-a") == before
 
 

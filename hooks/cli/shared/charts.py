@@ -1,5 +1,6 @@
 """The chart of each operator, and the names that a new installation gets."""
 
+import re
 from pathlib import Path
 from types import MappingProxyType
 from typing import NamedTuple
@@ -8,8 +9,10 @@ from hooks.cli.shared.installation import data_root
 
 
 class OperatorChart(NamedTuple):
-    """What `install` and `uninstall` know about one operator."""
+    """What the commands know about the installation of one operator."""
 
+    operator: str
+    """The value of `--operator`."""
     title: str
     name: str
     """The name of the chart and of its image."""
@@ -28,6 +31,7 @@ class OperatorChart(NamedTuple):
 
 
 ARUBA = OperatorChart(
+    operator="aruba",
     title="Aruba operator",
     name="aruba-cloud-operator",
     release="aruba",
@@ -38,6 +42,7 @@ ARUBA = OperatorChart(
     migration_guide="docs/cloud/from-go-operator.md",
 )
 COMPONENT = OperatorChart(
+    operator="component",
     title="Component operator",
     name="component-operator",
     release="component-operator",
@@ -47,8 +52,16 @@ COMPONENT = OperatorChart(
     crd_switch="install",
     migration_guide="docs/apps/from-sap.md",
 )
-CHARTS = MappingProxyType({"aruba": ARUBA, "component": COMPONENT})
+CHARTS = MappingProxyType({chart.operator: chart for chart in (ARUBA, COMPONENT)})
 """By the value of `--operator`, in the order of installation."""
 API_KEY_SECRET = "aruba-operator-secret"  # noqa: S105 - the name of a Secret
 DEPLOYER = "deployer"
 """The ServiceAccount of Components in the restricted setup."""
+INSTALL_LABELS = MappingProxyType({"installed-by": "aruba-hooks"})
+"""The labels of a release that `install` has made or upgraded. Helm keeps them in later revisions."""
+
+
+def parse_version(text: str) -> tuple[int, ...]:
+    """Returns the numbers at the start of a version, such as (1, 34, 3) for v1.34.3-gke.1."""
+    match = re.match(r"v?(\d+(?:\.\d+)*)", text)
+    return tuple(map(int, match[1].split("."))) if match else ()

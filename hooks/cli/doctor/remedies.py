@@ -1,0 +1,30 @@
+"""The advice of `doctor` that does not depend on how the operator was installed. `shared.setup` has the rest."""
+
+from hooks.common.advice import Remedy
+
+EXPLAIN = Remedy("explain-stuck-object", "An object is stuck.", "For the cause", "kubectl {plugin} why {object}")
+DELETE_DUPLICATE = Remedy(
+    "delete-duplicate-controller",
+    "A kind has two controllers.",
+    "To delete the second controller",
+    "kubectl delete compositecontroller {name}",
+    first="{source}",
+)
+SUSPEND = Remedy(
+    "suspend-for-downgrade",
+    "An older version would run hooks.",
+    "To suspend it before the downgrade",
+    "kubectl component suspend {name} -n {namespace}",
+)
+ADD_QUOTA = Remedy(
+    "add-quota",
+    "A team has no quota.",
+    "To add one in {namespace}",
+    "kubectl create quota components -n {namespace} --hard={resource}=200",
+)
+RESTRICT = Remedy(
+    "restrict-components",
+    "Components are not restricted.",
+    "To allow Components only in {namespaces}, with no permissions outside their Namespace",
+    "aruba-hooks install --operator component {flags}",
+)

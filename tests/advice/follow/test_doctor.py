@@ -1,0 +1,179 @@
+"""Follows the advice of `doctor` for installations from manifests. tests/e2e has those that Helm or `install` makes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
+from functools import partial
+
+import pytest
+import yaml
+
+from hooks.cli import doctor
+from hooks.cli.doctor import remedies as own
+from hooks.cli.install.helm import metacontroller_crds
+from hooks.cli.shared.charts import ARUBA, CHARTS
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.setup import remedies
+from hooks.common.advice import Advice, Message, Remedy, Tool
+from hooks.common.clock import seeded_random
+from hooks.common.http import AsyncClient
+from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.loopback import Loopback
+from tests.advice.harness import Case, follow, parameters
+from tests.advice.scripted import Scripted
+from tests.advice.shell import run_line
+from tests.advice.sources import OVERLAYS, Chart, Kustomization, Source, definition, kustomize, put
+from tests.support.time import LoopClock
+from tests.unit.cli.installed import Installed
+
+HAND = (Tool.HAND,)
+GITOPS = (Tool.FLUX, Tool.ARGO_CD, Tool.COMPONENT)
+COMPONENTS = "components.core.cs.sap.com"
+Damage = str | Callable[[Source], Awaitable[None]]
+
+
+@asynccontextmanager
+async def damaged(
+    kind: type[Source], operator: str, damage: Damage, symptom: str, tool: Tool, values: tuple[str, ...] = ()
+) -> AsyncIterator[Scripted]:
+    """Installs an operator and damages it. The problem is each finding that has the words of `symptom`."""
+    api = KubernetesApi(LoopClock(), seeded_random(0))
+    async with (
+        AsyncClient(transport=Loopback({"kube.test": api.app}), base_url="http://kube.test") as kube,
+        AsyncClient(transport=Installed()) as elsewhere,
+    ):
+        source = kind(kube, tool, operator)
+        source.values = values
+        await _prepare(source)
+        await source.apply_again()
+        await (run_line(damage or "true", kube) if isinstance(damage, str) else damage(source))
+
+        async def message() -> Message:
+            found = doctor._check_operator(operator, ApiClient(kube, LoopClock()), elsewhere, "")
+            return Message.join([item.message async for item in found if re.search(symptom, item.what)])
+
+        async def run(line: str) -> None:
+            """The tests have no internet, so the chart's copy stands for Metacontroller's published CRDs."""
+            await run_line(
+                re.sub(r"https://\S+", str(ARUBA.folder / "charts/metacontroller/crds/kinds.yaml"), line), kube
+            )
+
+        async def take_other_steps(advice: Advice) -> None:
+            for step in (await message()).advice:
+                source.follow(step)
+                source.extra = [item for item in map(partial(_edit, step), source.extra) if item]
+                if step.command and step != advice:
+                    await run(step.command_line)
+
+        async def data() -> set[str]:
+            crds = (await kube.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions")).json()["items"]
+            return {crd["metadata"]["uid"] for crd in crds}
+
+        problem = Scripted(message, run, take_other_steps, source.apply_again, data)
+        problem.until = partial(problem.until, attempts=3)
+        yield problem
+    await api.aclose()
+
+
+async def _prepare(source: Source) -> None:
+    """Applies what the guides do before the operator itself."""
+    names = ("flux", CHARTS[source.operator].namespace)
+    await put(source.kube, *({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}} for name in names))
+    await put(source.kube, *metacontroller_crds(ARUBA), definition("helm.toolkit.fluxcd.io", "v2", "HelmRelease"))
+    release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease"}
+    await put(source.kube, release | {"metadata": {"name": "ops", "namespace": "flux"}})
+    if isinstance(source, Kustomization):
+        await put(source.kube, *kustomize(f"resources: [{OVERLAYS[source.operator][0]}]"))
+
+
+def _edit(advice: Advice, item: dict) -> dict | None:
+    """Makes the edit of another manifest in the source that a sentence asks for."""
+    if "remove it from" in advice.action:
+        return None
+    if "spec" in item and (found := re.search(r"StatefulSet engine/metacontroller the flags (.*?) in ", advice.action)):
+        item["spec"]["template"]["spec"]["containers"][0]["args"] = found[1].split()
+    return item
+
+
+def adding(text: str) -> Damage:
+    """Returns the damage of more manifests in the tool's source."""
+
+    async def add(source: Source) -> None:
+        source.extra, source.is_due = list(yaml.safe_load_all(text)), True
+        await source.apply_again()
+
+    return add
+
+
+async def disabled_group(source: Source) -> None:
+    await put(source.kube, *kustomize("resources: [crds/keys]"))
+    kms = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "KMS", "metadata": {"name": "a"}}
+    made = await source.kube.post(
+        "/apis/arubacloud.com/v1alpha1/namespaces/default/kmses",
+        json=kms | {"spec": {"projectReference": {"name": "a"}}},
+    )
+    assert made.is_success, made.text
+
+
+def row(remedy: Remedy, title: str, *problem: object, tools: tuple[Tool, ...] = HAND, **options: object) -> Case:
+    return Case(remedy, title, partial(damaged, *problem, **options), tools)
+
+
+NO_CONTROLLER = (f"kubectl delete compositecontroller {COMPONENTS}", "CompositeController .* is missing")
+NO_CRDS = ("kubectl delete crd vpcs.arubacloud.com subnets.arubacloud.com", "^CRD .* is missing")
+GROUP = (disabled_group, "the group keys (is disabled|has)|includes keys")
+SLOW = "requests per second to the"
+DUPLICATE = adding("""{apiVersion: metacontroller.k8s.io/v1alpha1, kind: CompositeController, metadata: {name: mine},
+  spec: {parentResource: {apiVersion: core.cs.sap.com/v1alpha1, resource: components}}}""")
+ENGINE = adding("""{apiVersion: v1, kind: Namespace, metadata: {name: engine}}
+---
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: metacontroller, namespace: engine},
+  spec: {selector: {matchLabels: {app: a}},
+    template: {metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: 'metacontroller:v4.17.2'}]}}}}""")
+NO_ENGINE_CRD = (
+    "kubectl delete crd compositecontrollers.metacontroller.k8s.io",
+    "Metacontroller's CRD|CompositeController .* is missing",
+)
+OBSERVE = "kubectl -n component-system set env deployment/component-operator-hooks COMPONENT_MODE=observe"
+MAIN = [
+    row(remedies.CHANGE_VALUES, "mode", Chart, "component", "", "mode is observe", tools=(*HAND, Tool.HELM, *GITOPS),
+        values=("options.mode=observe",)),
+    row(remedies.EDIT_MANIFESTS, "mode", Kustomization, "component", OBSERVE, "mode is observe", tools=HAND),
+    row(remedies.APPLY_AGAIN, "exported", Chart, "component", *NO_CONTROLLER, tools=(Tool.HAND, Tool.ARGO_CD)),
+    row(remedies.FORCE_HELM_RELEASE, "controller", Chart, "component", *NO_CONTROLLER, tools=(Tool.HELM,)),
+    row(remedies.APPLY_CRDS, "missing", Kustomization, "component", "kubectl delete crd blueprints.core.cs.sap.com",
+        "^CRD .* is missing"),
+    row(remedies.APPLY_METACONTROLLER_CRDS, "missing", Chart, "component", *NO_ENGINE_CRD),
+    row(own.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves", tools=(Tool.FLUX,)),
+]  # fmt: skip
+OTHERS = [
+    row(remedies.CHANGE_VALUES, "group", Chart, "aruba", *GROUP, tools=(Tool.HAND, Tool.FLUX)),
+    row(remedies.CHANGE_VALUES, "references", Chart, "aruba", "", "reference-policy is any"),
+    row(remedies.CHANGE_VALUES, "flags", Chart, "component", "", SLOW, values=("metacontroller.requestLimit=5",)),
+    row(remedies.CHANGE_VALUES, "memory", Chart, "component", "", "may not start",
+        values=("metacontroller.memoryLimit=32Mi",)),
+    row(remedies.CHANGE_VALUES, "version", Chart, "component", "", "too old",
+        values=("metacontroller.image.tag=v4.11.0",)),
+    row(remedies.EDIT_MANIFESTS, "mode", Kustomization, "component", OBSERVE, "mode is observe", tools=GITOPS),
+    row(remedies.EDIT_MANIFESTS, "group", Kustomization, "aruba", *GROUP),
+    row(remedies.EDIT_MANIFESTS, "references", Kustomization, "aruba", "", "reference-policy is any"),
+    row(remedies.EDIT_MANIFESTS, "flags", Kustomization, "component", ENGINE, SLOW, tools=(Tool.HAND, Tool.HELM)),
+    row(remedies.APPLY_AGAIN, "exported", Chart, "component", *NO_CONTROLLER, tools=(Tool.FLUX, Tool.COMPONENT)),
+    row(remedies.APPLY_AGAIN, "overlay", Kustomization, "component", *NO_CONTROLLER),
+    row(remedies.APPLY_AGAIN, "crds", Chart, "aruba", *NO_CRDS, tools=(Tool.FLUX,)),
+    row(own.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves"),
+]  # fmt: skip
+CASES = [*MAIN, *OTHERS]
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(MAIN))
+async def test_following_the_advice_ends_the_problem(case: Case, tool: Tool) -> None:
+    await follow(case, tool)
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(OTHERS))
+@pytest.mark.sample(2)
+async def test_following_the_other_advice_ends_the_problem(case: Case, tool: Tool) -> None:
+    await follow(case, tool)

@@ -1,0 +1,123 @@
+"""Follows the advice about local mode, with its real process."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import shlex
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from functools import partial
+from subprocess import PIPE, STDOUT
+from tempfile import TemporaryDirectory
+
+import pytest
+
+from hooks.aruba.model.annotations import DELETE_POLICY
+from hooks.cli.local.remedies import ORPHAN_BY_POLICY
+from hooks.cli.shared.remedies import START_LOCAL
+from hooks.cli.shared.setup.remedies import RESTART_LOCAL
+from hooks.common.advice import Advice, Message, Remedy, Tool
+from tests.advice.harness import Case, follow, parameters
+from tests.advice.scripted import Scripted, read_printed
+from tests.advice.shell import OUR_COMMAND
+from tests.process.local.command import KUBECTL
+from tests.process.local.test_local_command import PROJECT
+
+pytestmark = pytest.mark.real_time
+
+
+class Machine:
+    """A home folder without a kubeconfig."""
+
+    def __init__(self, home: str) -> None:
+        self.environ = {"HOME": home, "PATH": f"{KUBECTL.parent}:/usr/bin:/bin"}
+        self.local: asyncio.subprocess.Process | None = None
+
+    async def _start(self, line: str) -> asyncio.subprocess.Process:
+        script = f'env="$HOME/.local/state/aruba-hooks/local/env"; [ -f "$env" ] && source "$env"; {line}'
+        script = script if "aruba-hooks" not in line else line.replace("aruba-hooks", f"exec {OUR_COMMAND}")
+        return await asyncio.create_subprocess_exec("bash", "-c", script, env=self.environ, stdout=PIPE, stderr=STDOUT)
+
+    async def sh(self, line: str) -> str:
+        return (await (await self._start(line)).communicate())[0].decode()
+
+    async def restart(self, line: str = "aruba-hooks local --operator aruba") -> None:
+        await self.stop()
+        self.local = await self._start(line)
+        assert b" up" in await self.local.stdout.readline()
+
+    async def stop(self) -> None:
+        if self.local:
+            self.local.terminate()
+            await self.local.communicate()
+
+
+@asynccontextmanager
+async def diagnosed(remedy: Remedy, damage: str, _tool: Tool) -> AsyncIterator[Scripted]:
+    """Without a `damage`, local mode does not run yet."""
+    with TemporaryDirectory() as home:
+        machine, printed = Machine(home), []
+
+        async def message() -> Message:
+            printed[:] = printed or [await machine.sh("aruba-hooks doctor")]
+            return read_printed(printed[0], [remedy])
+
+        async def restart(advice: Advice) -> None:
+            await machine.restart(*filter(None, [advice.command_line]))
+            printed.clear()
+
+        async def is_healthy() -> bool:
+            return "Summary" in printed[0] and "fail" not in printed[0]
+
+        try:
+            if damage:
+                await machine.restart()
+                await machine.sh(damage)
+            yield Scripted(message, take_other_steps=restart, check=is_healthy)
+        finally:
+            await machine.stop()
+
+
+@asynccontextmanager
+async def orphaning(_tool: Tool) -> AsyncIterator[Scripted]:
+    with TemporaryDirectory() as home:
+        machine = Machine(home)
+
+        async def message() -> Message:
+            printed = await machine.sh("kubectl get project shop && kubectl delete project shop --cascade=orphan")
+            return read_printed(printed, [ORPHAN_BY_POLICY])
+
+        async def delete(_advice: Advice) -> None:
+            await machine.sh(f"kubectl annotate project shop {DELETE_POLICY}=orphan && kubectl delete project shop")
+
+        async def data() -> set[str]:
+            state = await machine.sh('curl -s "$SIMULATOR_ADMIN/state"')
+            return {item["id"] for item in json.loads(state)["resources"] if item.get("state") != "Deleted"}
+
+        try:
+            await machine.restart()
+            await machine.sh(
+                f"kubectl apply -f - <<< {shlex.quote(PROJECT)}; kubectl wait --for=condition=Ready project/shop"
+            )
+            yield Scripted(message, take_other_steps=delete, data=data)
+        finally:
+            await machine.stop()
+
+
+CASES = [
+    Case(START_LOCAL, "no kubeconfig", partial(diagnosed, START_LOCAL, "")),
+    Case(
+        RESTART_LOCAL,
+        "no CRD",
+        partial(diagnosed, RESTART_LOCAL, "kubectl delete crd vpcs.arubacloud.com"),
+        only_way=True,
+    ),
+    Case(ORPHAN_BY_POLICY, "project", orphaning),
+]
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(CASES))
+@pytest.mark.sample(1)
+async def test_following_the_advice_ends_the_problem(case: Case, tool: Tool) -> None:
+    await follow(case, tool)

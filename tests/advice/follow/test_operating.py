@@ -1,0 +1,139 @@
+"""Follows the advice of `release` and `probe`, and that of `doctor` about single objects."""
+
+from __future__ import annotations
+
+import io
+import shlex
+from argparse import ArgumentParser
+from collections.abc import AsyncIterator, Awaitable
+from contextlib import asynccontextmanager, redirect_stderr, redirect_stdout
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.names import operator_names
+from hooks.cli import release
+from hooks.cli.doctor import _read_older_crds
+from hooks.cli.doctor import remedies as doctor
+from hooks.cli.doctor.component_objects import check_components
+from hooks.cli.doctor.downgrade import check_downgrade
+from hooks.cli.install.helm import metacontroller_crds
+from hooks.cli.probe.remedies import CLEAN_UP
+from hooks.cli.release.remedies import STOP_CONTROLLERS
+from hooks.cli.shared.charts import ARUBA
+from hooks.cli.shared.cluster import ApiClient
+from hooks.common.advice import Message, Tool
+from hooks.component.manifests import crds
+from hooks.manifests import composite_controllers
+from tests.advice.harness import Case, follow, parameters
+from tests.advice.scripted import Scripted, read_printed
+from tests.advice.shell import run_line
+from tests.advice.sources import Source, put
+from tests.behaviour.commands.test_probe import Cloud
+from tests.support.component.runs import counted, hook_job
+from tests.support.component.user import config_map
+from tests.support.releases import released
+from tests.unit.cli.test_release import system_without_operator, vpc_with_traces
+
+CHART = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
+
+
+async def output_of(command: Awaitable[object]) -> str:
+    with redirect_stdout(io.StringIO()) as printed, redirect_stderr(printed):
+        await command
+    return printed.getvalue()
+
+
+@asynccontextmanager
+async def managed_object(tool: Tool) -> AsyncIterator[Scripted]:
+    async with system_without_operator() as system:
+        source = Source(system.kube, tool, "aruba")
+        source.extra = composite_controllers(operator_names(discover(())))
+        await put(system.kube, *metacontroller_crds(ARUBA))
+        await source.apply_again()
+        await system.apply(vpc_with_traces())
+        release.add_arguments(parser := ArgumentParser())
+        args, catalog = parser.parse_args(["vpc", "net-a", "--yes"]), discover()
+
+        async def message() -> Message:
+            cluster, names = ApiClient(system.kube, system.clock), [("default", "net-a")]
+            printed = await output_of(release.release_all(cluster, [catalog["VPC"]], names, args))
+            assert ("the Flux Kustomization flux/ops" in printed) == (tool is Tool.FLUX and "refused" in printed)
+            return read_printed(printed, [STOP_CONTROLLERS])
+
+        async def is_released() -> bool:
+            return not (await system.get("VPC", "net-a"))["metadata"].get("finalizers")
+
+        yield Scripted(message, lambda line: run_line(line, system.kube), check=is_released)
+
+
+@asynccontextmanager
+async def unfinished_probe(_tool: Tool) -> AsyncIterator[Scripted]:
+    with TemporaryDirectory() as folder:
+        cloud = Cloud(Path(folder))
+        await cloud.quirks({"neverSettle": "Subnet"})
+        printed = [await output_of(cloud.probe("--network", "--timeout=2m"))]
+        assert "time limit was reached" in printed[0]
+        assert "left: Subnet probe-advanced" in printed[0]
+        await cloud.quirks({"neverSettle": None})
+
+        async def message() -> Message:
+            return read_printed(printed[0], [CLEAN_UP])
+
+        async def run(line: str) -> None:
+            printed[0] = await output_of(cloud.probe(*shlex.split(line)[2:]))
+
+        async def is_empty() -> bool:
+            return not await cloud.resources()
+
+        yield Scripted(message, run, check=is_empty)
+
+
+@asynccontextmanager
+async def upgraded_chart(_tool: Tool) -> AsyncIterator[Scripted]:
+    with TemporaryDirectory() as folder:
+        # This release runs hooks as waves.
+        older = _read_older_crds(str(released("166ccbf", Path(folder), "component-operator/crds")))
+    async with counted() as (user, _):
+        await user.deploy_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
+        await user.until_ready()
+        await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
+        await user.until_ready(2)
+
+        async def message() -> Message:
+            found = check_downgrade(ApiClient(user.client, user.clock), crds(), older)
+            return Message.join([finding.message async for finding in found if finding.steps])
+
+        yield Scripted(message, lambda line: run_line(line, user.client))
+
+
+@asynccontextmanager
+async def stuck_component(_tool: Tool) -> AsyncIterator[Scripted]:
+    async with counted() as (user, _):
+        await user.deploy_files({"a.yaml": config_map("a").replace("ConfigMap", "ConfigMop")})
+        cluster = ApiClient(user.client, user.clock)
+
+        async def message() -> Message:
+            items = await cluster.list_items("/apis/core.cs.sap.com/v1alpha1/components")
+            return Message.join(finding.message for finding in check_components(items, cluster.now()) if finding.steps)
+
+        async def run(line: str) -> None:
+            assert "ConfigMop" in await output_of(run_line(line, user.client))
+            await user.deploy_files({"a.yaml": config_map("a")})
+
+        yield Scripted(message, run)
+
+
+CASES = [
+    Case(STOP_CONTROLLERS, "active", managed_object, (Tool.HAND, Tool.FLUX)),
+    Case(CLEAN_UP, "time limit", unfinished_probe),
+    Case(doctor.SUSPEND, "upgrade hook", upgraded_chart),
+    Case(doctor.EXPLAIN, "unknown kind", stuck_component),
+]
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(CASES))
+async def test_following_the_advice_ends_the_problem(case: Case, tool: Tool) -> None:
+    await follow(case, tool)

@@ -1,0 +1,51 @@
+"""A `Problem` that is made of functions, for commands whose problems have little in common."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+import shlex
+from collections.abc import Awaitable, Callable, Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from hooks.common.advice import Advice, Message, Remedy
+
+ATTEMPTS = 120
+
+
+async def _nothing(*_: object) -> set[str]:
+    return set()
+
+
+@dataclass
+class Scripted:
+    """The problem is solved when `message` is empty and `check` holds."""
+
+    message: Callable[[], Awaitable[Message]]
+    run: Callable[[str], Awaitable[Any]] = _nothing
+    take_other_steps: Callable[[Advice], Awaitable[Any]] = _nothing
+    apply_again: Callable[[], Awaitable[Any]] = _nothing
+    data: Callable[[], Awaitable[set[str]]] = _nothing
+    check: Callable[[], Awaitable[Any]] | None = None
+    edit_manifest = _nothing
+
+    async def is_solved(self) -> bool:
+        return not await self.message() and (self.check is None or bool(await self.check()))
+
+    async def until(self, condition: Callable[[], Awaitable[Any]], attempts: int = ATTEMPTS) -> None:
+        for _ in range(attempts):
+            if await condition():
+                return
+            await asyncio.sleep(0.5)
+        raise AssertionError(f"not reached: {await self.message()}")
+
+
+def read_printed(text: str, remedies: Iterable[Remedy]) -> Message:
+    """Returns the advice in the output of a command as a user reads it: a sentence, and the command that it quotes."""
+    advice = []
+    for remedy in remedies:
+        start = re.sub(r"\\\{\w+\\\}", "[^`\n]*?", re.escape(remedy.action))
+        if found := re.search(rf"({start}[^`\n]*) `([^`\n]+)`" if remedy.command else f"({start})()", text):
+            advice.append(Advice(remedy.name, found[1], tuple(shlex.split(found[2])), remedy.destroys_data))
+    return Message(text if advice else "", tuple(advice))

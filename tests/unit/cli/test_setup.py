@@ -1,0 +1,118 @@
+"""The steps suit the way of installing, and `doctor` names each cause once. tests/advice follows the steps."""
+
+import gzip
+import json
+from argparse import Namespace
+from base64 import b64encode
+
+import pytest
+
+from hooks import __version__
+from hooks.cli.doctor.finding import Level, fail
+from hooks.cli.shared.charts import ARUBA, INSTALL_LABELS
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.cluster_flags import with_cluster_flags
+from hooks.cli.shared.setup import OperatorSetup, find_setup
+from hooks.common.http import AsyncClient
+from tests.support.time import LoopClock
+from tests.unit.cli import installed as usual
+from tests.unit.cli.test_doctor import only_problem, problems
+
+SECRETS = "/api/v1/namespaces/ops/secrets"
+RELEASE = {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}
+
+
+def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
+    world = usual.Installed()
+    own = {"app.kubernetes.io/part-of": ARUBA.name, "app.kubernetes.io/version": version, "helm.sh/chart": "a"}
+    for item in world.paths[usual.COMPOSITES]["items"]:
+        item["metadata"] |= {"annotations": RELEASE, "labels": own}
+    packed = gzip.compress(json.dumps({"chart": {"metadata": {"name": chart}}, **record}).encode())
+    secret = {"metadata": {"labels": dict(labels)}, "data": {"release": b64encode(b64encode(packed)).decode()}}
+    world.paths[SECRETS] = {"items": [secret]}
+    return world
+
+
+async def group_steps(world):
+    async with AsyncClient(transport=world, base_url="http://kube.test") as client:
+        return ". ".join(map(str, (await find_setup(ApiClient(client, LoopClock()), ARUBA)).enable_group("keys")))
+
+
+@pytest.mark.parametrize(
+    ("release", "words"),
+    [
+        ({"labels": INSTALL_LABELS}, "`aruba-hooks install --operator aruba --force-conflicts --set enableGroups.keys"),
+        ({}, "-n ops --reset-then-reuse-values --set enableGroups.keys=true`"),  # Helm 3 has no --force-conflicts
+        ({"apply_method": "ssa"}, "--reset-then-reuse-values --force-conflicts --set"),
+        ({"config": {"crds": {"enabled": False}}}, "To install its CRDs first, run `aruba-hooks manifests crds"),
+        ({"version": "0.0.1"}, f"and upgrade the operator from 0.0.1 to {__version__}, run `helm upgrade cloud "),
+    ],
+)
+async def test_the_step_for_a_helm_release(release, words):
+    assert words in await group_steps(with_release(**release))
+
+
+@pytest.mark.parametrize("release", [{"chart": "umbrella"}, {"version": "99.0.0"}, {}])
+async def test_no_command_replaces_a_parent_chart_a_newer_chart_or_one_that_cannot_be_read(release):
+    world = with_release(**release)
+    if not release:
+        world.paths[SECRETS] = usual.status(403)
+    assert "helm upgrade" not in await group_steps(world)
+
+
+async def test_a_deployment_that_any_user_could_create_does_not_choose_the_release():
+    world = usual.Installed()
+    world.paths[SECRETS] = with_release().paths[SECRETS]
+    labels = {"app.kubernetes.io/part-of": ARUBA.name}
+    world.paths[usual.STATEFULSETS]["items"] = [engine := usual.engine("v4.11.0")]
+    engine["metadata"] |= {"annotations": RELEASE, "labels": labels}
+    engine["spec"]["template"]["metadata"]["labels"] |= labels
+    assert "helm upgrade" not in str(await only_problem(world))
+
+
+@pytest.mark.parametrize(("owner", "flags"), [({"annotations": RELEASE}, ""), ({}, " --set aruba.crds.enabled=false")])
+async def test_crds_without_an_operator_are_one_finding(owner, flags):
+    world = usual.Installed()
+    world.paths |= {usual.COMPOSITES: {"items": []}, usual.DEPLOYMENTS: {"items": []}}
+    world.paths[usual.DEFINITIONS] = {"items": [{"metadata": {"name": ARUBA.main_kind, **owner}}]}
+    (found,) = await world.run_doctor()
+    assert found.level is Level.FAIL
+    assert str(found).endswith(f"run `aruba-hooks install --operator aruba{flags}`")
+    world.paths[usual.COMPOSITES] = usual.status(403)
+    assert "not installed" not in str(await world.run_doctor())
+
+
+async def test_one_cause_is_reported_once():
+    world = usual.Installed()
+    for name in ("vpcs", "subnets"):
+        del world.paths[f"{usual.DEFINITIONS}/{name}.arubacloud.com"]
+    world.paths[usual.DEPLOYMENTS]["items"][0]["status"] = {}
+    world.paths |= {usual.SLICES: {"items": []}, usual.READYZ: usual.status(503)}
+    waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
+    world.paths[f"{usual.KINDS}/projects"] = {"items": [{"metadata": waiting}]}
+    crds, pods = problems(await world.run_doctor())
+    assert crds.what.endswith("subnets.arubacloud.com is missing. The same fix applies to 1 more: vpcs.arubacloud.com")
+    assert "Pods are not ready" in pods.what
+
+
+async def test_logs_are_read_where_each_part_runs():
+    world = usual.Installed()
+    waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
+    world.paths[f"{usual.KINDS}/projects"] = {"items": [{"metadata": waiting}]}
+    assert [advice.command_line for advice in (await only_problem(world)).fix.advice] == [
+        "kubectl logs deployment/aruba-cloud-operator-hooks -n aruba-system --tail=50",
+        "kubectl logs statefulset/metacontroller -n metacontroller --tail=50",
+        "kubectl rollout restart statefulset/metacontroller -n metacontroller",
+    ]
+
+
+def test_on_a_terminal_the_command_has_its_own_line_and_the_selected_context(capsys, monkeypatch):
+    monkeypatch.setattr("sys.stdout.isatty", lambda: True)
+    monkeypatch.setenv("COLUMNS", "60")
+    advice = OperatorSetup(ARUBA).reinstall_crds("To install them")
+    fail(
+        "CRD a is missing", with_cluster_flags(advice, Namespace(local=False, kubeconfig=None, context="prod"))
+    ).print()
+    command = "aruba-hooks manifests crds --operator aruba | kubectl apply --server-side --force-conflicts -f -"
+    lines = capsys.readouterr().out.splitlines()
+    assert lines[1:] == ["      To install them, run:", f"        {command} --context prod"]
