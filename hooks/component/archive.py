@@ -165,10 +165,7 @@ def _collect_files(entries: list[_Entry]) -> Generator[None, None, Files]:
         elif files.get(path, content) == content or (in_chart and _replaces(in_chart, files[path], content)):
             files[path] = content
         else:
-            raise _ArchiveError(
-                f"{path!r} is in the archive twice, with different content: remove one of them. If it is part of a "
-                "subchart, run `helm dependency update`, and package the chart again"
-            )
+            raise _ArchiveError(f"{path!r} is in the archive twice, with different content: remove one of them")
         yield
     if conflict := find_path_conflict([*files, *folders], files):
         raise _ArchiveError(f"{conflict[0]!r} is in the archive as a file and a folder: remove one of them")

@@ -31,6 +31,10 @@ class KubeconfigError(Exception):
     """The configuration does not lead to an API server; the text says why and what to do."""
 
 
+class KubeconfigTooLarge(KubeconfigError):
+    """The kubeconfig of a user could be expensive to parse."""
+
+
 class Impersonation(NamedTuple):
     """The fields `as`, `as-uid`, `as-groups` and `as-user-extra` of a kubeconfig."""
 
@@ -76,9 +80,8 @@ def parse_untrusted(text: str) -> RestConfig:
     """Reads the kubeconfig of a user, which must not name files of this machine. Raises `KubeconfigError`."""
     try:
         if len(text) > 2**17 or not _is_simple(normalize_text(text)):
-            raise KubeconfigError(
-                "kubeconfig: it must be smaller than 128 KiB, with few entries and no YAML aliases: "
-                "use `kubectl config view --minify --flatten`"
+            raise KubeconfigTooLarge(
+                "kubeconfig: it must be smaller than 128 KiB, with few entries and no YAML aliases"
             )
         if not (document := read_map("kubeconfig", text)):
             raise KubeconfigError("the content is not a valid kubeconfig, because it is empty")

@@ -60,6 +60,7 @@ def _row(remedy: Remedy) -> str:
     advice = re.sub(
         r"\{(\w+)(?:![rs])?\}", lambda value: value[1].upper(), ": ".join(filter(None, (remedy.action, steps)))
     )
+    advice = advice.replace("{{", "{").replace("}}", "}")
     warning = "**Destroys data.** " * remedy.destroys_data
     return "| " + " | ".join((f"`{remedy.name}`", remedy.when, warning + advice.replace("|", "\\|"))) + " |\n"
 

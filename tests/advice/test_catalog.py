@@ -34,7 +34,7 @@ MENTIONS = {
     "hooks/cli/shared/operators.py": ("kubectl apply -f {folder}", "kubectl wait", "aruba tree", "kubectl delete"),
 }
 """Texts that name a command or an annotation, but are no advice for a problem: the beginnings or parts, by file."""
-PENDING = ("aruba", "component", "kube")
+PENDING = ("aruba",)
 PENDING_COMMANDS = (
     "deploy/",
     "plan/",

@@ -15,7 +15,7 @@ FAULTS = {
     ),
     "unknown kind": (
         "apiVersion: v1\nkind: Configmap\nmetadata: {name: bad}\n",
-        "Configmap bad: the cluster has no Configmap in apiVersion v1: correct apiVersion and kind",
+        "Configmap bad: the cluster has no Configmap in apiVersion v1. Correct apiVersion and kind",
     ),
     "wrong value of an annotation": (
         config_map("bad", adoption_policy="sometimes"),
@@ -27,7 +27,7 @@ FAULTS = {
     ),
     "order upside down": (
         definition("x.io", apply_order=5) + "---\n" + instance("x.io", "bad"),
-        "Widget default/bad needs CustomResourceDefinition widgets.x.io, but has apply order 0: set its annotation",
+        "Widget default/bad cannot exist without CustomResourceDefinition widgets.x.io, but would be applied before it",
     ),
     "refused by the API server": (
         _DEPLOYMENT,
@@ -39,7 +39,7 @@ FAULTS = {
     ),
     "missing Namespace": (
         config_map("bad", "nowhere"),
-        "Cannot create ConfigMap nowhere/bad: Namespace nowhere does not exist: create it, or set",
+        "Cannot create ConfigMap nowhere/bad: Namespace nowhere does not exist, and spec.missingNamespacesPolicy",
     ),
 }
 

@@ -16,7 +16,7 @@ from tests.support.component.runs import annotate, counted, helm, hook_job
 from tests.support.component.user import Object, component, config_map
 from tests.support.rendering import chart
 
-WAY_OUT = "set spec.skipHooks to true"
+WAY_OUT = """-p '{"spec":{"skipHooks":true}}'`"""
 FILES = chart(
     a=config_map("a"),
     before=hook_job("before", "pre-delete", "hook-succeeded", takes="9s"),

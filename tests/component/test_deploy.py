@@ -150,7 +150,7 @@ async def test_it_does_not_wait_for_a_version_that_somebody_has_rolled_back():
         await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
         await user.until_shown("Pending", "as requested")
         code, said = await deploy(user, config_map("b"))
-        assert (code, "rollback --undo" in said) == (1, True)
+        assert (code, "--undo" in said) == (1, True)
 
 
 def web(starts):

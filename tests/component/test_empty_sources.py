@@ -61,7 +61,7 @@ async def test_an_emptied_source_needs_a_confirmation_each_time() -> None:
             assert (shown.code, shown.changes, shown.says(message)) == (1, [], True)
             await user.clock.sleep(60)
             assert await user.get("ConfigMap", "data")
-            assert re.search(rf"{CONFIRM}=empty:\w{{12}}$", message)
+            assert re.search(rf"{CONFIRM}=empty:\w{{12}}`$", message)
             await confirm(user, message)
             await user.until_shown("Ready", "no objects")
             assert await user.get("ConfigMap", "data") is None

@@ -267,7 +267,7 @@ async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it
     async with counted() as (user, _):
         await user.deploy_files(files)
         message = await user.until_shown("Processing", "post-install hooks: Secret default/key")
-        assert message.endswith(f"{APPLY_ORDER} of that hook to 0")
+        assert f"annotate that hook with {APPLY_ORDER}=0" in message
         await user.deploy_files(files, postBuild={"patches": [moving("key", 0)]})
         await user.until_live("Secret", "key")
 

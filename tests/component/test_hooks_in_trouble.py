@@ -99,7 +99,7 @@ async def test_the_stored_hooks_go_with_a_component_that_leaves_its_cluster_behi
         if way_out == "finalizer":
             await user.delete("Secret", "far")
             await user.delete("Component", "app")
-            await user.until_shown("DeletionPending", "remove the finalizer")
+            await user.until_shown("DeletionPending", "To leave the objects behind")
             await user.patch("Component", "app", {"metadata": {"finalizers": None}})
         else:
             await user.apply(secret("far", value=kubeconfig("next.test")))

@@ -114,4 +114,4 @@ async def test_a_conflict_names_the_other_component_and_gives_its_advice_once() 
         await user.apply(component("twin", sourceRef={"blueprint": {"name": "app"}}))
         message = await user.until_state("Error", "twin")
         assert message.startswith("ConfigMap default/a, ConfigMap default/b already exist and are owned by Component ")
-        assert message.count("default/app") == message.count("to move") == 1
+        assert message.count("To move") == message.count("kubectl patch") == 1

@@ -137,7 +137,7 @@ async def test_the_fingerprint_of_another_component_gives_no_password() -> None:
         other["metadata"]["annotations"] = {CONFIRM: f"restored:{(await user.status())['keyFingerprint']}"}
         await user.apply(blueprint("other", PASSWORD.replace("db", "copy")), other)
         message = await user.until_state("Error", "other", "does not contain the random key")
-        await confirm(user, f"{message},{other['metadata']['annotations'][CONFIRM]}", "other")
+        await confirm(user, message, "other")  # it keeps the other token
         await user.until_state("Ready", "other")
         assert await password(user, "copy") != before
 

@@ -220,7 +220,7 @@ async def test_a_request_goes_back_without_the_source_and_holds_until_it_is_with
         await asyncio.sleep(1)
         assert (await kept(user), len(await stored(user))) == ([2, 3], 2)
         await ask(user, "1")
-        await user.until_shown("Error", "status.history: set it to one of 2, 3, or remove it")
+        await user.until_shown("Error", "status.history: the stored revisions are 2, 3")
         await user.patch("Component", "app", {"spec": {"valuesFrom": [{"name": "gone"}]}})
         await ask(user, "2@now")
         assert "Secret default/gone does not exist" in await rolled_back(user, 2, "Pending")
@@ -283,7 +283,7 @@ async def test_a_changed_secret_is_never_applied_and_is_written_again() -> None:
         await user.provide(*version("2", takes="never"))
         await user.until_shown("Error/Timeout", "of revision 1 is missing or changed", within=LONG)
         await ask(user, "1")
-        await user.until_shown("Error", f"restore it. Or remove the annotation {ROLLBACK}")
+        await user.until_shown("Error", "restore it. To cancel the rollback")
 
 
 async def test_what_a_lookup_changes_within_a_revision_is_stored() -> None:
@@ -458,7 +458,7 @@ async def test_a_rollback_hook_that_fails_says_how_to_go_on() -> None:
         await user.deploy_files(files("1", "1s"), **BACK)
         await user.until_ready()
         await user.deploy_files(files("2", "never"), **BACK)
-        await user.until_shown("Error", "To roll back without hooks, set spec.skipHooks", within=LONG)
+        await user.until_shown("Error", "To roll back without hooks", within=LONG)
         await user.patch("Component", "app", {"spec": {"skipHooks": True}})
         await rolled_back(user, 1)
         assert (await text_of(user), runs.taken()) == ("1", ["down"])

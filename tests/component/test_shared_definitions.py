@@ -83,4 +83,4 @@ async def test_the_status_names_an_instance_that_is_held_back() -> None:
     async with running_user() as user:
         await user.deploy_files(FILES | chart(web=deployment("web")))
         message = await user.until_shown("Processing", "because this Component defines the kind: Widget default/app")
-        assert message.endswith("give that object a higher component-operator.cs.sap.com/apply-order")
+        assert "annotate that object with component-operator.cs.sap.com/apply-order=1" in message

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.running import running_user
-from tests.support.component.user import component, config_map
+from tests.support.component.user import component, config_map, secret
 
 
 async def named_objects(user: AppUser, name: str = "app") -> list[str]:
@@ -43,3 +43,35 @@ async def test_the_waits_divide_the_message_by_object() -> None:
         await user.run_deployment("web")
         await user.until_shown("Ready")
         assert "waits" not in await user.status()
+
+
+async def test_a_secret_is_in_no_part_of_the_status_and_breaks_no_command() -> None:
+    async with running_user() as user:
+        await user.apply(secret("values", values="{name: hunter2-x, format: json}"), config_map("hunter2-x"))
+        await user.apply(config_map("public"))
+        spec = {"valuesFrom": [{"name": "values"}], "adoptionPolicy": "Never"}
+        await user.deploy(config_map("NAME").replace("NAME", "{{ .name }}"), **spec)
+        await user.until_shown("Error", "(hidden) already exists")
+        assert "hunter2" not in str(await user.status())
+
+        await user.provide(config_map("public"))
+        assert "--type=json" in await user.until_shown("Error", "default/public already exists")
+
+        await user.provide(deployment("web"))
+        await user.until_live("Deployment", "web")
+        stalled = {"type": "Stalled", "status": "True", "message": "no user hunter2-x"}
+        await user.set_status("Deployment", "web", observedGeneration=1, conditions=[stalled])
+        await user.until_shown("Processing", "no user (hidden)")
+        assert "hunter2" not in str(await user.status())
+
+
+async def test_an_event_has_a_whole_command_or_none() -> None:
+    async with running_user() as user:
+        objects = [config_map(f"existing-{number}") for number in range(5)]
+        await user.apply(*objects)
+        await user.deploy(*objects, adoptionPolicy="Never")
+        assert "kubectl patch" in await user.until_shown("Error")
+        events = (await user.client.get("/api/v1/events")).json()["items"]
+        assert [event["message"].endswith("use another name") for event in events if event["type"] == "Warning"] == [
+            True
+        ]

@@ -6,8 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import DIGEST, UPDATE_POLICY
-from tests.support.component.app import job
+from hooks.component.model.names import DIGEST
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.user import config_map
 
@@ -93,17 +92,6 @@ async def test_cs_60_an_object_follows_the_component() -> None:
 
 
 @pytest.mark.quick
-async def test_a_field_that_cannot_change_needs_recreate() -> None:
-    async with running_components() as cluster:
-        user = cluster.user()
-        await user.deploy(job("migrate"))
-        await user.until_ready()
-        await user.provide(job("migrate", image="example.org/job:2"))
-        await user.until_shown("Error/Error", f"set its annotation {UPDATE_POLICY} to recreate")
-        await user.provide(job("migrate", image="example.org/job:2", update_policy="recreate"))
-        await user.until_ready(revision=3)
-
-
 async def test_recreate_waits_for_finalizers() -> None:
     async with running_components() as cluster:
         user = cluster.user()

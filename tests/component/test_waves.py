@@ -99,8 +99,8 @@ async def test_cs_48_an_order_upside_down(case: str) -> None:
         await user.deploy(config_map("innocent"), *manifests)
         await user.until_shown("Error/Error")
         message = await user.message()
-        assert message.startswith(f"{named} needs ")
-        assert "to at " in message, "it says which order would be right"
+        assert message.startswith(f"{named} cannot exist without ")
+        assert "-order=" in message, "it says which order would be right"
         assert "inventory" not in await user.status()
         assert await user.get("ConfigMap", "innocent") is None
 

@@ -15,6 +15,7 @@ from hooks.component.engine.act.apply import DependentWriter
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.status import Key
 from hooks.component.names import FLUX_API_VERSION, NAMESPACE, operator_names
@@ -59,7 +60,9 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
         clock = SystemClock()
         client, deadline = DynamicClient(kube, clock, "component-operator.cs.sap.com"), Deadline(clock.monotonic() + 60)
         served = await client.resources(deadline)
-        writer = DependentWriter(client, served, owner_id("cluster", "default", "app"), False, clock, deadline)
+        writer = DependentWriter(
+            client, served, owner_id("cluster", "default", "app"), False, clock, deadline, Advisor()
+        )
         create = Step(WriteAction.CREATE, build_record(role), (), role)
         live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])
         assert not isinstance(await client.delete(kind, live, deadline), Stale)

@@ -16,16 +16,17 @@ from hooks.cli.why.diagnosis import (
     diagnosis_of,
     unreadable_diagnosis,
 )
+from hooks.common.advice.details import read_message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.dependencies import is_ready
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.kinds import JOB
+from hooks.component.model.messages import without_advice
+from hooks.component.model.remedies import UNDO_ROLLBACK
 from hooks.component.model.status import Phase, Reason, State
 
-_UNDO_ADVICE = ", or use rollback --undo"
-"""Part of the status after a manual rollback. It would deploy the version that the user has just left."""
 _NO_ACTION = "No action is needed."
 _NAMESPACED_NAME = re.compile(r"([a-z0-9-]+)/([a-z0-9.-]*[a-z0-9])")
 
@@ -39,7 +40,9 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     elif not (obj.suspended or obj.is_outdated):
         causes = [*await _source_causes(context, obj), *await _dependency_causes(context, obj)]
         causes = causes or await _dependent_causes(context, obj)
-    obj = obj._replace(message=obj.message.replace(_UNDO_ADVICE, ""))
+    # Undoing a rollback would deploy the version that the user has just left.
+    message = without_advice(read_message(obj.raw.get("status") or {}, obj.message), UNDO_ROLLBACK)
+    obj = obj._replace(message=str(message))
     component = read_component(obj.raw)
     advice = _way_out(obj, component, causes) if isinstance(component, Component) else None
     return diagnosis_of(obj, ("" if causes else _advice(obj)) if advice is None else advice, causes)

@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from hooks.common.advice.message import Advice
 from hooks.common.advice.subject import Subject, Tool
 
+_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+
 
 @dataclass(frozen=True, eq=False)
 class Remedy:
@@ -29,6 +31,8 @@ class Remedy:
     """Instead of `command`: the annotations to set on the subject. None removes one."""
     once: bool = False
     """The annotations are an instruction for this moment, and do not belong in a manifest."""
+    edits_spec: bool = False
+    """`command` is a `kubectl patch` of the subject, which the next apply of its manifest must not undo."""
     first: str = ""
     """A step before the command."""
     destroys_data: bool = False
@@ -40,6 +44,12 @@ class Remedy:
         if subject is not None:
             values = _values_of(subject) | values
         steps, command = [self.first.format_map(values)], tuple(_words(self.command, values))
+        if subject is not None and subject.cluster:
+            steps.append(f"switch kubectl to {subject.cluster}")
+        if self.edits_spec:
+            assert subject is not None, "a patch needs an object"
+            steps += _patch_steps(subject)
+            command = (*command, *subject.applier.kubectl_flags)
         if self.annotations:
             assert subject is not None, "annotations need an object"
             changes = {key.format_map(values): new and new.format_map(values) for key, new in self.annotations.items()}
@@ -54,7 +64,7 @@ class Remedy:
     @property
     def depends_on_applier(self) -> bool:
         """Whether the advice differs with the tool that applies its subject."""
-        return bool(self.annotations) or "{manifests}" in self.action + self.first
+        return bool(self.annotations) or self.edits_spec or "{manifests}" in self.action + self.first
 
     def _manifest_steps(self, subject: Subject, changes: Mapping[str, str | None]) -> Iterator[str]:
         """Yields what to change in the manifests, without which their next apply would undo the command.
@@ -69,6 +79,16 @@ class Remedy:
                 yield f"remove {key} of {subject.key} from {place} if it is set there"
             elif new is not None and not self.once and tool is not Tool.HELM:  # Helm keeps what its chart does not set
                 yield f"give {subject.key} the annotation {key}={new} in {place}"
+
+
+def _patch_steps(subject: Subject) -> Iterator[str]:
+    """Yields the step without which the next apply could undo a patch. `kubectl apply` replaces a whole list, too."""
+    if subject.deleting:
+        return
+    if subject.applier.tool is not Tool.HAND:
+        yield f"put the following change into {subject.applier.manifests}"
+    elif _LAST_APPLIED in subject.annotations:
+        yield f"put the following change into the manifest of {subject.key}"
 
 
 def _values_of(subject: Subject) -> dict[str, object]:

@@ -85,6 +85,8 @@ class Subject(NamedTuple):
     applier: Applier = Applier()
     annotations: Mapping[str, str] = MappingProxyType({})
     deleting: bool = False
+    cluster: str = ""
+    """Describes its cluster, unless the reader's kubectl already uses that."""
 
     @classmethod
     def of(cls, group: str, kind: str, metadata: Mapping[str, Any]) -> Subject:

@@ -6,11 +6,13 @@ from typing import NamedTuple, TypeVar
 
 from pydantic import ValidationError
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.remotes import RemoteCluster, RemoteClusterCache, catch_malformed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL, ClusterLocation, is_cluster_secret
+from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, FaultCause, format_value, refused
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import OBJECT_NAME
@@ -19,7 +21,7 @@ from hooks.component.model.spec import ApiModel, KubeConfig
 from hooks.component.sources.secrets import SECRET, ObjectGetter, read_kubeconfig
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
-from hooks.kube.kubeconfig import KubeconfigError
+from hooks.kube.kubeconfig import KubeconfigError, KubeconfigTooLarge
 
 T = TypeVar("T")
 
@@ -121,7 +123,9 @@ class ClusterResolver(NamedTuple):
         try:
             remote = await self.connect(kubeconfig, namespace)
         except KubeconfigError as fault:
-            return refused(f"cannot use {secret} of spec.kubeConfig: {str(fault).removeprefix('kubeconfig: ')}")
+            text = f"cannot use {secret} of spec.kubeConfig: {str(fault).removeprefix('kubeconfig: ')}"
+            advice = (remedies.MINIFY_KUBECONFIG.advise(),) if isinstance(fault, KubeconfigTooLarge) else ()
+            return refused(Message(text, advice))
         cluster_id = await remote.cluster_id()
         if isinstance(cluster_id, KubeFailure):
             if cluster_id.throttled:

@@ -32,8 +32,7 @@ from hooks.component.engine.report.outcome import (
 )
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import TEST
-from hooks.component.model.messages import sentences
-from hooks.component.model.names import APPLY_ORDER
+from hooks.component.model.messages import explain, sentences
 from hooks.component.model.status import HookResult, Key, Operation, OperationStage
 
 
@@ -218,10 +217,11 @@ class _StageRunner:
         plan = await self._apply_waves(HOOK_WAVE)
         if isinstance(plan, KubeFailure) or _are_waves_ready(plan):
             return plan if isinstance(plan, KubeFailure) else None
-        hooks = list_first([str(hook.key) for hook in self._post.hooks])
-        advice = f"If an object needs one of them, patch the annotation {APPLY_ORDER} of that hook to 0"
-        held_back = (
-            f"Held back until all objects are ready, because they are {self._post.name} hooks: {hooks}. {advice}"
+        keys = [hook.key for hook in self._post.hooks]
+        names = list_first(list(map(str, keys)))
+        held_back = explain(
+            f"Held back until all objects are ready, because they are {self._post.name} hooks: {names}",
+            self.component.advisor.change_wave("hook", keys, 0, self._rollout.kube.now()),
         )
         return rollout_outcome(plan._replace(held_back=sentences(plan.held_back, held_back)))
 

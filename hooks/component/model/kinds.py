@@ -11,6 +11,7 @@ if TYPE_CHECKING:  # the render worker uses this module, and pydantic would add 
     from hooks.common.kube_types.objects import Raw
     from hooks.component.model.status import Key, ManagedType
 
+CLOUD_GROUP = "arubacloud.com"
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
 API_SERVICE = ("apiregistration.k8s.io", "APIService")
@@ -24,7 +25,7 @@ PVC = ("", "PersistentVolumeClaim")
 JOB, POD = ("batch", "Job"), ("", "Pod")
 RUN_KINDS = frozenset({JOB, POD})
 """Kinds whose objects run to completion."""
-CONTAINER_KINDS = frozenset({NAMESPACE, CRD, ("arubacloud.com", "Project")})
+CONTAINER_KINDS = frozenset({NAMESPACE, CRD, (CLOUD_GROUP, "Project")})
 """Kinds whose deletion deletes other objects too."""
 DATA_KINDS = CONTAINER_KINDS | {
     STATEFUL_SET,
@@ -32,8 +33,8 @@ DATA_KINDS = CONTAINER_KINDS | {
     PVC,
     ("", "PersistentVolume"),
     ("snapshot.storage.k8s.io", "VolumeSnapshot"),
-    *(("arubacloud.com", kind) for kind in ("BlockStorage", "Snapshot", "Backup", "DBaaS", "DBaaSDatabase", "KaaS")),
-    *(("arubacloud.com", kind) for kind in ("DBaaSBackup", "ContainerRegistry", "KMS", "KMSKey", "KMIP")),
+    *((CLOUD_GROUP, kind) for kind in ("BlockStorage", "Snapshot", "Backup", "DBaaS", "DBaaSDatabase", "KaaS")),
+    *((CLOUD_GROUP, kind) for kind in ("DBaaSBackup", "ContainerRegistry", "KMS", "KMSKey", "KMIP")),
 }
 """Kinds whose deletion can lose something that no manifest brings back."""
 

@@ -1,9 +1,9 @@
 """Builds the messages of a Component from their parts."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from hooks.common.advice import Advice, Message
+from hooks.common.advice import Message, Remedy
 from hooks.common.text import MAX_LISTED, capitalize
 from hooks.component.model.status import Key
 
@@ -15,8 +15,18 @@ class ObjectWait(Message):
     state: str = ""
 
 
-def about(key: Key, cause: str, *advice: Advice) -> Message:
-    return Message(cause, advice, (key.object_name,))
+def explain(cause: str, *advice: Message) -> Message:
+    """Returns a cause with what `Advisor` has returned."""
+    return Message.join((Message(cause), *advice))
+
+
+def about(key: Key, cause: str, *advice: Message) -> Message:
+    return Message.join((Message(cause, objects=(key.object_name,)), *advice))
+
+
+def without_advice(message: Message, *remedies: Remedy) -> Message:
+    names = {remedy.name for remedy in remedies}
+    return replace(message, advice=tuple(advice for advice in message.advice if advice.name not in names))
 
 
 def object_wait(key: Key, cause: str, state: str) -> ObjectWait:

@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 from cachetools import TTLCache
 
+from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
@@ -15,6 +16,7 @@ from hooks.component.model.status import Reason, State
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.notifications import QUEUE_LENGTH, FluxNotifier
 from hooks.kube.events import CREATED, EXISTS, EventContent, build_event, create_event
+from hooks.kube.responses import MAX_EVENT_BYTES
 from hooks.kube.send_queue import SendQueue
 from hooks.kube.transport import KubeTransport
 
@@ -50,7 +52,8 @@ class ComponentEventRecorder:
             return
         # All replicas find the same name, also if the status could not be stored and the pass is repeated.
         observed_at = stored.get("lastObservedAt")
-        event = build_event(component, content, SAP_OPERATOR_NAME, now, annotations, observed_at, repeats)
+        short = content._replace(message=str(read_message(status, content.message).fitted(MAX_EVENT_BYTES)))
+        event = build_event(component, short, SAP_OPERATOR_NAME, now, annotations, observed_at, repeats)
         if self._last_event.get(uid) == event["metadata"]["name"]:
             return
         self._last_event[uid] = event["metadata"]["name"]

@@ -9,6 +9,7 @@ from uuid import UUID
 
 from pydantic import ValidationError
 
+from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
@@ -23,6 +24,7 @@ from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.faults import Fault, FaultCause, invalid
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
@@ -102,12 +104,14 @@ class OfflineComponent(NamedTuple):
         """Returns the objects to apply, or the faults that the status of the Component would show."""
         result = await self.render(renderer)
         if result.fault:
-            return invalid(result.fault)
+            return invalid(Message(result.fault, result.advice))
         rules = [rule.model_dump(exclude_none=True) for rule in self.spec.healthCheckExprs or ()]
         if rules and (error := (await renderer.pool.run(health_check_job((rules, []), ""))).fault):
             return invalid(error)
         digest = self.component["status"]["processingDigest"]
-        defaults = read_defaults(self.spec, self.component["metadata"]["namespace"], digest)
+        defaults = read_defaults(
+            self.spec, self.component["metadata"]["namespace"], digest, advisor=Advisor(self.component)
+        )
         if isinstance(defaults, Fault):
             return defaults
         manifests = [obj for raw in result.objects if isinstance(obj := read_manifest(raw, 0), Manifest)]

@@ -13,17 +13,17 @@ from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from hooks.common.parsing.errors import ParseFault
+from hooks.component.render import remedies
 from hooks.component.render.envsubst import UndefinedVariable, expand_as_flux
 from hooks.component.render.fault import BadInput
 from hooks.component.render.helm.engine import as_yaml
 from hooks.component.render.parser import parse
-from hooks.component.render.substitution import FLUX_SUBSTITUTE, field_at, has_opted_out
+from hooks.component.render.substitution import field_at, has_opted_out
 
 if TYPE_CHECKING:
     from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 _VARIABLE_NAME = re.compile(r"[_a-zA-Z][_a-zA-Z0-9]*")
-_ESCAPE_ADVICE = f"write $${{ for a literal ${{, or set the annotation {FLUX_SUBSTITUTE}: disabled"
 
 
 def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets: list[str]) -> list[Raw]:
@@ -53,10 +53,12 @@ def _substitute_object(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:
     except UndefinedVariable as fault:
         # In a Secret, what looks like the name of a variable can be a part of a password.
         variable = "a variable" if obj.get("kind") == "Secret" else f"the variable {fault.name}"
-        advice = f"set it (an empty value is allowed), give it a default, {_ESCAPE_ADVICE}"
-        raise BadInput(f"{subject} uses {variable}, which is not set: {advice}") from None
+        advice = "set it (an empty value is allowed), or give it a default"
+        raise BadInput(
+            f"{subject} uses {variable}, which is not set: {advice}", remedy=remedies.ESCAPE_VARIABLE
+        ) from None
     except BadInput as fault:
-        raise BadInput(f"{subject}, written as YAML: {fault}; correct it, {_ESCAPE_ADVICE}") from None
+        raise BadInput(f"{subject}, written as YAML: {fault}", remedy=remedies.ESCAPE_VARIABLE) from None
     if isinstance(result, ParseFault):
         advice = "include quotes in the variable's value, because it is inserted into the YAML as is"
         raise BadInput(f"{subject} is not valid YAML after the substitution ({result.text}): {advice}")

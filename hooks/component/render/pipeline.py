@@ -47,7 +47,8 @@ def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = N
         details |= {"inputs": context.inputs, "crds": context.crds}
         data = reply(objects=objects, values=context.values, **details)
     except BadInput as fault:
-        return reply(fault=text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…")
+        text = text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…"
+        return reply(fault=text, remedy=fault.remedy and fault.remedy.name)
     if len(data) > MAX_REPLY_BYTES:
         size = (
             f"the objects take {len(data) / 2**20:.0f} MiB as JSON, but the limit for a Component is "

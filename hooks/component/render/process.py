@@ -15,8 +15,10 @@ from tempfile import mkdtemp
 from typing import Any, NamedTuple
 
 import hooks
+from hooks.common.advice import Advice
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
+from hooks.component.render import remedies
 from hooks.component.render.framing import LENGTH_PREFIX, MAX_REPLY_BYTES, encode_frame
 from hooks.component.render.job import TRACE_FILE, Query
 
@@ -62,6 +64,8 @@ class RenderResult(NamedTuple):
     """Digest of the values of a chart alone."""
     crds: tuple[str, ...] | None = None
     """The names of the CRDs in the folders `crds`; None if the source is not a chart."""
+    advice: tuple[Advice, ...] = ()
+    """What to do about `fault`."""
 
 
 class WorkerStopped(NamedTuple):
@@ -248,5 +252,6 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             inputs = str(message.get("inputs", ""))
             values = str(message.get("values", ""))
             crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
-            return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds)
+            advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
+            return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds, advice=advice)
     raise ValueError("no reply of a worker")

@@ -9,8 +9,10 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from hooks.common.advice import Remedy
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.model.names import DISABLE_SUBSTITUTION
+from hooks.component.render import remedies
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
@@ -97,12 +99,11 @@ class _Substituter:
         try:
             return expand(text, self._variables)
         except BadInput as fault:
-            advice = f'correct it, write $${{ for a literal ${{, or set the annotation {DISABLE_SUBSTITUTION}: "true"'
-            raise self._fault(path, f"{fault}; {advice}") from None
+            raise self._fault(path, str(fault), remedies.ESCAPE_VARIABLE) from None
 
-    def _fault(self, path: ObjectPath, problem: str) -> BadInput:
+    def _fault(self, path: ObjectPath, problem: str, remedy: Remedy | None = None) -> BadInput:
         field = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in path).removeprefix(".")
-        return BadInput(f"spec.postBuild: {self._kind} {self._name}, {field or 'top level'}: {problem}")
+        return BadInput(f"spec.postBuild: {self._kind} {self._name}, {field or 'top level'}: {problem}", remedy=remedy)
 
 
 def _parse_scalar(text: str) -> Any:

@@ -151,6 +151,6 @@ def widget(name: str, size: int = 1, **annotations: Any) -> str:
 
 
 async def confirm(user: User, message: str, name: str = "app") -> None:
-    """Sets the annotation that a message ends with."""
-    annotation, _, value = message.rsplit(maxsplit=1)[-1].partition("=")
+    """Sets the annotation that the last command of a message sets."""
+    annotation, _, value = message.rsplit(maxsplit=1)[-1].strip("`'").partition("=")
     await user.patch("Component", name, {"metadata": {"annotations": {annotation: value}}})

@@ -134,7 +134,7 @@ async def service_types(user: AppUser, name: str) -> None:
         await change(user, name, service(name, **spec))
         assert spec.items() <= (await user.live("Service", name))["spec"].items()
     message = await change(user, name, service(name, clusterIP="None"), state="Error")
-    assert message.index(f"{UPDATE_POLICY} to recreate") < message.index(SERVER)
+    assert message.index("a field cannot be changed") < message.index(SERVER)
     await remove(user, name)
 
 
@@ -145,7 +145,7 @@ async def duplicate_entries(user: AppUser, name: str) -> None:
     await deploy(user, name, *texts(workload(name)))
     for twice in (workload(name, main={"env": env}), workload(f"{name}-new", main={"ports": ports})):
         message = await change(user, name, *texts(twice), state="Error", text="two entries with the same key")
-        assert message.index(f"{UPDATE_POLICY} to replace") < message.index(SERVER)
+        assert f"{UPDATE_POLICY}=replace" in message
         twice["metadata"]["annotations"] = marks({"update_policy": "replace", "drift": "correct"})
         await change(user, name, *texts(twice))
     await user.patch("Deployment", f"{name}-new", {"spec": {"replicas": 1}})
@@ -165,7 +165,7 @@ async def renamed_services(user: AppUser, name: str) -> None:
         await deploy(user, name, service(f"{name}-old", **spec))
         text = f"Service default/{name}-old already uses {held}"
         message = await change(user, name, service(f"{name}-new", **spec), state="Error", text=text)
-        assert message.index("delete it with kubectl") < message.index(SERVER)
+        assert f"kubectl delete service/{name}-old" in message
         await user.delete("Service", f"{name}-old")
         await user.until_state("Ready", name)
 
@@ -178,17 +178,17 @@ async def renamed_services(user: AppUser, name: str) -> None:
 
 
 @scenario
-async def advice_comes_first(user: AppUser, name: str) -> None:
+async def refused_updates(user: AppUser, name: str) -> None:
     await user.apply(blueprint(name, job(name)), component(name))
     await user.until_live("Job", name)
     message = await change(user, name, job(name, "example.org/job:2"), state="Error", text="Cannot update Job")
-    assert message.index(f"{UPDATE_POLICY} to recreate") < message.index(SERVER)
+    assert f"{UPDATE_POLICY}=recreate" in message
 
     await change(user, name, *texts(workload(name)))
     await another(user).apply(workload(name, main={"resources": {"limits": {"cpu": "1"}}}))
     greedy = workload(name, main={"resources": {"requests": {"cpu": "2"}}})
-    message = await change(user, name, *texts(greedy), state="Error", text="conflicts with the live object")
-    assert message.index(f"{UPDATE_POLICY} to replace") < message.index(SERVER)
+    message = await change(user, name, *texts(greedy), state="Error", text="only the live object has")
+    assert f"{UPDATE_POLICY}=replace" in message
     assert UPDATE_POLICY not in await change(user, name, *texts(workload(name, replicas=-1)), state="Error")
     await remove(user, name)
 

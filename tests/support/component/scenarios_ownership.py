@@ -40,7 +40,7 @@ async def cs_64_missing_namespace(user: User) -> None:
     await user.apply(blueprint("cs-64", config_map("hello", "cs-64-none")))
     await user.apply(component("cs-64", missingNamespacesPolicy="DoNotCreate"))
     message = await user.until_state("Error", "cs-64", "ConfigMap cs-64-none/hello")
-    assert "Namespace cs-64-none does not exist: create it" in message
+    assert "Namespace cs-64-none does not exist" in message
     assert await user.get("Namespace", "cs-64-none") is None
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "cs-64-none"}})
     await user.until_state("Ready", "cs-64")

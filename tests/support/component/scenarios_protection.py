@@ -313,7 +313,8 @@ async def consent(user: User, name: str) -> None:
     message = await change(user, name, config_map(name, text="new"), text="need your confirmation")
     assert await user.get("ConfigMap", "plain", name) is None
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
-    words = sorted(message.rpartition("=")[2].split(","))
+    words = sorted((await user.live("Component", name))["status"]["unconfirmed"])
+    assert all(word in message for word in words)
     assert [word.partition("@")[0] for word in words] == [
         f"CustomResourceDefinition/treasures.{group}",
         f"Namespace/{name}",
@@ -324,7 +325,7 @@ async def consent(user: User, name: str) -> None:
         await patch_component(user, name, {"metadata": {"annotations": {CONFIRM: ",".join(given)}}})
         return await revised(user, name, before)
 
-    assert words[0] in await confirm(words[1], words[0].partition("@")[0] + "@12345678")
+    assert f"={words[1]},{words[0]}`" in await confirm(words[1], words[0].partition("@")[0] + "@12345678")
     assert await uid(user, "Namespace", name)
     assert await confirm(*words) == "All objects are ready (1)"
     assert not await uid(user, "Namespace", name)

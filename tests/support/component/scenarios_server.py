@@ -54,14 +54,14 @@ def _fixed(number: int, **annotations: str) -> dict[str, str]:
 
 
 async def fixed_fields(user: AppUser) -> None:
-    """The API server says for each kind in other words that a field cannot change. The advice is always the same."""
+    """The API server says for each kind in other words that a field cannot change."""
     before = _fixed(1)
     await user.deploy(*before.values())
     await user.until_ready()
     for kind, changed in _fixed(2).items():
         await user.provide(*{**before, kind: changed}.values())
         message = await user.until_shown("Error/Error", f"Cannot update {kind}")
-        assert f"set its annotation {UPDATE_POLICY} to recreate" in message
+        assert "a field cannot be changed" in message
     await user.provide(*_fixed(2, update_policy="recreate").values())
     await user.until_ready(revision=5)
     assert (await user.live("PriorityClass", "fixed"))["value"] == 2
@@ -69,7 +69,7 @@ async def fixed_fields(user: AppUser) -> None:
     await user.until_live("Job", "fixed")
     await user.provide(job("fixed", image="example.org/job:2"))
     message = await user.until_shown("Error/Error", "Cannot update Job")
-    assert f"set its annotation {UPDATE_POLICY} to recreate" in message
+    assert f"{UPDATE_POLICY}=recreate" in message
     await user.remove()
 
 

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 
 import yaml
 
-from hooks.component.model.names import API_VERSION, CONFIRM, RECONCILE_AT
+from hooks.component.model.names import API_VERSION, RECONCILE_AT
 from tests.support.component.app import confirm, deployment, job, manifest
 from tests.support.component.scenarios_protection import change, deploy, remove, revised, uid
 from tests.support.component.user import Object, User, blueprint, component, config_map, definition
@@ -80,10 +80,9 @@ async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str)
     assert await uid(user, "StatefulSet", name) == before["metadata"]["uid"]
 
     message = await change(user, name, stateful_set(name, "db:2", "2Gi", whenDeleted="Delete"), state="Error")
-    assert f"kubectl delete statefulset {name} --namespace default --cascade=orphan" in message
+    assert f"kubectl delete statefulset.apps/{name} -n default --cascade=orphan" in message
     assert await uid(user, PVC, name)
-    word = message.partition(f"{CONFIRM}=")[2].partition(". ")[0]
-    await user.patch("Component", name, {"metadata": {"annotations": {CONFIRM: word}}})
+    await confirm(user, message, name)
     await user.until_state("Ready", name)
     assert await uid(user, "StatefulSet", name) != before["metadata"]["uid"]
     await remove(user, name)

@@ -66,7 +66,7 @@ async def _validate_hooks(
 ) -> tuple[Dependent, ...] | Fault | KubeFailure:
     if component.spec is None:
         return refused(component.fault)
-    defaults = read_defaults(component.spec, component.namespace, rollout.attempt_id)
+    defaults = read_defaults(component.spec, component.namespace, rollout.attempt_id, advisor=component.advisor)
     if isinstance(defaults, Fault):
         return defaults
     resources = await rollout.client.resources(rollout.deadline, fresh=True)

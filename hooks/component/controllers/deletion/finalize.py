@@ -25,23 +25,22 @@ from hooks.component.engine.report.outcome import (
     DELETED,
     REQUEUE_NOW,
     RETRY_DELAY,
-    SKIP_HOOKS_ADVICE,
     Outcome,
     Result,
     check_cluster_change,
+    delete_hook_outcome,
     deletion_blocked,
     deletion_outcome,
     deletion_pending,
     failed,
     fault_result,
-    hook_outcome,
 )
+from hooks.component.model import remedies
 from hooks.component.model.faults import Fault
 from hooks.component.model.kinds import covers_kind
+from hooks.component.model.messages import explain, sentences
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
-
-ORPHAN_ADVICE = "To leave the objects behind instead, remove the finalizer of this Component"
 
 
 async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
@@ -101,7 +100,7 @@ async def _delete_inventory(component: Component, propagation: Propagation, port
     if not isinstance(target, TargetCluster):
         if await ports.clusters.is_gone(component, deadline):
             return DELETED
-        return deletion_pending(f"{target.text}. {ORPHAN_ADVICE}", RETRY_DELAY)
+        return deletion_pending(sentences(target.message, _abandon_advice(component)), RETRY_DELAY)
     return check_cluster_change(component, target.location) or await _delete_in_cluster(
         target, component, propagation is Propagation.UNKNOWN and not started, ports, deadline
     )
@@ -132,7 +131,12 @@ async def _handle_failure(failure: KubeFailure, component: Component, ports: Por
     if all_inside and await namespace_is_terminating(component, ports, deadline):
         error = await release_finalizers(component, ports, deadline)
         return error if error and not error.permanent else DELETED
-    return failed(f"{failure.text}. {ORPHAN_ADVICE}", failure.code)
+    return failed(explain(failure.text, _abandon_advice(component)), failure.code)
+
+
+def _abandon_advice(component: Component) -> Message:
+    patch = {"metadata": {"finalizers": component.foreign_finalizers or None}}
+    return component.advisor.for_component(remedies.REMOVE_FINALIZER, patch)
 
 
 async def _run_stages(
@@ -150,7 +154,7 @@ async def _run_stages(
     if operation.stage is OperationStage.PRE_HOOKS:
         plan = await run_delete_hooks(component, operation, rollout, ports)
         if not isinstance(plan, Plan) or not plan.done:
-            return _with_progress(_hooks_result(plan), operation)
+            return _with_progress(_hooks_result(component, plan), operation)
         component = _protect_hook_crds(component._replace(hooks=plan.inventory))
         operation = operation.with_stage(OperationStage.OBJECTS)
     if operation.stage is OperationStage.OBJECTS:
@@ -161,7 +165,7 @@ async def _run_stages(
         component, operation = component.with_inventory(()), operation.with_stage(OperationStage.POST_HOOKS)
     plan = await run_delete_hooks(component, operation, rollout, ports)
     if not isinstance(plan, Plan) or not plan.done:
-        return _with_progress(_hooks_result(plan), operation, component)
+        return _with_progress(_hooks_result(component, plan), operation, component)
     if not has_hooks_to_run(component):
         return DELETED
     # Stored first: the next pass removes the manifests of the hooks.
@@ -182,19 +186,19 @@ async def _await_confirmation(component: Component, rollout: Rollout, ports: Por
     effects += ["run the delete hooks"] * has_hooks_to_run(component)
     if not effects:
         return None
-    return deletion_blocked(
-        Message(
-            "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
-            f"To keep the objects, set spec.deletePolicy to Orphan. Or, to {' and '.join(effects)}, "
-            f"{confirmation.advice}"
-        )
+    cause = (
+        "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
+        f"The deletion would {' and '.join(effects)}"
     )
+    keep = component.advisor.for_component(remedies.KEEP_OBJECTS, {"spec": {"deletePolicy": DeletePolicy.ORPHAN}})
+    delete = confirmation.advise(component, remedies.CONFIRM_DELETION, objects="the objects")
+    return deletion_blocked(explain(cause, keep, delete))
 
 
 async def _delete_objects(component: Component, rollout: Rollout) -> Result:
     obstacle = await find_foreign_instance(component, rollout.client, rollout.kube, rollout.deadline)
     if obstacle is not None:
-        return obstacle if isinstance(obstacle, KubeFailure) else deletion_blocked(Message(obstacle))
+        return obstacle if isinstance(obstacle, KubeFailure) else deletion_blocked(obstacle)
     plan = await rollout.apply_waves(component, {})
     return plan if isinstance(plan, KubeFailure) else deletion_outcome(plan)
 
@@ -223,10 +227,12 @@ def _protect_hook_crds(component: Component) -> Component:
     return component.with_inventory((*inventory, *added))._replace(hooks=hooks)
 
 
-def _hooks_result(plan: Plan | Fault | KubeFailure) -> Result:
+def _hooks_result(component: Component, plan: Plan | Fault | KubeFailure) -> Result:
+    patch = {"spec": {"skipHooks": True}}
+    skip = component.advisor.for_component(remedies.SKIP_HOOKS, patch, verb="delete the Component")
     if isinstance(plan, Fault):
-        return deletion_blocked(plan.message).with_sentences(after=SKIP_HOOKS_ADVICE)
-    return plan if isinstance(plan, KubeFailure) else hook_outcome(plan, deleting=True)
+        return deletion_blocked(Message.join((plan.message, skip)))
+    return plan if isinstance(plan, KubeFailure) else delete_hook_outcome(plan, skip)
 
 
 def _with_progress(result: Result, operation: Operation | None, component: Component | None = None) -> Result:

@@ -8,6 +8,7 @@ import hmac
 from base64 import b64decode, b64encode
 from secrets import token_bytes
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
@@ -15,6 +16,8 @@ from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation, confirmed_tokens
+from hooks.component.model import remedies
+from hooks.component.model.names import RESTORED_PREFIX
 from hooks.component.model.resources import NAMESPACES
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.fault import BadInput
@@ -22,8 +25,6 @@ from hooks.component.sources.secrets import SECRET
 
 KEY_BYTES = 32
 NEW_KEY = "new-key"
-RESTORED_PREFIX = "restored:"
-"""Precedes the fingerprint from a backup in the annotation `confirm`."""
 
 
 class RandomSeed:
@@ -33,38 +34,42 @@ class RandomSeed:
         self._component = component
         self._ports = ports
         self._deadline = deadline
-        self._secret_label = f"the Secret {ports.namespace}/{KEY_SECRET}"
+        self._secret = f"{ports.namespace}/{KEY_SECRET}"
         tokens = (token for token in confirmed_tokens(component) if token.startswith(RESTORED_PREFIX))
         self._from_backup = [token.removeprefix(RESTORED_PREFIX) for token in tokens]
         self.expected_fingerprint = component.status.keyFingerprint or next(iter(self._from_backup), None)
         """The fingerprint of the seed that made the current values, if it is known."""
         self.fingerprint: str | None = None
+        self.advice = Message()
+        """What to do about the error that `read` has raised. Only the error's text passes through the templates."""
 
     async def read(self) -> bytes | KubeFailure:
         """Returns the seed. Raises BadInput if it is not the expected one, unless the user has confirmed that."""
         confirmation = Confirmation(NEW_KEY, self.expected_fingerprint)
         must_match = self.expected_fingerprint is not None and not confirmation.is_given(self._component)
-        advice = f"Or, to replace all generated passwords and keys, {confirmation.advice}"
         secret = await self._ports.client.get(SECRET, self._ports.namespace, KEY_SECRET, self._deadline)
         if secret is None and must_match:  # a new key would be in the way of the backup
-            raise BadInput(f"{self._secret_label} with the random key is missing: restore it from a backup. {advice}")
+            raise self._lost_key("with the random key is missing", confirmation)
         secret = secret or await self._create_key()
         if isinstance(secret, KubeFailure):
             return secret
         key = b64decode((secret.get("data") or {}).get("key", ""))
         if len(key) < KEY_BYTES:
-            raise BadInput(f"{self._secret_label} needs {KEY_BYTES} random bytes in its key `key`: restore it")
+            raise BadInput(f"the Secret {self._secret} needs {KEY_BYTES} random bytes in its key `key`: restore it")
         # A backup wins over a seed that the Component got before it was annotated.
         candidates = (*self._from_backup, self.expected_fingerprint)
         verified = next((value for value in candidates if value and value == self._sign(key, _uid_of(value))), None)
         if must_match and not verified and self._ports.has_random_key():
-            raise BadInput(
-                f"{self._secret_label} does not contain the random key that generated the passwords of this Component "
-                f"(fingerprint {self.expected_fingerprint}): delete that Secret and restore it from a backup. {advice}"
-            )
+            problem = "does not contain the random key that generated the passwords of this Component"
+            raise self._lost_key(f"{problem} (fingerprint {self.expected_fingerprint})", confirmation)
         uid = _uid_of(verified) if verified else self._component.uid
         self.fingerprint = self._sign(key, uid)
         return hmac.digest(key, uid.encode(), "sha256")
+
+    def _lost_key(self, problem: str, confirmation: Confirmation) -> BadInput:
+        restore = self._component.advisor.for_component(remedies.RESTORE_KEY, secret=self._secret)
+        self.advice = Message.join((restore, confirmation.advise(self._component, remedies.CONFIRM_NEW_VALUES)))
+        return BadInput(f"the Secret {self._secret} {problem}")
 
     def _sign(self, key: bytes, uid: str) -> str:
         seed = hmac.digest(key, uid.encode(), "sha256")

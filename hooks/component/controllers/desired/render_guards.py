@@ -11,13 +11,15 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
-from hooks.component.controllers.desired.random_seed import NEW_KEY, RESTORED_PREFIX
+from hooks.component.controllers.desired.random_seed import NEW_KEY
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.kinds import CRD
-from hooks.component.model.names import CONFIRM, DIGEST
+from hooks.component.model.messages import explain
+from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.process import RenderResult
@@ -40,8 +42,9 @@ def check_complete(
         if not confirmation.is_given(component):
             path = component.spec.path if component.spec else None
             subject = f'spec.path "{path}" of the source' if path else "the source"
-            advice = f"restore the files, or correct spec.path. If this is intended, {confirmation.advice}"
-            return refused(f"{subject} has no manifest, so {_format_keys(dropped)} would be removed: {advice}")
+            cause = f"{subject} has no manifest, so {_format_keys(dropped)} would be removed"
+            confirm = confirmation.advise(component, remedies.CONFIRM_DELETION, objects="the objects")
+            return refused(explain(cause, component.advisor.for_component(remedies.RESTORE_FILES), confirm))
     changed = [item for item in needed if item.key in desired and desired[item.key].digest != item.digest]
     if rendered.unavailable and (dropped or changed):
         return refused(
@@ -98,12 +101,13 @@ async def check_overwrites(
     confirmation = Confirmation(NEW_KEY, versions)
     if not at_risk or confirmation.is_given(component):
         return None
-    return refused(
-        f"newly generated values would overwrite those in {list_first([str(key) for key in at_risk])}. To keep the "
-        "values of a Helm release, pass them to the chart in spec.valuesFrom. To keep them after a restore, restore "
-        f"the Secret {KEY_SECRET} too, and set the annotation {CONFIRM} of the Component to "
-        f"{RESTORED_PREFIX}<status.keyFingerprint in the backup>. Or, to replace them, {confirmation.advice}"
+    message = explain(
+        f"newly generated values would overwrite those in {list_first([str(key) for key in at_risk])}",
+        component.advisor.for_component(remedies.PASS_VALUES),
+        component.advisor.for_component(remedies.RESTORE_FINGERPRINT, secret=KEY_SECRET),
+        confirmation.advise(component, remedies.CONFIRM_NEW_VALUES),
     )
+    return refused(message)
 
 
 def _with_string_data_encoded(body: Raw) -> Raw:

@@ -7,6 +7,7 @@ from datetime import datetime
 from functools import partial
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -97,7 +98,9 @@ async def render_and_validate(
     elif operation.stage is OperationStage.DONE:
         events = DELETE_EVENTS
     hooks = [] if component.spec.skipHooks else parts.hooks if stored is None else stored
-    defaults = read_defaults(component.spec, component.namespace, inputs.digest, component.annotations)
+    defaults = read_defaults(
+        component.spec, component.namespace, inputs.digest, component.annotations, component.advisor
+    )
     if isinstance(defaults, Fault):
         return defaults
     validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
@@ -128,7 +131,9 @@ async def validate_stored(
     assert component.spec is not None, "the caller has checked the spec"
     rendered = RenderResult(stored.objects, crds=stored.crds)
     parts = split_hooks(stored.objects, chart=stored.crds is not None)
-    defaults = read_defaults(component.spec, component.namespace, operation.version, component.annotations)
+    defaults = read_defaults(
+        component.spec, component.namespace, operation.version, component.annotations, component.advisor
+    )
     if isinstance(defaults, Fault):
         return defaults
     defaults = defaults._replace(namespace=stored.namespace)
@@ -195,7 +200,7 @@ async def render_source(
         return result
     component.redactor.learn(result.objects)
     component.redactor.learn_texts(result.secrets)
-    return invalid(f"cannot render the manifests: {result.fault}") if result.fault else result
+    return invalid(Message(f"cannot render the manifests: {result.fault}", result.advice)) if result.fault else result
 
 
 async def _validate(
@@ -223,8 +228,8 @@ async def _validate(
         hook_names = _kinds_and_names(parts.hooks)
         prunable = [item for item in inventory if not (is_legacy_hook(item) and (item.kind, item.name) in hook_names)]
         hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
-        problem = check_pruning(prunable, objects, component.namespace)
-        problem = problem or check_argo_hooks(inventory, objects, chart=rendered.crds is not None)
+        problem = check_pruning(prunable, objects, component.namespace, component.advisor)
+        problem = problem or check_argo_hooks(inventory, objects, rendered.crds is not None, component.advisor)
         records = (*inventory, *component.hooks)
         problem = problem or check_status_size(component.raw, records, (*objects, *hook_objects.values()))
         return problem or (inherit_digests(objects, inventory, defaults.component_digest), hooks)

@@ -59,7 +59,9 @@ async def render_desired(
         desired = await _render_first_operation(component, revision, render_seeded, inputs, target, ports, deadline)
     else:
         desired = await render(last if inputs.only_resumed else None, seed.read)
-    if not isinstance(desired, Desired):
+    if isinstance(desired, Fault):
+        return desired._replace(advice=(*desired.advice, *seed.advice.advice))
+    if isinstance(desired, KubeFailure):
         return desired
     if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
         return fault

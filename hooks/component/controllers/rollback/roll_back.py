@@ -20,13 +20,15 @@ from hooks.component.engine.decide.history import (
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result, failed, fault_result
+from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
-from hooks.component.model.messages import sentences
-from hooks.component.model.names import ROLLBACK
+from hooks.component.model.messages import explain, sentences, without_advice
 from hooks.component.model.status import HookResult, Operation, Reason, Rollback, State
 
 FetchResult = Inputs | Fault | KubeFailure
+_PATCH_REMEDIES = (remedies.SET_UPDATE_POLICY, remedies.SET_ORDER, remedies.CHANGE_WAVE, remedies.ADOPT)
+"""No patch applies to a stored revision. It would end the rollback instead."""
 
 
 def wants_rollback(component: Component) -> bool:
@@ -78,11 +80,12 @@ async def _start_rollback(
     """
     history = component.status.history
     entry = requested_revision(request, history)
+    cancel = component.advisor.for_component(remedies.CANCEL_ROLLBACK)
     if isinstance(entry, str):
-        return failed(entry)
+        return failed(explain(entry, cancel))
     stored = await ports.history.read_packed(component, entry, deadline)
     if isinstance(stored, Fault):
-        return failed(f"{stored.text}. Or remove the annotation {ROLLBACK}")
+        return failed(explain(stored.text, cancel))
     if isinstance(stored, KubeFailure):
         return stored
     if isinstance(new_render, Desired):
@@ -128,10 +131,14 @@ def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Compo
         reason = Reason.ROLLING_BACK if outcome.state is State.PROCESSING else outcome.reason
         failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
         hook_failed = any(run.event in ROLLBACK_EVENTS for run in failed_runs)
-        advice = "To roll back without hooks, set spec.skipHooks to true" if hook_failed else ""
+        patch = {"spec": {"skipHooks": True}}
+        advice = component.advisor.for_component(remedies.SKIP_HOOKS, patch, verb="roll back") if hook_failed else ""
+        ends_rollback = (*_PATCH_REMEDIES, *(() if requested else (remedies.RETRY,)))
+        outcome = outcome._replace(message=without_advice(outcome.message, *ends_rollback))
         outcome = outcome.with_sentences(before=sentences(cause, f"Rolling back to {target}"), after=advice)
         return outcome._replace(reason=reason)
-    advice = "Correct the source or the values to upgrade again" + ", or use rollback --undo" * requested
+    undo = component.advisor.for_component(remedies.UNDO_ROLLBACK) if requested else Message()
+    advice = explain("Correct the source or the values to upgrade again", undo)
     return outcome._replace(
         state=State.PENDING if requested else State.ERROR,
         reason=Reason.ROLLED_BACK,

@@ -6,9 +6,8 @@ computes each update in a dry run, because only it knows the defaults and the ad
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
-from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.text import list_first, one_line
@@ -27,7 +26,8 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.engine.report.diff import changed_fields, comparable_content
 from hooks.component.engine.report.outcome import MUST_STORE, Outcome, Result
-from hooks.component.model.messages import join_messages
+from hooks.component.model import remedies
+from hooks.component.model.messages import explain, join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
 from hooks.component.render.process import RenderResult
@@ -69,7 +69,7 @@ async def check_takeover(
         return _with_finished_jobs(component, missing) if _is_unchanged(operation) else component
     confirmation = Confirmation("takeover", [rendered.inputs, _confirmation_facts(compared)])
     if not confirmation.is_given(component):
-        return _blocked_outcome([text for text in differences if text], confirmation)
+        return _blocked_outcome(component, filter(None, differences), confirmation, is_chart=rendered.crds is not None)
     if operation.takeover and first_apply and operation.stage is OperationStage.DONE:
         # The release changes after all, so its upgrade hooks must run. The next pass renders for that upgrade.
         takeover = Takeover(offset=operation.takeover.offset + 1)
@@ -133,10 +133,13 @@ def _with_finished_jobs(component: Component, missing: list[Dependent]) -> Compo
     return component.with_inventory((*component.status.inventory, *finished))
 
 
-def _blocked_outcome(differences: list[str], confirmation: Confirmation) -> Outcome:
-    message = (
-        f"Nothing was written, because the takeover from Helm or Flux would {join_messages(tuple(differences))}. Run "
-        "`aruba-hooks plan` to see the values. Correct the source, the values or spec.postBuild (set its syntax to "
-        f"Flux to build as Flux does). Or, to apply the differences, {confirmation.advice}"
+def _blocked_outcome(
+    component: Component, differences: Iterable[str], confirmation: Confirmation, is_chart: bool
+) -> Outcome:
+    inputs = "the source, the values or spec.postBuild" + ("" if is_chart else " (its syntax Flux builds as Flux does)")
+    message = explain(
+        f"Nothing was written, because the takeover from Helm or Flux would {join_messages(differences)}",
+        component.advisor.for_component(remedies.MATCH_RELEASE, inputs=inputs),
+        confirmation.advise(component, remedies.CONFIRM_TAKEOVER),
     )
-    return Outcome(State.ERROR, Reason.TAKEOVER_BLOCKED, Message(message), takeover_token=confirmation.token)
+    return Outcome(State.ERROR, Reason.TAKEOVER_BLOCKED, message, takeover_token=confirmation.token)

@@ -1,88 +1,152 @@
-"""Adds advice to the error of a write that the API server has refused. The advice precedes the server's long text."""
+"""Explains a write that the API server has refused. The explanation precedes the server's long text.
+
+The server gives the same code and reason for most of these errors, so they are told apart by its own message.
+"""
 
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.common.text import capitalize
+from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
-from hooks.component.model.kinds import STATEFUL_SET
+from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model import remedies
+from hooks.component.model.advisor import Advisor
+from hooks.component.model.kinds import CLOUD_GROUP, DATA_KINDS, RUN_KINDS, SECRET, STATEFUL_SET
+from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import UPDATE_POLICY
-from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.status import Key
 from hooks.kube.dynamic import DynamicClient
 
 IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """Phrases with which the API server refuses to change a field of an existing object."""
-RECREATE_ADVICE = (
-    f"To delete and re-create the object instead, set its annotation {UPDATE_POLICY} to recreate. This deletes all "
-    "data in it. An object whose delete policy keeps it is never re-created"
-)
 DUPLICATE_KEY_ERROR = "duplicate entries for key"
-DUPLICATE_KEY_ADVICE = (
-    "a list has two entries with the same key, which server-side apply does not accept. "
-    f"Remove one of them, or set the object's annotation {UPDATE_POLICY} to replace"
-)
-LEFTOVER_FIELD_ADVICE = (
-    "the manifest is valid, but conflicts with the live object. If the cause is a field that only the live object "
-    f"has, remove that field, or set the annotation {UPDATE_POLICY} to replace"
-)
 ALLOCATED_ERROR = "already allocated"
 _ADMISSION_DENIAL = re.compile(r"ValidatingAdmissionPolicy '[^']+'|admission webhook \"[^\"]+\"(?= denied)")
+_GROUPS_WITHOUT_DATA = (
+    *("", "apps", "batch", "policy"),
+    *(f"{name}.k8s.io" for name in ("networking", "rbac.authorization", "scheduling", "storage")),
+)
+"""The API groups whose objects their manifests bring back, apart from `DATA_KINDS` and Secrets."""
 
 
-async def add_advice(
-    failure: KubeFailure, step: Step, resource: ApiResource, owner: OwnerId, client: DynamicClient, deadline: Deadline
-) -> KubeFailure:
-    """Returns the failure of a creation or an update, with advice if there is any."""
-    assert step.dependent is not None
-    body, is_update, advice = step.dependent.body, step.action is WriteAction.UPDATE, ""
-    if denial := _ADMISSION_DENIAL.search(failure.server_message):  # its own text can look like any of the other errors
-        advice = (
-            f"the {denial[0]} forbids this: change the manifest as it demands, or ask an administrator for an exception"
+class RefusedWrite(NamedTuple):
+    failure: KubeFailure
+    explanation: Message
+
+    @property
+    def message(self) -> Message:
+        cause = sentences(self.failure.text).cause if self.explanation.cause else self.failure.text
+        return Message.join((self.explanation, Message(cause)), ". ")
+
+
+class RefusalExplainer(NamedTuple):
+    advisor: Advisor
+    owner: OwnerId
+    client: DynamicClient
+    deadline: Deadline
+
+    async def explain(self, failure: KubeFailure, step: Step, resource: ApiResource) -> RefusedWrite | KubeFailure:
+        """Returns the failure of a creation or an update, with an explanation if there is one."""
+        assert step.dependent is not None
+        dependent, text, explanation = step.dependent, failure.server_message, Message()
+        if denial := _ADMISSION_DENIAL.search(text):  # its own text can look like any of the other errors
+            way_out = "change the manifest as it demands, or ask an administrator for an exception"
+            explanation = Message(f"the {denial[0]} forbids this: {way_out}")
+        elif DUPLICATE_KEY_ERROR in text:
+            cause = "a list has two entries with the same key, which server-side apply does not accept: remove one"
+            explanation = explain(cause, self._replace_policy(dependent, "keep both"))
+        elif ALLOCATED_ERROR in text and dependent.key[:2] == ("", "Service"):
+            explanation = await self._explain_allocation(dependent.body, resource)
+        elif step.action is WriteAction.UPDATE:
+            explanation = await self._explain_update(failure, step, resource)
+        return RefusedWrite(failure, explanation) if explanation else failure
+
+    async def _explain_update(self, failure: KubeFailure, step: Step, resource: ApiResource) -> Message:
+        dependent, live = step.dependent, step.live
+        assert dependent is not None
+        assert live is not None
+        if any(cause.field.startswith("status.storedVersions") for cause in failure.causes):
+            remedy = remedies.SKIP_CRDS if dependent.is_chart_crd else remedies.KEEP_STORED_VERSION
+            advice = self.advisor.for_component(remedy, {"spec": {"skipCrds": True}})
+            return explain("the CRD drops a version in which objects may still be stored", advice)
+        if not any(phrase in failure.server_message for phrase in IMMUTABLE_ERRORS):
+            if failure.code != 422 or not await self._is_valid(dependent, resource):
+                return Message()
+            # Only a dry run tells a field that is left over from a rule that compares the old and the new value.
+            replaced = await try_update(
+                dependent._replace(update=UpdatePolicy.REPLACE), live, resource, self.client, self.deadline
+            )
+            if isinstance(replaced, dict):
+                cause = "the manifest is valid, but conflicts with a field that only the live object has: remove that"
+                return explain(cause, self._replace_policy(dependent, "remove all such fields"))
+            if not isinstance(replaced, KubeFailure) or replaced.code != 422:
+                return Message()
+        keep = self.advisor.for_dependent(remedies.KEEP_LIVE_VALUE, dependent.key)
+        if dependent.key[:2] == STATEFUL_SET:
+            keep = Message.join((keep, self.advisor.for_dependent(remedies.REPLACE_STATEFUL_SET, dependent.key)))
+        recreate = step.consent or self._recreation(step, live)
+        return Message.join((Message("a field cannot be changed"), keep, recreate), ". ")
+
+    async def _is_valid(self, dependent: Dependent, resource: ApiResource) -> bool:
+        """The API server says that an object exists only after all its other checks."""
+        return isinstance(await self.client.try_create(resource, dependent.body, self.deadline), Stale)
+
+    def _recreation(self, step: Step, live: Raw) -> Message:
+        """Returns how to get a new object, unless it is known to hold data, or is protected.
+
+        Only a Job or Pod gets the policy `recreate`, because that deletes the object with each later change too.
+        """
+        key = step.item.key
+        if (
+            key[:2] in DATA_KINDS
+            or key.group == CLOUD_GROUP
+            or own_delete_policy(live) not in (None, DeletePolicy.DELETE)
+        ):
+            return Message()
+        if (
+            key[:2] in RUN_KINDS
+            and step.item.updatePolicy is not UpdatePolicy.RECREATE
+            and is_owned_by(live, self.owner)
+        ):
+            goal = "run it again after each change"
+            return self.advisor.annotate_manifests(
+                remedies.SET_UPDATE_POLICY, [key], UPDATE_POLICY, "recreate", goal=goal
+            )
+        # A chart may have read a password from the Secret, and would then generate another one.
+        has_no_data = key.group in _GROUPS_WITHOUT_DATA and key[:2] != SECRET
+        return self.advisor.for_dependent(remedies.REPLACE_OBJECT if has_no_data else remedies.DELETE_OBJECT, key)
+
+    def _replace_policy(self, dependent: Dependent, goal: str) -> Message:
+        if dependent.is_chart_crd:  # no patch applies to it
+            return Message()
+        return self.advisor.annotate_manifests(
+            remedies.SET_UPDATE_POLICY, [dependent.key], UPDATE_POLICY, "replace", goal=goal
         )
-    elif DUPLICATE_KEY_ERROR in failure.server_message:
-        advice = DUPLICATE_KEY_ADVICE
-    elif ALLOCATED_ERROR in failure.server_message and (resource.group, resource.kind) == ("", "Service"):
-        advice = await _allocation_advice(body, resource, owner, client, deadline)
-    elif is_update and any(phrase in failure.server_message for phrase in IMMUTABLE_ERRORS):
-        advice = _immutable_field_advice(step)
-    elif is_update and failure.code == 422 and step.dependent.update is not UpdatePolicy.REPLACE:
-        advice = LEFTOVER_FIELD_ADVICE if isinstance(await client.try_create(resource, body, deadline), Stale) else ""
-    return failure._replace(text=f"{advice}. {capitalize(failure.text)}") if advice else failure
 
-
-def _immutable_field_advice(step: Step) -> str:
-    """Returns advice for an immutable field. An option that keeps the data comes first, if there is one."""
-    key, options = step.item.key, []
-    if key[:2] == STATEFUL_SET:
-        command = f"kubectl delete statefulset {key.name} --namespace {key.namespace} --cascade=orphan"
-        options.append(f"To replace the StatefulSet and keep its Pods and PersistentVolumeClaims, run `{command}`")
-    if step.consent_advice:
-        options.append(step.consent_advice)
-    return ". ".join(["a field cannot be changed", *(options or [RECREATE_ADVICE])])
-
-
-async def _allocation_advice(
-    body: Raw, services: ApiResource, owner: OwnerId, client: DynamicClient, deadline: Deadline
-) -> str:
-    """Names the Service that has a node port or an address which the manifest asks for."""
-    key, wanted = Key.of(body), set(_allocations(body))
-    found = await client.list(services, deadline)
-    if isinstance(found, KubeFailure):  # a ServiceAccount may see only its Namespace
-        found = await client.list(services, deadline, namespace=key.namespace)
-    for other in found if isinstance(found, list) else ():
-        if Key.of(other) != key and (shared := sorted(wanted.intersection(_allocations(other)))):
-            text = f"{Key.of(other)} already uses {' and '.join(shared)}"
-            if not is_owned_by(other, owner):
-                return f"{text}: choose another value, or change that Service"
-            advice = "If that Service is being replaced, delete it with kubectl. Otherwise choose another value"
-            return f"{text}, and nothing is pruned before all objects are applied. {advice}"
-    return "another Service already uses its node port or cluster IP: choose another value, or delete that Service"
+    async def _explain_allocation(self, body: Raw, services: ApiResource) -> Message:
+        """Names the Service that has a node port or an address which the manifest asks for."""
+        key, wanted = Key.of(body), set(_allocations(body))
+        found = await self.client.list(services, self.deadline)
+        if isinstance(found, KubeFailure):  # a ServiceAccount may see only its Namespace
+            found = await self.client.list(services, self.deadline, namespace=key.namespace)
+        for other in found if isinstance(found, list) else ():
+            if Key.of(other) != key and (shared := sorted(wanted.intersection(_allocations(other)))):
+                text = f"{Key.of(other)} already uses {' and '.join(shared)}"
+                if not is_owned_by(other, self.owner):
+                    return Message(f"{text}: choose another value, or change that Service")
+                cause = f"{text}, and nothing is pruned before all objects are applied: choose another value"
+                return explain(cause, self.advisor.for_dependent(remedies.REPLACE_OBJECT, Key.of(other)))
+        text = "another Service already uses its node port or cluster IP"
+        return Message(f"{text}: choose another value, or delete that Service")
 
 
 def _allocations(service: Raw) -> Iterator[str]:

@@ -11,7 +11,7 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.ports import PassClock
-from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, add_advice
+from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, RefusalExplainer, RefusedWrite
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_namespace
 from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement
 from hooks.component.engine.act.resizing import VolumeResizer
@@ -21,8 +21,10 @@ from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model import remedies
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.kinds import NAMESPACE
-from hooks.component.model.messages import about
+from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DIGEST, FINALIZERS, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.resources import NAMESPACES
@@ -49,7 +51,7 @@ class StaleObject(NamedTuple):
     live: Raw | None
 
 
-StepResult = Raw | None | Blocked | Kept | StaleObject | KubeFailure
+StepResult = Raw | None | Blocked | Kept | StaleObject | RefusedWrite | KubeFailure
 OUT_OF_TIME = Blocked("not all objects fit into one reconciliation; the next one starts immediately")
 THROTTLED = Blocked("the Kubernetes API is throttling requests (429): waiting before the next attempt")
 RESERVED_SECONDS = 3.0
@@ -77,7 +79,9 @@ class DependentWriter:
         create_namespaces: bool,
         clock: PassClock,
         deadline: Deadline,
+        advisor: Advisor,
     ) -> None:
+        self._advisor = advisor
         self._client = client
         self._clock = clock
         self._resources = resources
@@ -97,7 +101,9 @@ class DependentWriter:
                 _record_result(applied, step, result)
                 if listener and isinstance(result, Kept):
                     listener.on_keep(step, result.text)
-                elif listener and not isinstance(result, Blocked | Kept | StaleObject):
+                elif listener and isinstance(result, RefusedWrite):
+                    listener.on_write(step, result.failure)
+                elif listener and not isinstance(result, Blocked | Kept | StaleObject | RefusedWrite):
                     listener.on_write(step, result)
             if applied.faults or applied.waits:
                 break
@@ -119,7 +125,8 @@ class DependentWriter:
             return resource
         result = await self._write(step, resource)
         if isinstance(result, KubeFailure) and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-            return await add_advice(result, step, resource, self._owner, self._client, self._deadline)
+            explainer = RefusalExplainer(self._advisor, self._owner, self._client, self._deadline)
+            return await explainer.explain(result, step, resource)
         if not isinstance(result, Stale):
             return result
         found = await self._client.get(resource, key.namespace, key.name, self._deadline)
@@ -153,15 +160,16 @@ class DependentWriter:
             return result
         return await self._delete_or_patch(step, step.live, resource)
 
-    async def _create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
+    async def _create(self, dependent: Dependent, resource: ApiResource) -> WriteResult | RefusedWrite:
         result, namespace = await self._send_create(dependent, resource), dependent.key.namespace
         if not isinstance(result, KubeFailure) or result.throttled or not namespace:
             return result
         if await self._client.get(NAMESPACES, "", namespace, self._deadline) is not None:
             return result
         if not self._create_namespaces:
-            text = f"Namespace {namespace} does not exist: create it, or set spec.missingNamespacesPolicy to Create"
-            return KubeFailure(text)
+            text = f"Namespace {namespace} does not exist, and spec.missingNamespacesPolicy is DoNotCreate"
+            advice = self._advisor.for_dependent(remedies.CREATE_NAMESPACE, Key(*NAMESPACE, "", namespace))
+            return RefusedWrite(KubeFailure(text), advice)
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}  # no owner, so it is kept
         created = await self._client.create(NAMESPACES, body, self._deadline)
         return created if isinstance(created, KubeFailure) else await self._send_create(dependent, resource)
@@ -220,7 +228,7 @@ class DependentWriter:
 
     async def _check_deletion(
         self, step: Step, live: Raw, resource: ApiResource
-    ) -> Blocked | Kept | KubeFailure | None:
+    ) -> Blocked | Kept | RefusedWrite | KubeFailure | None:
         """Checks that the replacement can be created, and that no needed object is deleted along with this one."""
         item = step.item
         if step.dependent is not None:
@@ -231,12 +239,14 @@ class DependentWriter:
                 text = f"it is kept, because its new manifest failed a dry run: {dry_run.text}"
                 return dry_run._replace(text=text)
         if item.managedTypes:
-            return await check_crd(item, live, self._resources, self._client, self._deadline)
+            return await check_crd(item, live, self._resources, self._advisor, self._client, self._deadline)
         if item.key[:2] != NAMESPACE:
             return None
-        found = await check_namespace(item.key, self._owner, self._client, self._deadline)
+        found = await check_namespace(item.key, self._owner, self._advisor, self._client, self._deadline)
         if isinstance(found, Kept) and step.dependent is not None:
-            return KubeFailure(f"{found.text}. Remove its annotation {UPDATE_POLICY}", permanent=True)
+            annotate, goal = self._advisor.annotate_manifests, "update it in place"
+            advice = annotate(remedies.SET_UPDATE_POLICY, [item.key], UPDATE_POLICY, "ssa-override", goal=goal)
+            return RefusedWrite(KubeFailure(found.text, permanent=True), advice)
         return found
 
     def _with_ownership(self, dependent: Dependent) -> Raw:
@@ -258,10 +268,12 @@ def _with_metadata(body: Raw, **fields: str) -> Raw:
 def _record_result(applied: ApplyResult, step: Step, result: StepResult) -> None:
     key = step.item.key
     if isinstance(result, Blocked):
-        applied.waits.append(Message(result.text))
-    elif isinstance(result, KubeFailure):
-        applied.faults.append(about(key, f"cannot {step.action.value} {key}: {result.text.rstrip('.')}"))
-        applied.error_code = applied.error_code or result.code
+        applied.waits.append(explain(result.text, result.advice))
+    elif isinstance(result, KubeFailure | RefusedWrite):
+        refusal = result if isinstance(result, RefusedWrite) else RefusedWrite(result, Message())
+        cause = f"cannot {step.action.value} {key}: {refusal.message.cause.rstrip('.')}"
+        applied.faults.append(about(key, cause, refusal.message.with_cause("")))
+        applied.error_code = applied.error_code or refusal.failure.code
     elif isinstance(result, Kept):
         applied.items[key] = step.item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     elif isinstance(result, StaleObject):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.conditions import conditions_by_type
@@ -13,8 +14,10 @@ from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.live import find_instance
 from hooks.component.engine.observe.ownership import OwnerId, describe_owner, has_owner, owner_of
 from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.model import remedies
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.kinds import CRD, DATA_KINDS
-from hooks.component.model.names import DELETE_POLICY, HOOK_RUN, OWNER_ID
+from hooks.component.model.names import HOOK_RUN, OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
@@ -22,13 +25,13 @@ from hooks.kube.dynamic import DynamicClient
 
 _DERIVED_KINDS = frozenset({"Event", "Endpoints"})
 """Kinds to ignore: Kubernetes derives their objects from others, and Endpoints copy the labels of their Service."""
-_ORPHAN_ADVICE = f"To leave it behind instead, give it the annotation {DELETE_POLICY}=orphan"
 
 
 class Blocked(NamedTuple):
     """The step was not executed; `text` says what must happen first."""
 
     text: str
+    advice: Message = Message()
 
 
 class Kept(NamedTuple):
@@ -38,13 +41,16 @@ class Kept(NamedTuple):
 
 
 async def check_namespace(
-    key: Key, owner: OwnerId, client: DynamicClient, deadline: Deadline
+    key: Key, owner: OwnerId, advisor: Advisor, client: DynamicClient, deadline: Deadline
 ) -> Kept | Blocked | KubeFailure | None:
     """Reads the metadata of all objects in the Namespace. Returns None if the Namespace may be deleted."""
 
     def cannot_check(reason: str) -> Blocked:
         cause = reason.rstrip(".")
-        return Blocked(f"{key} is kept while the operator cannot check what is in it: {cause}. {_ORPHAN_ADVICE}")
+        return Blocked(
+            f"{key} is kept while the operator cannot check what is in it: {cause}",
+            advisor.for_dependent(remedies.ORPHAN, key),
+        )
 
     resources = await client.resources(deadline, fresh=True)
     if isinstance(resources, KubeFailure):
@@ -86,18 +92,19 @@ def _reason_to_keep(live: Raw, owner: OwnerId) -> str:
 
 
 async def check_crd(
-    item: Item, live: Raw, resources: ApiResources, client: DynamicClient, deadline: Deadline
+    item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: DynamicClient, deadline: Deadline
 ) -> Blocked | KubeFailure | None:
     """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
+    orphan = advisor.for_dependent(remedies.ORPHAN, item.key)
     if item.key[:2] == CRD and _may_have_objects(live):
         (managed,) = item.managedTypes
         if resources.find(managed.group, managed.kind) is None:
             text = "is kept, because the API server does not serve its kind and objects of that kind may still exist"
-            return Blocked(f"{item.key} {text}: set served to true for one of its versions. {_ORPHAN_ADVICE}")
+            return Blocked(f"{item.key} {text}: set served to true for one of its versions", orphan)
     instance = await find_instance(item.managedTypes, resources, client, deadline)
     if isinstance(instance, Key):
-        text = f"is kept, because deleting it would also delete {instance}"
-        return Blocked(f"{item.key} {text}: delete that object, if you do not need its data. {_ORPHAN_ADVICE}")
+        advice = Message.join((orphan, advisor.for_dependent(remedies.DELETE_OBJECT, instance)))
+        return Blocked(f"{item.key} is kept, because deleting it would also delete {instance}", advice)
     return instance
 
 

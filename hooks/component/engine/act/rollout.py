@@ -34,9 +34,10 @@ from hooks.component.engine.observe.ownership import (
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model import remedies
 from hooks.component.model.faults import Fault
 from hooks.component.model.kinds import DATA_KINDS, RUN_KINDS, STATEFUL_SET, may_hold_data
-from hooks.component.model.messages import about
+from hooks.component.model.messages import about, explain, without_advice
 from hooks.component.model.names import GROUP, OBJECT_NAME, OWNER_ID
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
@@ -138,20 +139,20 @@ class Rollout(NamedTuple):
             self.listener.on_read(len(live))
         spec = component.spec
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
-        writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline)
+        writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline, component.advisor)
         pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
         related = RelatedReader({} if for_hooks else dependents, inventory, custom_kinds, resources, client, deadline)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         snapshot = Snapshot(dependents, live, owner, component.deleting, component.additional_types, now)
         settled = find_settled(existing, find_owned(inventory, live, owner), now)
         snapshot = snapshot._replace(policies=delete_policies(component), attempt_id=self.attempt_id, settled=settled)
+        snapshot = snapshot._replace(advisor=component.advisor)
         while True:
             planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder, related)
             if not isinstance(planned, Plan):
                 return Plan(tuple(inventory), faults=(planned.message,)) if isinstance(planned, Fault) else planned
             if planned.faults:
-                remarks = await _describe_deleted_owner(snapshot, self)
-                return _with_workloads(planned._replace(faults=(*remarks, *planned.faults)), snapshot)
+                return _with_workloads(await _note_deleted_owner(planned, snapshot, self), snapshot)
             if not planned.steps:
                 cache.update(dependents.keys() - snapshot.live.keys() - {item.key for item in inventory})
                 owned = find_owned(planned.inventory, snapshot.live, owner)
@@ -253,23 +254,24 @@ def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
     ]
 
 
-async def _describe_deleted_owner(snapshot: Snapshot, rollout: Rollout) -> tuple[Message, ...]:
-    """Returns a message if the owner of the first conflicting object no longer exists, and so cannot give it up."""
+async def _note_deleted_owner(plan: Plan, snapshot: Snapshot, rollout: Rollout) -> Plan:
+    """Adds a fault if the owner of the first conflicting object no longer exists, and so cannot give it up."""
     owner, found = snapshot.owner, (snapshot.live[key] for key in snapshot.dependents if key in snapshot.live)
     live = next((obj for obj in found if is_foreign(obj, owner) and not is_shared_with(obj, owner)), None)
     parts = owner_of(live).split("/") if live else []
     if len(parts) != 3 or parts[0] != owner.text.split("/")[0] or not all(map(OBJECT_NAME.fullmatch, parts[1:])):
-        return ()
+        return plan
     if parts[1] != owner.namespace and not rollout.sees_other_namespaces:
-        return ()
+        return plan
     if await rollout.kube.get_shared(COMPONENT.plural, parts[1], parts[2], rollout.deadline) is not None:
-        return ()
-    return (Message(f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind"),)
+        return plan
+    remark = Message(f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind")
+    return plan._replace(faults=(remark, *(without_advice(fault, remedies.MOVE) for fault in plan.faults)))
 
 
 async def find_foreign_instance(
     component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
-) -> str | KubeFailure | None:
+) -> Message | KubeFailure | None:
     """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
     owner_and_kinds = await _read_owner_and_kinds(component, client, kube, deadline)
     if isinstance(owner_and_kinds, KubeFailure):
@@ -286,26 +288,31 @@ async def find_foreign_instance(
     for item in deleted:
         api_unavailable = any(managed.group in resources.unavailable for managed in item.managedTypes)
         if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
-            return f"the server behind {item.key} cannot list its objects: repair the server, or delete {item.key}"
+            return about(
+                item.key,
+                f"the server behind {item.key} cannot list its objects: repair the server, or delete {item.key}",
+            )
+    advisor, selector = component.advisor, f"{OWNER_ID}!={owner.label}"
     types = [managed for item in deleted for managed in item.managedTypes]
-    # A wildcard does not mean the Component itself.
-    other_kinds = ApiResources(resource for resource in resources if resource.group != GROUP)
-    for selected, served, text in (
-        (
-            types,
-            resources,
-            "its kind would be deleted with this Component: delete that object, if you do not need its data",
-        ),
-        (
-            component.additional_types,
-            other_kinds,
-            "spec.additionalManagedTypes selects it: change that field, or delete the object if you do not need it",
-        ),
-    ):
-        found = await find_instance(selected, served, client, deadline, f"{OWNER_ID}!={owner.label}")
-        if found is not None:
-            return found if isinstance(found, KubeFailure) else f"{found} does not belong to this Component, and {text}"
-    return None
+    found = await find_instance(types, resources, client, deadline, selector)
+    if isinstance(found, Key):
+        defining = (
+            item
+            for item in deleted
+            if any(managed.group == found.group and managed.kind in ("*", found.kind) for managed in item.managedTypes)
+        )
+        keep = Message.join(advisor.for_dependent(remedies.ORPHAN, item.key) for item in defining)
+        cause = "its kind would be deleted with this Component"
+    else:
+        # A wildcard does not mean the Component itself.
+        other_kinds = ApiResources(resource for resource in resources if resource.group != GROUP)
+        found = found or await find_instance(component.additional_types, other_kinds, client, deadline, selector)
+        keep = advisor.for_component(remedies.IGNORE_TYPES, {"spec": {"additionalManagedTypes": None}})
+        cause = "spec.additionalManagedTypes selects it"
+    if not isinstance(found, Key):
+        return found
+    delete = advisor.for_dependent(remedies.DELETE_OBJECT, found)
+    return explain(f"{found} does not belong to this Component, and {cause}", keep, delete)
 
 
 async def _read_owner_and_kinds(

@@ -42,9 +42,9 @@ def requested_revision(request: str, history: Sequence[Revision]) -> Revision | 
     number = request.partition("@")[0].strip()
     found = next((entry for entry in reversed(history) if str(entry.revision) == number), None)
     numbers = sorted({entry.revision for entry in history if entry.secret})
-    advice = "remove it, and deploy or commit the previous files"
+    advice = "deploy or commit the previous files instead"
     if numbers:
-        advice = f"set it to one of {', '.join(map(str, numbers))}, or remove it"
+        advice = f"the stored revisions are {', '.join(map(str, numbers))}"
     return found or f"the annotation {ROLLBACK} does not match a revision in status.history: {advice}"
 
 

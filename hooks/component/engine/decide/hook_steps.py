@@ -18,7 +18,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
 from hooks.component.engine.decide.protection import may_delete_hook
 from hooks.component.engine.decide.records import build_record
-from hooks.component.engine.decide.steps import RETRY_ADVICE, Plan, Snapshot, Step, WriteAction
+from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.kstatus import CURRENT, ReadinessResult, in_progress
 from hooks.component.engine.observe.ownership import (
     describe_conflicts,
@@ -35,10 +35,10 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST, digest
 from hooks.component.engine.read.helm_hooks import HOOK_WAVE, weight_of
 from hooks.component.engine.read.status_hints import HintFault
-from hooks.component.model import helm, names
+from hooks.component.model import helm, names, remedies
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, POD, RUN_KINDS, has_ttl
-from hooks.component.model.messages import about
+from hooks.component.model.messages import about, explain
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy
 from hooks.component.model.status import HookResult, HookRun, Item, Phase, Readiness
 
@@ -234,18 +234,19 @@ class _HookPlanner:
 
     def _find_conflict(self, hook: Dependent, live: Raw) -> Message | None:
         """Describes an ownership conflict. An unowned Job or Pod would be deleted, so it must be a Helm hook."""
-        is_unrelated = not is_owned_by(live, self._snapshot.owner) and names.HOOK not in annotations_of(live)
+        owner, advisor = self._snapshot.owner, self._snapshot.advisor
+        is_unrelated = not is_owned_by(live, owner) and names.HOOK not in annotations_of(live)
+        is_leftover = names.HOOK_RUN in annotations_of(live) and not has_own_finalizer(live)
         if hook.tracks_result and is_unrelated and hook.adoption is not AdoptionPolicy.ALWAYS:
-            return Message(
-                f"{hook.key} already exists and is not a hook, so the hook of that name cannot be created: delete it"
-            )
-        conflict = refuses_adoption(live, self._snapshot.owner, hook.adoption)
-        if conflict and hook.tracks_result and names.HOOK_RUN in annotations_of(live) and not has_own_finalizer(live):
-            other = describe_owner(live, self._snapshot.owner)
-            return Message(
-                f"{hook.key} was left behind by {other}, so the hook of that name cannot be created: delete it"
-            )
-        return describe_conflicts([live], self._snapshot.owner)[0] if conflict else None
+            obstacle = "already exists and is not a hook"
+        elif not refuses_adoption(live, owner, hook.adoption):
+            return None
+        elif hook.tracks_result and is_leftover:
+            obstacle = f"was left behind by {describe_owner(live, owner)}"
+        else:
+            return describe_conflicts([live], owner, advisor)[0]
+        cause = f"{hook.key} {obstacle}, so the hook of that name cannot be created"
+        return explain(cause, advisor.for_dependent(remedies.REPLACE_OBJECT, hook.key))
 
     def _is_shared_crd(self, hook: Dependent, live: Raw) -> bool:
         """Says whether the Helm hook is a CRD that another Component owns. Only that Component updates it."""
@@ -277,7 +278,7 @@ class _HookPlanner:
 
     def _failure_message(self, item: Item) -> Message:
         failure = f"the {self._event.name} hook {item.key} failed ({_run_of(item).message})"
-        return about(item.key, failure if self._event.request else f"{failure}: {RETRY_ADVICE}")
+        return about(item.key, failure, self._snapshot.advisor.for_component(remedies.RETRY))
 
     def _object_of_run(self, item: Item) -> Raw | None:
         """Returns the object that the recorded run has created. A run from before run IDs is matched by its digest."""

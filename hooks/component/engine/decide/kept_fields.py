@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.autoscaling import with_scaled_replicas
 from hooks.component.engine.decide.ignored_fields import ignore_irreversible, with_live_values
@@ -19,15 +20,18 @@ from hooks.component.engine.observe.remains import UNKNOWN_REMAINS
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of, value_at, with_pod_annotations
+from hooks.component.model import remedies
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD, STATEFUL_SET
+from hooks.component.model.messages import explain
 from hooks.component.model.names import DIGEST, WANTED_REPLICAS
 from hooks.component.model.status import Item
 
 
 class KeptManifest(NamedTuple):
     dependent: Dependent
-    remarks: tuple[str, ...] = ()
+    remarks: tuple[Message, ...] = ()
     """Tell the user about changes that are not made."""
 
 
@@ -50,7 +54,8 @@ def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot
         return KeptManifest(kept)
     record = record_stateful_set(item.statefulSet if item else None, manifest, live, rolls_back)
     protected = find_protected_fields(manifest.body, before, record, rolls_back)
-    remarks = _describe_kept(wanted, before, {*protected} - {*wanted.ignored}, size_changes(wanted.body, kept.body))
+    fields, sizes = {*protected} - {*wanted.ignored}, size_changes(wanted.body, kept.body)
+    remarks = _describe_kept(wanted, before, fields, sizes, snapshot.advisor)
     return KeptManifest(_with_protected(kept, manifest, before, protected), tuple(remarks))
 
 
@@ -79,19 +84,25 @@ def _as_replacement(manifest: Dependent, item: Item | None, before: Raw) -> Depe
     return manifest._replace(body=body, ignored=(*manifest.ignored, *ignored))
 
 
-def _describe_kept(wanted: Dependent, before: Raw, fields: set[Pointer], sizes: list[SizeChange]) -> Iterator[str]:
+def _describe_kept(
+    wanted: Dependent, before: Raw, fields: set[Pointer], sizes: list[SizeChange], advisor: Advisor
+) -> Iterator[Message]:
     key, ordinals = wanted.key, ordinals_of(before)
+    if not fields and not sizes:
+        return
+    keep = advisor.for_dependent(remedies.KEEP_LIVE_VALUE, key)
     if REPLICAS in fields and value_at(wanted.body, *REPLICAS) is not None:
-        yield (
+        yield explain(
             f"{key} keeps its {len(ordinals)} replicas, because Kubernetes would delete the "
-            "PersistentVolumeClaims of the others: scale it down with kubectl if you do not need their data"
+            "PersistentVolumeClaims of the others",
+            keep,
+            advisor.for_dependent(remedies.SCALE_DOWN, key, {"spec": {"replicas": len(ordinals_of(wanted.body))}}),
         )
     if FIRST_ORDINAL in fields:
-        yield (
-            f"{key} keeps {ordinals.start} in spec.ordinals.start, because Kubernetes would otherwise delete "
-            "PersistentVolumeClaims: set that number in the manifest"
-        )
+        cause = "because Kubernetes would otherwise delete PersistentVolumeClaims"
+        yield explain(f"{key} keeps {ordinals.start} in spec.ordinals.start, {cause}", keep)
     if WHEN_SCALED in fields:
-        yield f"{key} keeps whenScaled: Retain until its next update, because it may have more Pods than replicas"
+        cause = "because it may have more Pods than replicas"
+        yield Message(f"{key} keeps whenScaled: Retain until its next update, {cause}")
     for size in sizes:
-        yield f"{key} keeps the size {size.old} of {size.template} in spec.volumeClaimTemplates: set it in the manifest"
+        yield explain(f"{key} keeps the size {size.old} of {size.template} in spec.volumeClaimTemplates", keep)

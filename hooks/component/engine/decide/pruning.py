@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import datetime
-from itertools import groupby
+from itertools import accumulate, groupby
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
@@ -19,11 +19,15 @@ from hooks.component.engine.observe.ownership import (
     is_foreign,
     is_owned_by,
 )
+from hooks.component.model import remedies
 from hooks.component.model.kinds import CONTAINER_KINDS, NAMESPACE, covers_kind
-from hooks.component.model.messages import about
+from hooks.component.model.messages import about, explain
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
+
+_MAX_TOKENS_LENGTH = 900
+"""Characters of the tokens in one message. Two of the longest names fit."""
 
 
 class PrunePlanner(PlanBuilder):
@@ -50,7 +54,26 @@ class PrunePlanner(PlanBuilder):
             if self._has_work:
                 break
         plan = self.build(store=self._postponed)  # the next pass finds the success of the upgrade in the status
-        return plan._replace(settled_at=self._settled_at, unconfirmed=tuple(self._unconfirmed.values()))
+        plan = plan._replace(settled_at=self._settled_at)
+        return self._with_consent_request(plan) if self._unconfirmed else plan
+
+    def _with_consent_request(self, plan: Plan) -> Plan:
+        """Asks for the confirmation of as many objects as the message has room for."""
+        advisor, lengths = self._snapshot.advisor, accumulate(map(len, self._unconfirmed.values()))
+        keys = [key for key, length in zip(self._unconfirmed, lengths, strict=True) if length <= _MAX_TOKENS_LENGTH]
+        tokens, verb = tuple(self._unconfirmed[key] for key in keys), "deleted" if self._snapshot.deleting else "pruned"
+        more = f" ({count} more follow)" if (count := len(self._unconfirmed) - len(keys)) else ""
+        # A confirmed container still needs its token while it waits for these objects.
+        live = (self._snapshot.live.get(item.key) for item in self._records.values() if item.key[:2] in CONTAINER_KINDS)
+        given = sorted(self._snapshot.policies.tokens.intersection(map(consent_token, filter(None, live))))
+        consent = explain(
+            f"Objects with data need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",
+            advisor.for_dependent(remedies.ORPHAN, keys[0]),
+            advisor.confirm(
+                remedies.CONFIRM_DELETION, (*given, *tokens), objects="these objects" if keys[1:] else keys[0]
+            ),
+        )
+        return plan._replace(unconfirmed=tokens, consent=consent)
 
     def _consent_remarks(self, item: Item, live: Raw) -> Iterator[str]:
         """Says what the user must know to confirm the deletion."""

@@ -15,10 +15,10 @@ from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.observe.remains import Remains
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.status import ExistingObjects, Item, Key, ManagedType
 
 DEFAULT_POLICIES = DeletePolicies()
-RETRY_ADVICE = "fix the cause. If the cause is outside the chart, run kubectl component reconcile afterwards"
 
 
 class WriteAction(Enum):
@@ -41,7 +41,7 @@ class Step(NamedTuple):
     live: Raw | None = None
     metadata_patch: Raw | None = None
     """The merge patch for `MARK`."""
-    consent_advice: str = ""
+    consent: Message = Message()
     """Tells the user how to confirm a re-creation that would lose data, if this update is tried in its place."""
     growth: VolumeGrowth | None = None
     """The PVCs for `RESIZE`."""
@@ -91,6 +91,7 @@ class Snapshot(NamedTuple):
     related: RelatedState = NOTHING_RELATED
     settled: frozenset[Key] = frozenset()
     """The objects that no abandoned pass can create again."""
+    advisor: Advisor = Advisor()
 
     def pvcs_of(self, key: Key) -> OwnedPvcs:
         return self.owned_pvcs.get(key, NO_PVCS)
@@ -111,7 +112,9 @@ class Plan(NamedTuple):
     settled_at: datetime | None = None
     """When the record of an object that is gone can be removed."""
     unconfirmed: tuple[str, ...] = ()
-    """The tokens with which a person can confirm the pruning of objects. Nothing else waits for that."""
+    """The tokens with which a person can confirm the deletion of the first objects. Nothing else waits for that."""
+    consent: Message = Message()
+    """Asks for that confirmation."""
     remarks: tuple[Message, ...] = ()
     """Sentences about data that is kept, although the manifests no longer ask for it."""
     throttled: KubeFailure | None = None

@@ -31,7 +31,7 @@ from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.records import update_records
 from hooks.component.engine.decide.restarts import has_new_config
 from hooks.component.engine.decide.shared_crds import is_shared_with, join_patch, uses_shared_crd, with_users
-from hooks.component.engine.decide.steps import RETRY_ADVICE, Plan, Snapshot, Step, WriteAction
+from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.decide.volume_growth import carried_fields, handover_patch
 from hooks.component.engine.observe.kstatus import CURRENT
 from hooks.component.engine.observe.ownership import (
@@ -53,12 +53,14 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import ignores_drift, is_paused
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.read.workloads import config_sources
+from hooks.component.model import remedies
 from hooks.component.model.kinds import STATEFUL_SET, has_ttl
-from hooks.component.model.messages import about, object_wait
-from hooks.component.model.names import APPLY_ORDER, CONFIRM, DIGEST, OWNER_ID
+from hooks.component.model.messages import about, explain, object_wait
+from hooks.component.model.names import DIGEST, OWNER_ID
 from hooks.component.model.policies import DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
+_UNREADY = (Readiness.IN_PROGRESS, Readiness.FAILED)
 _PURGE_PHASES = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
 
 
@@ -69,7 +71,7 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     live, owner = snapshot.live, snapshot.owner
     existing = (obj for obj in new if obj.key in live and not uses_shared_crd(obj, live[obj.key], owner))
     conflicts = (live[obj.key] for obj in existing if refuses_adoption(live[obj.key], owner, obj.adoption))
-    if faults := describe_conflicts(conflicts, snapshot.owner):
+    if faults := describe_conflicts(conflicts, owner, snapshot.advisor):
         return Plan(tuple(inventory), faults=faults)
     if faults := tuple(about(key, growth.refusal) for key, growth in snapshot.related.growth.items() if growth.refusal):
         return Plan(tuple(inventory), faults=faults)
@@ -112,7 +114,7 @@ class _WavePlanner(PlanBuilder):
             for dependent in batch:
                 self._plan_kept(dependent)
             reached += batch
-            self._faults += describe_conflicts(self._conflicts, self._snapshot.owner)
+            self._faults += describe_conflicts(self._conflicts, self._snapshot.owner, self._snapshot.advisor)
             if self._has_work:
                 unready = tuple(self._unready) if len(self._unready) == len(self._waits) else ()
                 held_back = self._describe_held_back(ordered[len(reached) :], order)
@@ -132,8 +134,9 @@ class _WavePlanner(PlanBuilder):
             return Message(f"Held back until wave {order} is ready: {names}")
         needs_server = next_stage[1] is WaveStage.API_SERVICES
         cause = "an APIService needs its server" if needs_server else "this Component defines the kind"
-        advice = f"If an object needs one of them to become ready, give that object a higher {APPLY_ORDER}"
-        return Message(f"Held back until then, because {cause}: {names}. {advice}")
+        waiting = [key for key, item in self._records.items() if item.is_needed and item.status in _UNREADY]
+        advice = self._snapshot.advisor.change_wave("object", waiting, order + 1, self._snapshot.now)
+        return explain(f"Held back until then, because {cause}: {names}", advice)
 
     def _record_job_results(self) -> bool:
         """Records the results of finished Jobs with a TTL. A Job keeps its finalizer until its result is stored."""
@@ -176,7 +179,7 @@ class _WavePlanner(PlanBuilder):
         if dependent.restarts and any(step.item.key in config_sources(dependent.body) for step in self._steps):
             return
         dependent, remarks = with_kept_fields(dependent, self._records[dependent.key], self._snapshot)
-        self.remarks += map(Message, remarks)
+        self.remarks += remarks
         self._plan_object(dependent)
 
     def _plan_object(self, dependent: Dependent) -> None:
@@ -240,9 +243,8 @@ class _WavePlanner(PlanBuilder):
             dependent = without_fields_of_controllers(dependent, live)
         self._write(WriteAction.UPDATE, Phase.UPDATING, dependent, live)
         if verdict is Verdict.AFTER_CONSENT:
-            advice = f"To delete it with its data and create it again, annotate the Component with {CONFIRM}="
-            text = ". ".join(filter(None, (describe_pvcs(live, pvcs), advice + consent_token(live))))
-            self._steps[-1] = self._steps[-1]._replace(consent_advice=text)
+            advice = snapshot.advisor.confirm(remedies.CONFIRM_DELETION, [consent_token(live)], objects=item.key)
+            self._steps[-1] = self._steps[-1]._replace(consent=explain(describe_pvcs(live, pvcs), advice))
 
     def _plan_finished_job(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Releases a finished Job with a TTL. It runs again only after a failure, and only if something has changed."""
@@ -252,7 +254,9 @@ class _WavePlanner(PlanBuilder):
             if live is None:
                 self._update_record(item.key, phase=Phase.COMPLETED, status=None)
         elif item.failedIn == self._snapshot.attempt_id:
-            self._waits.append(about(item.key, f"{item.key} failed: {RETRY_ADVICE}"))
+            self._waits.append(
+                about(item.key, f"{item.key} failed", self._snapshot.advisor.for_component(remedies.RETRY))
+            )
         elif live is None:
             self._write(WriteAction.CREATE, Phase.CREATING, dependent)
         elif is_deleting(live):
@@ -260,7 +264,8 @@ class _WavePlanner(PlanBuilder):
         elif is_owned_by(live, self._snapshot.owner) and own_delete_policy(live) in (None, DeletePolicy.DELETE):
             self._steps.append(Step(WriteAction.DELETE, item, apply_key(dependent, ()).priority, dependent, live))
         else:
-            self._waits.append(about(item.key, f"{item.key} failed, and will run again after it is deleted"))
+            advice = self._snapshot.advisor.for_dependent(remedies.REPLACE_OBJECT, item.key)
+            self._waits.append(explain(f"{item.key} failed, and will run again after it is deleted", advice))
 
     def _use_shared_crd(self, dependent: Dependent, item: Item, live: Raw) -> None:
         if is_shared_with(live, self._snapshot.owner):

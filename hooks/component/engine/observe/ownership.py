@@ -8,8 +8,10 @@ from typing import Any, NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
-from hooks.component.model.messages import ObjectWait, object_wait
-from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, MOVED, OWNER_ID
+from hooks.component.model import remedies
+from hooks.component.model.advisor import Advisor
+from hooks.component.model.messages import ObjectWait, explain, object_wait
+from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
 
@@ -88,27 +90,22 @@ def refuses_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> bool:
     return has_owner(live) or policy is AdoptionPolicy.NEVER
 
 
-def describe_conflicts(refused: Iterable[Raw], owner: OwnerId) -> tuple[Message, ...]:
+def describe_conflicts(refused: Iterable[Raw], owner: OwnerId, advisor: Advisor) -> tuple[Message, ...]:
     """Returns one message for each owner of the objects that may not be adopted."""
-    by_owner: dict[str, list[str]] = {}
+    by_owner: dict[str, list[Key]] = {}
     for live in refused:
-        by_owner.setdefault(describe_owner(live, owner) if has_owner(live) else "", []).append(str(Key.of(live)))
-    return tuple(Message(_conflict_message(names, holder)) for holder, names in by_owner.items())
+        by_owner.setdefault(describe_owner(live, owner) if has_owner(live) else "", []).append(Key.of(live))
+    return tuple(_conflict_message(keys, holder, advisor) for holder, keys in by_owner.items())
 
 
-def _conflict_message(names: list[str], other_owner: str) -> str:
-    exist, are, its, pronoun = ("exist", "are", "their", "one") if names[1:] else ("exists", "is", "its", "it")
+def _conflict_message(keys: list[Key], other_owner: str, advisor: Advisor) -> Message:
+    exist, are, its = ("exist", "are", "their") if keys[1:] else ("exists", "is", "its")
+    subject, rename = f"{list_first(list(map(str, keys)))} already {exist}", advisor.for_component(remedies.RENAME)
+    adopt = advisor.annotate_manifests(remedies.ADOPT, keys, ADOPTION_POLICY, "always" if other_owner else "if-unowned")
     if other_owner:
-        return (
-            f"{list_first(names)} already {exist} and {are} owned by {other_owner}: to move {pronoun}, add the "
-            f"annotation {MOVED} to its manifest in that Component, or set its annotation {ADOPTION_POLICY} to "
-            "always, which overwrites it"
-        )
-    return (
-        f"{list_first(names)} already {exist} without an owner, and {its} adoption policy is never: rename "
-        f"{'them' if names[1:] else 'it'} in the source, or set the annotation {ADOPTION_POLICY} to if-unowned, which "
-        "overwrites the existing content"
-    )
+        move = advisor.for_component(remedies.MOVE, owner=other_owner)
+        return explain(f"{subject} and {are} owned by {other_owner}", move, rename, adopt)
+    return explain(f"{subject} without an owner, and {its} adoption policy is never", rename, adopt)
 
 
 def is_deleting(live: Raw) -> bool:

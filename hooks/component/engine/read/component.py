@@ -14,6 +14,7 @@ from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.engine.read.legacy_status import infer_operation
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.engine.read.sap_status import convert_sap_status
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import SAP_OPERATOR_NAME, TEST_AT
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
@@ -62,6 +63,11 @@ class Component(NamedTuple):
     @property
     def annotations(self) -> dict[str, str]:
         return self.raw["metadata"].get("annotations") or {}
+
+    @property
+    def advisor(self) -> Advisor:
+        since = self.status.processingSince
+        return Advisor(self.raw, since and since + self.timeout)
 
     @property
     def test_request(self) -> str:

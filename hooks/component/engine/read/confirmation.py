@@ -2,14 +2,16 @@
 
 from typing import NamedTuple
 
+from hooks.common.advice import Message, Remedy
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
+from hooks.component.model.advisor import split_tokens
 from hooks.component.model.names import CONFIRM
 
 
 def confirmed_tokens(component: Component) -> list[str]:
-    """Returns the values of the annotation, which commas or blanks separate."""
-    return component.annotations.get(CONFIRM, "").replace(",", " ").split()
+    """Returns the values of the annotation."""
+    return split_tokens(component.annotations.get(CONFIRM, ""))
 
 
 class Confirmation(NamedTuple):
@@ -22,9 +24,8 @@ class Confirmation(NamedTuple):
     def token(self) -> str:
         return f"{self.subject}:{digest(self.facts)[:12]}"
 
-    @property
-    def advice(self) -> str:
-        return f"annotate the Component with {CONFIRM}={self.token}"
+    def advise(self, component: Component, remedy: Remedy, **values: object) -> Message:
+        return component.advisor.confirm(remedy, [self.token], **values)
 
     def is_given(self, component: Component) -> bool:
         return self.token in confirmed_tokens(component)

@@ -6,10 +6,12 @@ from typing import Annotated, Literal, NamedTuple
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
+from hooks.common.advice import Remedy
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.text import list_first
 from hooks.component.engine.read.manifest import Manifest
-from hooks.component.model.kinds import API_SERVICE, CRD, covers_kind
+from hooks.component.model import remedies
+from hooks.component.model.kinds import API_SERVICE, CLOUD_GROUP, CRD, covers_kind
 from hooks.component.model.status import ManagedType
 
 
@@ -36,6 +38,7 @@ class UnknownKind(NamedTuple):
     text: str
     retry: bool = False
     """True if the API server cannot say now whether it serves the kind."""
+    remedy: Remedy | None = None
 
 
 class _StrictModel(BaseModel):
@@ -120,5 +123,5 @@ class KnownKinds:
         other = self._resources.find(group, kind)
         if other is not None:
             return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}: write {other.api_version}")
-        advice = "correct apiVersion and kind, or install the CustomResourceDefinition, which can be in these manifests"
-        return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}: {advice}")
+        remedy = remedies.ENABLE_KINDS if group == CLOUD_GROUP else remedies.INSTALL_CRD
+        return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}", remedy=remedy)

@@ -2,7 +2,10 @@
 
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.component.engine.read.component import Component
+from hooks.component.model import remedies
+from hooks.component.model.messages import explain
 from hooks.component.model.names import CLUSTER
 
 LOCAL = "local"
@@ -30,15 +33,15 @@ def is_cluster_secret(component: Component, name: str) -> bool:
     return status.cluster != LOCAL and (status.clusterSecret or name).partition("/")[0] == name
 
 
-def check_move(component: Component, location: ClusterLocation) -> str | None:
+def check_move(component: Component, location: ClusterLocation) -> Message | None:
     """Says what the user must do, unless an annotation confirms the new cluster, or the old one is gone."""
     old_secret = component.status.clusterSecret
     if old_secret and old_secret != location.secret and is_cluster_secret(component, location.secret.partition("/")[0]):
         return None
     if component.annotations.get(CLUSTER) == location.server:
         return None
-    return (
+    return explain(
         f"the objects are in cluster {component.status.cluster}, but the spec now points to cluster "
-        f"{location.server}: restore spec.kubeConfig and its Secret, or set the annotation {CLUSTER} to "
-        f"{location.server} to leave the old objects behind"
+        f"{location.server}: restore spec.kubeConfig and its Secret",
+        component.advisor.for_component(remedies.CONFIRM_MOVE, server=location.server),
     )

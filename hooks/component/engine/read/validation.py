@@ -3,8 +3,10 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
+from itertools import starmap
 from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
@@ -16,18 +18,12 @@ from hooks.component.engine.read.ignore_rules import pointers_for
 from hooks.component.engine.read.known_kinds import KindDefinition, KnownKinds, Scope, UnknownKind, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.status_hints import check_hints
-from hooks.component.model import names
+from hooks.component.model import names, remedies
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.faults import Fault, format_value, invalid
 from hooks.component.model.helm import annotation_values, annotations_of
-from hooks.component.model.kinds import (
-    API_SERVICE,
-    CRD,
-    JOB,
-    NAMESPACE,
-    SERVING_KINDS,
-    covers_kind,
-    has_ttl,
-)
+from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, SERVING_KINDS, covers_kind, has_ttl
+from hooks.component.model.messages import explain
 from hooks.component.model.policies import (
     AdoptionPolicy,
     DeletePolicy,
@@ -61,10 +57,15 @@ class DependentDefaults(NamedTuple):
     drift: DriftPolicy
     ignored: tuple[IgnoredFields, ...] = ()
     restart: RestartPolicy = RestartPolicy.NEVER
+    advisor: Advisor = Advisor()
 
 
 def read_defaults(
-    spec: ComponentSpec, namespace: str, component_digest: str, annotations: Mapping[str, str] | None = None
+    spec: ComponentSpec,
+    namespace: str,
+    component_digest: str,
+    annotations: Mapping[str, str] | None = None,
+    advisor: Advisor | None = None,
 ) -> DependentDefaults | Fault:
     """Returns the defaults of a Component in this Namespace. The CRD has checked all fields but `reapplyInterval`."""
     text = spec.reapplyInterval or "0"
@@ -89,6 +90,7 @@ def read_defaults(
         drift=drift,
         ignored=spec.ignoreFields or (),
         restart=restart,
+        advisor=advisor or Advisor(),
     )
 
 
@@ -108,11 +110,11 @@ def read_dependents(
     kinds = KnownKinds(resources, definitions, defaults.additional_types)
     dependents: list[Dependent] = []
     valid: list[Dependent] = []
-    unavailable: list[str] = []
+    unknown: dict[UnknownKind, list[str]] = defaultdict(list)
     for manifest, definition in manifests:
         scope = kinds.scope(manifest)
         if isinstance(scope, UnknownKind):
-            (unavailable if scope.retry else faults).append(f"{manifest}: {scope.text}")
+            unknown[scope].append(str(manifest))
             scope = Scope.UNKNOWN
         dependent, errors = _build_dependent(manifest, scope, definition, defaults)
         dependents.append(dependent)
@@ -120,27 +122,34 @@ def read_dependents(
             faults += [f"{manifest}: {fault}" for fault in errors]
         else:
             valid.append(dependent)
-    faults += _duplicate_faults(dependents)
-    faults += _order_faults(valid)
-    if faults or unavailable:
-        return invalid(*(faults or unavailable))
+    missing = [_describe_unknown(kind, users) for kind, users in unknown.items() if not kind.retry]
+    problems = [*missing, *faults, *_duplicate_faults(dependents), *_order_faults(valid, defaults.advisor)]
+    if problems or unknown:
+        return invalid(*(problems or starmap(_describe_unknown, unknown.items())))
     return tuple(dependents)
 
 
-def check_pruning(inventory: Sequence[Item], dependents: Sequence[Dependent], own_namespace: str = "") -> Fault | None:
+def _describe_unknown(kind: UnknownKind, objects: list[str]) -> Message:
+    return Message(f"{list_first(objects)}: {kind.text}", (kind.remedy.advise(),) if kind.remedy else ())
+
+
+def check_pruning(
+    inventory: Sequence[Item], dependents: Sequence[Dependent], own_namespace: str = "", advisor: Advisor | None = None
+) -> Fault | None:
     """Checks that the inventory objects which the manifests lack can be pruned. `own_namespace` is the Component's."""
     wanted = {dependent.key for dependent in dependents}
     dropped = [item for item in inventory if item.key not in wanted]
     index = _MemberIndex(dependents)
-    faults = []
+    faults: list[Message | str] = []
     for item in dropped:
         if item.deletePolicy.keeps(deleting=False):
             continue
         members = [str(member.key) for member in index.members_of(item.key, item.managedTypes)]
         if item.key == (*NAMESPACE, "", own_namespace):
+            cause = f"{item.key} is no longer in the manifests, but this Component is in it and would be deleted too"
+            annotate = (advisor or Advisor()).annotate_manifests
             faults.append(
-                f"{item.key} is no longer in the manifests, but this Component is in it and would be deleted too: "
-                f"add it again, with the annotation {names.DELETE_POLICY} set to orphan if you want to remove it later"
+                explain(cause, annotate(remedies.KEEP_OWN_NAMESPACE, [item.key], names.DELETE_POLICY, "orphan"))
             )
         elif members:
             advice = f"add it again, or remove {list_first(members)}"
@@ -153,12 +162,15 @@ def check_pruning(inventory: Sequence[Item], dependents: Sequence[Dependent], ow
     return invalid(*faults) if faults else None
 
 
-def check_argo_hooks(inventory: Sequence[Item], dependents: Sequence[Dependent], chart: bool) -> Fault | None:
+def check_argo_hooks(
+    inventory: Sequence[Item], dependents: Sequence[Dependent], chart: bool, advisor: Advisor
+) -> Fault | None:
     """Refuses new objects that Argo CD would create only at some point of a sync or a deletion.
 
     Helm applies such objects of a chart with all others, so there only those for a deletion or a failure are refused.
     """
-    recorded, faults = {item.key for item in inventory}, []
+    recorded = {item.key for item in inventory}
+    faults: list[Message | str] = []
     for dependent in dependents:
         events = annotation_values(dependent.body, ARGO_HOOK)
         if not events or dependent.given_up or dependent.key in recorded:
@@ -167,7 +179,9 @@ def check_argo_hooks(inventory: Sequence[Item], dependents: Sequence[Dependent],
         if events - {"presync", "sync", "postsync"}:
             faults.append(f"{hook}: make it a delete or rollback hook of a chart ({names.HOOK}), or remove it")
         elif not chart and names.APPLY_ORDER not in annotations_of(dependent.body):
-            faults.append(f"{hook}: give it a wave with the annotation {names.APPLY_ORDER}")
+            wave, goal = ("postsync" in events) - ("presync" in events), "give it a wave"
+            advice = advisor.annotate_manifests(remedies.SET_ORDER, [dependent.key], names.APPLY_ORDER, wave, goal=goal)
+            faults.append(explain(hook, advice))
     return invalid(*faults) if faults else None
 
 
@@ -243,17 +257,23 @@ def _duplicate_faults(dependents: Sequence[Dependent]) -> Iterator[str]:
             yield f"{key} is a duplicate object, {count} times in the manifests: remove or rename all but one"
 
 
-def _order_faults(dependents: Sequence[Dependent]) -> Iterator[str]:
+def _order_faults(dependents: Sequence[Dependent], advisor: Advisor) -> Iterator[Message]:
     """Finds objects that would be applied before, or deleted after, their Namespace or their CRD."""
     index = _MemberIndex(dependents)
     for container in dependents:
-        for member in index.members_of(container.key, container.managed_types):
-            if member.apply_order < container.apply_order:
-                advice = f"set its annotation {names.APPLY_ORDER} to at least {container.apply_order}"
-                yield f"{member.key} needs {container.key}, but has apply order {member.apply_order}: {advice}"
-            if member.delete_order > container.delete_order:
-                advice = f"set its annotation {names.DELETE_ORDER} to at most {container.delete_order}"
-                yield f"{member.key} needs {container.key}, but has delete order {member.delete_order}: {advice}"
+        members = list(index.members_of(container.key, container.managed_types))
+        early = [member.key for member in members if member.apply_order < container.apply_order]
+        late = [member.key for member in members if member.delete_order > container.delete_order]
+        for keys, when, annotation, order in (
+            (early, "applied before", names.APPLY_ORDER, container.apply_order),
+            (late, "deleted after", names.DELETE_ORDER, container.delete_order),
+        ):
+            if keys:
+                cause = (
+                    f"{list_first(list(map(str, keys)))} cannot exist without {container.key}, but would be {when} it"
+                )
+                goal = "use the same wave"
+                yield explain(cause, advisor.annotate_manifests(remedies.SET_ORDER, keys, annotation, order, goal=goal))
 
 
 class _MemberIndex:

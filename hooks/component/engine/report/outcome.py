@@ -15,7 +15,6 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import ClusterLocation, check_move, has_moved
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.messages import ObjectWait, first_listed, join_messages, sentences
-from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import (
     ExistingObjects,
     Item,
@@ -32,12 +31,9 @@ from hooks.component.model.status import (
 
 REQUEUE_NOW = 0.01
 """The delay in seconds before a pass that only needs the stored status. Metacontroller ignores 0."""
-_MAX_CONSENT_TOKENS = 10
-"""This many tokens fit into one message, even with the longest names."""
 _MAX_STATE_LENGTH = 400
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
-SKIP_HOOKS_ADVICE = "To delete the Component without its hooks, set spec.skipHooks to true"
 
 
 class Attempt(NamedTuple):
@@ -174,25 +170,14 @@ def rollout_outcome(plan: Plan) -> Outcome:
         outcome = Outcome(State.READY, Reason.READY, Message(text))
     else:
         outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
-    if kept := _describe_kept_data(plan, "pruned"):
-        outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=_offered_tokens(plan))
+    if kept := _describe_kept_data(plan):
+        outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=plan.unconfirmed)
     return outcome._replace(inventory=plan.inventory, existing=plan.existing)
 
 
-def _offered_tokens(plan: Plan) -> tuple[str, ...]:
-    return plan.unconfirmed[:_MAX_CONSENT_TOKENS]
-
-
-def _describe_kept_data(plan: Plan, verb: str) -> Message:
+def _describe_kept_data(plan: Plan) -> Message:
     """Says which data is kept, and how to confirm its deletion."""
-    tokens, request = _offered_tokens(plan), ""
-    if tokens:
-        more = f" ({count} more follow)" if (count := len(plan.unconfirmed) - len(tokens)) else ""
-        request = (
-            f"Objects with data need your confirmation before they are {verb}{more}. To delete them with their data, "
-            f"annotate the Component with {CONFIRM}={','.join(tokens)}"
-        )
-    return sentences(join_messages(plan.remarks), request)
+    return sentences(join_messages(plan.remarks), plan.consent)
 
 
 def deletion_outcome(plan: Plan) -> Outcome:
@@ -200,21 +185,24 @@ def deletion_outcome(plan: Plan) -> Outcome:
     if plan.done:
         if not plan.unconfirmed:
             return DELETED
-        blocked = deletion_blocked(_describe_kept_data(plan, "deleted"))
-        return blocked._replace(inventory=plan.inventory, unconfirmed=_offered_tokens(plan))
+        blocked = deletion_blocked(_describe_kept_data(plan))
+        return blocked._replace(inventory=plan.inventory, unconfirmed=plan.unconfirmed)
     return _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
 
 
-def hook_outcome(plan: Plan, deleting: bool = False) -> Outcome:
+def hook_outcome(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that ended among the hooks of an event."""
-    if not deleting:
-        return _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)._replace(hooks=plan.inventory)
+    return _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)._replace(hooks=plan.inventory)
+
+
+def delete_hook_outcome(plan: Plan, way_out: Message) -> Outcome:
+    """Returns the outcome of a deletion that ended among its hooks."""
     if plan.faults:
-        outcome = deletion_blocked(join_messages(plan.faults))._replace(throttled=plan.throttled)
+        outcome = deletion_blocked(Message.join((join_messages(plan.faults), way_out)))._replace(
+            throttled=plan.throttled
+        )
     else:
-        outcome = _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan)
-    if plan.faults or outcome.waits_for_objects:
-        outcome = outcome.with_sentences(after=SKIP_HOOKS_ADVICE)
+        outcome = _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan._replace(held_back=way_out))
     return outcome._replace(hooks=plan.inventory)
 
 

@@ -14,6 +14,7 @@ from hooks.component.archive import CHART_FILE
 from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
 from hooks.component.model import names
 from hooks.component.model.helm import EVENTS, ROLLBACK_EVENTS, TEST_EVENTS, annotation_values
+from hooks.component.render import remedies
 from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import MAX_FOLDER_BYTES, as_bytes, as_text, files_below
@@ -156,8 +157,8 @@ def _check_installable(meta: dict[str, Any], subcharts: set[str], file: str) -> 
     declared = meta.get("dependencies")
     for entry in declared if isinstance(declared, list) else ():
         if isinstance(entry, dict) and str(entry.get("name")) not in subcharts:
-            advice = "add it with `helm dependency build`, or use a Flux HelmChart as the source"
-            raise BadInput(f'{file}: the dependency "{entry.get("name")}" is not in the folder charts: {advice}')
+            text = f'{file}: the dependency "{entry.get("name")}" is not in the folder charts'
+            raise BadInput(text, remedy=remedies.BUILD_DEPENDENCIES)
 
 
 def _without_external_refs(path: str, content: bytes) -> bytes:

@@ -82,6 +82,10 @@ def validate_crd(new: Object, old: Object | None) -> Iterable[FieldError]:
         yield field_error("spec.conversion.strategy", "FieldValueForbidden", "webhook conversion is not supported here")
     if old is not None and (old.get("spec") or {}).get("scope") != spec.get("scope"):
         yield immutable_error("spec.scope", spec.get("scope"))
+    versions = {version.get("name") for version in spec.get("versions") or ()}
+    for index, name in enumerate((new.get("status") or {}).get("storedVersions") or ()):
+        if name not in versions:
+            yield invalid_value(f"status.storedVersions[{index}]", name, "must appear in spec.versions")
     for index, version in enumerate(spec.get("versions") or ()):
         yield from _validate_version(version, f"spec.versions[{index}]")
 

@@ -7,6 +7,7 @@ import re
 import pytest
 
 from hooks.component.engine.observe.ownership import describe_conflicts, is_owned_by, owner_id, refuses_adoption
+from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 
@@ -51,7 +52,7 @@ def test_cs_67_an_object_of_another_component(policy):
 
 
 def conflict(found):
-    return describe_conflicts([found], OURS)[0].cause
+    return describe_conflicts([found], OURS, Advisor())[0].cause
 
 
 def test_an_owner_without_annotation_is_named_by_its_label():

@@ -76,10 +76,7 @@ def test_objects_of_additional_types_can_come_before_their_kind():
 
 def test_unknown_kinds():
     assert faults(widget(), manifest("Deployment", "d", "apps/v1beta1")).details == (
-        (
-            "Widget w: the cluster has no Widget in apiVersion x.io/v1: correct apiVersion and kind, "
-            "or install the CustomResourceDefinition, which can be in these manifests"
-        ),
+        "Widget w: the cluster has no Widget in apiVersion x.io/v1",
         "Deployment d: the cluster has no Deployment in apiVersion apps/v1beta1: write apps/v1",
     )
     assert faults(crd(), manifest("Widget", "w", "x.io/v0")).details == (
@@ -208,12 +205,12 @@ def test_one_object_in_two_versions_is_a_duplicate():
 @pytest.mark.parametrize(
     ("needed", "member", "names"),
     [
-        (crd, widget, "Widget home/w needs CustomResourceDefinition widgets.x.io"),
-        (api_service, gadget, "Gadget g needs APIService v1.y.io"),
+        (crd, widget, "Widget home/w cannot exist without CustomResourceDefinition widgets.x.io"),
+        (api_service, gadget, "Gadget g cannot exist without APIService v1.y.io"),
         (
             lambda **order: manifest("Namespace", "n", **order),
             lambda **order: config_map(namespace="n", **order),
-            "ConfigMap n/a needs Namespace n",
+            "ConfigMap n/a cannot exist without Namespace n",
         ),
     ],
 )
@@ -221,8 +218,8 @@ def test_cs_48_orders_upside_down(needed, member, names):
     read(needed(apply_order="1", delete_order="1"), member(apply_order="1", delete_order="1"))
     read(needed(apply_order="0", delete_order="1"), member(apply_order="1", delete_order="0"))
     assert faults(needed(), member(apply_order="-1", delete_order="1")).details == (
-        f"{names}, but has apply order -1: set its annotation {PREFIX}apply-order to at least 0",
-        f"{names}, but has delete order 1: set its annotation {PREFIX}delete-order to at most 0",
+        f"{names}, but would be applied before it",
+        f"{names}, but would be deleted after it",
     )
 
 

@@ -67,7 +67,9 @@ def test_other_texts_keep_their_type():
     assert one({"a": ["1", "[${V}]", "${V}\n", "$$"]}, "2") == {"a": ["1", "[2]", "2\n", "$"]}
 
 
-@pytest.mark.parametrize(("item", "problem"), [("${V-x}", "write $${"), ({"${V}": 1, "${V,}": 2}, "keys are equal")])
+@pytest.mark.parametrize(
+    ("item", "problem"), [("${V-x}", "known operator"), ({"${V}": 1, "${V,}": 2}, "keys are equal")]
+)
 def test_errors_name_object_and_field_but_no_value(item, problem):
     with pytest.raises(BadInput) as raised:
         one({"kind": "Job", "metadata": {"name": "a-${V}"}, "spec": {"${V}": [item]}}, "hunter2")

@@ -1,0 +1,103 @@
+"""Fills in the remedies for one Component: its name, the tool that applies it, its patches and its cluster.
+
+Each method returns a message without a cause. The message names the objects that its advice quotes, so that the
+redactor can omit advice with a secret name.
+"""
+
+import json
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from hooks.common.advice import Message, Remedy, Subject
+from hooks.common.text import MAX_LISTED
+from hooks.component.model import remedies
+from hooks.component.model.names import APPLY_ORDER, CONFIRM
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key
+
+_MAX_WAVE_COMMANDS = 3
+
+
+class Advisor(NamedTuple):
+    component: Mapping[str, Any] = MappingProxyType({})
+    """The raw Component, whose spec may be invalid."""
+    timeout_at: datetime | None = None
+    """When the current wait for the objects times out."""
+
+    @property
+    def _subject(self) -> Subject:
+        return Subject.of(COMPONENT.group, COMPONENT.kind, self.component.get("metadata") or {})
+
+    @property
+    def _spec(self) -> Mapping[str, Any]:
+        return self.component.get("spec") or {}
+
+    def for_component(self, remedy: Remedy, patch: object = None, **values: object) -> Message:
+        """Returns advice that is about the Component itself."""
+        return Message(advice=(remedy.advise(self._subject, patch=_compact(patch), **values),))
+
+    def for_dependent(self, remedy: Remedy, key: Key, patch: object = None) -> Message:
+        """Returns advice that is about a live object in the target cluster."""
+        secret = ((self._spec.get("kubeConfig") or {}).get("secretRef") or {}).get("name")
+        cluster = f"the cluster of the Secret {self._subject.key.namespace}/{secret}" if secret else ""
+        advice = remedy.advise(Subject(key.object_name, cluster=cluster), patch=_compact(patch))
+        return Message(advice=(advice,), objects=(key.object_name,))
+
+    def confirm(self, remedy: Remedy, tokens: Sequence[str], **values: object) -> Message:
+        """Returns advice to confirm a step. It keeps the confirmations of other steps, which one pass can all need."""
+        given = split_tokens(self._subject.annotations.get(CONFIRM, ""))
+        by_step = {token.partition(":")[0]: token for token in (*given, *tokens) if _is_of_step(token)}
+        of_objects = (token for token in tokens if not _is_of_step(token))
+        return self.for_component(remedy, tokens=",".join((*by_step.values(), *of_objects)), **values)
+
+    def annotate_manifests(
+        self, remedy: Remedy, keys: Sequence[Key], annotation: str, value: object, **values: object
+    ) -> Message:
+        """Returns advice to annotate the manifests of the first objects. A deletion renders nothing, and gets none."""
+        if self._subject.deleting:
+            return Message()
+        keys, post_build = keys[:MAX_LISTED], self._spec.get("postBuild")
+        entries = [self._patch_entry(key, annotation, str(value)) for key in keys]
+        additions: dict[str, Sequence[object]] = {"/spec/postBuild/patches/-": entries}
+        if not (post_build or {}).get("patches"):
+            additions = (
+                {"/spec/postBuild/patches": [entries]} if post_build else {"/spec/postBuild": [{"patches": entries}]}
+            )
+        patch = [{"op": "add", "path": path, "value": new} for path, added in additions.items() for new in added]
+        names = ", ".join(map(str, keys))
+        message = self.for_component(remedy, patch, objects=names, annotation=f"{annotation}={value}", **values)
+        return Message(advice=message.advice, objects=tuple(key.object_name for key in keys))
+
+    def change_wave(self, kind: str, candidates: Sequence[Key], order: int, now: datetime) -> Message:
+        """Returns advice for a wait that may be a deadlock. Most end by themselves, so commands follow the timeout."""
+        if self.timeout_at is None or now < self.timeout_at:
+            return self.for_component(remedies.CHANGE_WAVE, kind=kind, annotation=f"{APPLY_ORDER}={order}")
+        goal = f"apply it in wave {order}"
+        keys = candidates[:_MAX_WAVE_COMMANDS]
+        return Message.join(
+            self.annotate_manifests(remedies.SET_ORDER, [key], APPLY_ORDER, order, goal=goal) for key in keys
+        )
+
+    def _patch_entry(self, key: Key, annotation: str, value: str) -> dict[str, object]:
+        """A target has regular expressions. For kustomize, a manifest without a Namespace is in `default`."""
+        is_default = key.namespace == (self._spec.get("namespace") or self._subject.key.namespace)
+        namespaces = dict.fromkeys((key.namespace, "default") if is_default else (key.namespace,))
+        target = key._asdict() | {"namespace": "|".join(namespaces), "name": key.name.replace(".", "[.]")}
+        patch = f'{{kind: any, metadata: {{name: any, annotations: {{{annotation}: "{value}"}}}}}}'
+        return {"target": {field: text for field, text in target.items() if text}, "patch": patch}
+
+
+def split_tokens(annotation: str) -> list[str]:
+    """Returns the values of the annotation `confirm`, which commas or blanks separate."""
+    return annotation.replace(",", " ").split()
+
+
+def _is_of_step(token: str) -> bool:
+    """The token of an object ends with a part of its UID instead, and is used up with that object."""
+    return ":" in token and "@" not in token
+
+
+def _compact(value: object) -> str:
+    return json.dumps(value, separators=(",", ":"))

@@ -1,0 +1,190 @@
+"""The advice of the Component operator. `Advisor` fills it in for a Component."""
+
+from hooks.common.advice import Remedy, Tool
+from hooks.component.model.names import CLUSTER, CONFIRM, DELETE_POLICY, MOVED, RESTORED_PREFIX, ROLLBACK
+
+_MERGE = "kubectl patch {object} --type=merge -p {patch}"
+_CONFIRMATION = {CONFIRM: "{tokens}"}
+
+
+def _annotates_manifests(name: str, when: str, purpose: str, first: str = "", destroys_data: bool = False) -> Remedy:
+    """Policies are read from the manifests, so the command adds a patch to the Component. That also fits a chart."""
+    action = f"{purpose}, {first}annotate {{objects}} with {{annotation}}. A chart needs a patch. To add one"
+    command = "kubectl patch {object} --type=json -p {patch}"
+    return Remedy(name, when, action, command, edits_spec=True, destroys_data=destroys_data)
+
+
+# Annotations of manifests
+
+SET_UPDATE_POLICY = _annotates_manifests("set-update-policy", "An update needs another update policy", "To {goal}")
+SET_ORDER = _annotates_manifests("set-order", "An object is in the wrong wave", "To {goal}")
+ADOPT = _annotates_manifests(
+    "overwrite-object", "An object exists already", "To overwrite the existing data", destroys_data=True
+)
+KEEP_OWN_NAMESPACE = _annotates_manifests(
+    "keep-own-namespace",
+    "The Component's Namespace would be pruned",
+    "To remove it from the manifests later",
+    first="add it again, and ",
+)
+CHANGE_WAVE = Remedy(
+    "change-wave",
+    "Objects are held back",
+    "If an object needs one of them, annotate that {kind} with {annotation} (for a chart, in spec.postBuild.patches)",
+)
+MOVE = Remedy(
+    "move-object",
+    "Another Component owns an object",
+    f"To move an object here, annotate it with {MOVED}=true in the source or spec.postBuild.patches of {{owner}}",
+)
+
+# The source and the values
+
+KEEP_LIVE_VALUE = Remedy(
+    "keep-live-value",
+    "A field must not change",
+    "To keep {target} as it is, give the field its live value in the source, the values or spec.postBuild.patches",
+)
+RENAME = Remedy("rename-object", "An object exists already", "To keep the existing object, use another name")
+RESTORE_FILES = Remedy(
+    "restore-files", "The source is empty", "To keep the objects, restore the files or correct spec.path"
+)
+MATCH_RELEASE = Remedy(
+    "match-release",
+    "A takeover would change objects",
+    "To change nothing, correct {inputs}. `aruba-hooks plan` shows the differences",
+)
+INSTALL_CRD = Remedy(
+    "install-crd", "A kind is unknown", "Correct apiVersion and kind, or install the CRD, which can be in the source"
+)
+ENABLE_KINDS = Remedy(
+    "enable-cloud-kinds",
+    "A cloud kind is unknown",
+    "Correct the kind, or enable its group with the value enableGroups of the Aruba Cloud operator",
+)
+KEEP_STORED_VERSION = Remedy(
+    "keep-stored-version",
+    "A CRD drops a stored version",
+    "Keep that version in spec.versions until its objects are migrated and status.storedVersions no longer has it",
+)
+
+# The spec of the Component
+
+SKIP_CRDS = Remedy(
+    "skip-crds",
+    "A chart's `crds` drop a stored version",
+    "To leave the CRDs as they are, like Helm",
+    _MERGE,
+    edits_spec=True,
+)
+SKIP_HOOKS = Remedy("skip-hooks", "A hook does not succeed", "To {verb} without hooks", _MERGE, edits_spec=True)
+KEEP_OBJECTS = Remedy("keep-objects", "A deletion may be meant to orphan", "To keep the objects", _MERGE)
+IGNORE_TYPES = Remedy("ignore-managed-types", "A foreign object blocks a deletion", "To keep that object", _MERGE)
+REMOVE_FINALIZER = Remedy(
+    "abandon-objects", "A deletion cannot reach the objects", "To leave the objects behind instead", _MERGE
+)
+
+# Requests and confirmations
+
+RETRY = Remedy(
+    "retry-job",
+    "A Job or hook has failed",
+    "Correct the source or the values. To try again after you have fixed another cause",
+    "kubectl component reconcile {name} -n {namespace}",
+)
+UNDO_ROLLBACK = Remedy(
+    "undo-rollback",
+    "After a requested rollback",
+    "To apply the unchanged source again",
+    "kubectl component rollback {name} -n {namespace} --undo",
+)
+CANCEL_ROLLBACK = Remedy(
+    "cancel-rollback", "A revision is not stored", "To cancel the rollback", annotations={ROLLBACK: None}, once=True
+)
+CONFIRM_MOVE = Remedy(
+    "confirm-cluster",
+    "The target cluster has changed",
+    "To leave the old objects behind instead",
+    annotations={CLUSTER: "{server}"},
+    once=True,
+)
+CONFIRM_TAKEOVER = Remedy(
+    "confirm-takeover",
+    "A takeover would change objects",
+    "To apply the differences",
+    annotations=_CONFIRMATION,
+    once=True,
+)
+CONFIRM_DELETION = Remedy(
+    "confirm-deletion",
+    "A deletion needs confirmation",
+    "To delete {objects} with all data",
+    annotations=_CONFIRMATION,
+    once=True,
+    destroys_data=True,
+)
+CONFIRM_NEW_VALUES = Remedy(
+    "confirm-new-values",
+    "Generated values would change",
+    "To discard the generated passwords and keys and any data that needs them",
+    annotations=_CONFIRMATION,
+    once=True,
+    destroys_data=True,
+)
+PASS_VALUES = Remedy(
+    "pass-values", "Generated values would change", "To keep the values, pass them to the chart in spec.valuesFrom"
+)
+RESTORE_KEY = Remedy(
+    "restore-random-key",
+    "The random key is lost",
+    "To keep the generated values, restore the Secret {secret} from a backup. If it exists, save and delete it first",
+)
+RESTORE_FINGERPRINT = Remedy(
+    "restore-fingerprint",
+    "A Component was restored",
+    "To keep the values after a restore, restore the Secret {secret} too, and set the annotation "
+    f"{CONFIRM} of the Component to {RESTORED_PREFIX}<status.keyFingerprint in the backup>",
+)
+
+# Live objects
+
+ORPHAN = Remedy(
+    "orphan-object",
+    "An object cannot be deleted yet",
+    "To keep {target} and stop managing it",
+    annotations={DELETE_POLICY: "orphan"},
+    shown_for=(Tool.HAND,),  # no manifest has the object any more
+)
+CREATE_NAMESPACE = Remedy(
+    "create-namespace", "A Namespace is missing", "To create {target}", "kubectl create namespace {name}"
+)
+REPLACE_OBJECT = Remedy(
+    "replace-object", "An object without data is in the way", "To replace {target}", "kubectl delete {object}"
+)
+REPLACE_STATEFUL_SET = Remedy(
+    "replace-statefulset",
+    "A field of a StatefulSet cannot change",
+    "To replace the StatefulSet and keep its Pods and PersistentVolumeClaims",
+    "kubectl delete {object} --cascade=orphan",
+)
+DELETE_OBJECT = Remedy(
+    "delete-object",
+    "An object that may hold data is in the way",
+    "To delete {target} with its data",
+    "kubectl delete {object}",
+    destroys_data=True,
+)
+SCALE_DOWN = Remedy(
+    "scale-down",
+    "A StatefulSet keeps its replicas",
+    "To delete the other replicas of {target} with their data",
+    _MERGE,
+    destroys_data=True,
+)
+MINIFY_KUBECONFIG = Remedy(
+    "minify-kubeconfig",
+    "A kubeconfig is too large",
+    "To get a smaller one for that Secret",
+    "kubectl config view --minify --flatten",
+    first="switch kubectl to that cluster",
+)

@@ -1,0 +1,18 @@
+"""The advice for a failed render. A worker runs foreign templates, so its reply can only name one of these."""
+
+from hooks.common.advice import Remedy
+from hooks.component.model.names import DISABLE_SUBSTITUTION
+
+ESCAPE_VARIABLE = Remedy(
+    "escape-variable",
+    "A text is no valid variable",
+    f'For a literal ${{{{, write $${{{{, or give the manifest the annotation {DISABLE_SUBSTITUTION}: "true"',
+)
+BUILD_DEPENDENCIES = Remedy(
+    "build-dependencies",
+    "A chart lacks a subchart",
+    "Use a Flux HelmChart as the source. Or, to add the dependency",
+    "helm dependency build",
+    first="change to the chart's folder",
+)
+BY_NAME = {remedy.name: remedy for remedy in (ESCAPE_VARIABLE, BUILD_DEPENDENCIES)}

@@ -1,0 +1,190 @@
+"""A problem of the Component `app`, whose source is usually a chart, and whose own manifest a tool applies.
+
+Helm, Flux and Argo CD are played by a forced server-side apply with their marks. A parent Component is real.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
+from contextlib import asynccontextmanager
+from functools import partial
+from typing import Any, NamedTuple
+
+import yaml
+
+from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
+from hooks.common.advice.details import read_message
+from hooks.common.clock import seeded_random
+from hooks.component.model.names import RECONCILE_AT
+from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from hooks.fakes.kubernetes.registry.patch import json_patch, merge_patch
+from hooks.fakes.lean_client import LeanClient
+from tests.advice.harness import Case
+from tests.advice.shell import run_line
+from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.user import Object, User, blueprint, component, secret
+
+FAR = "far.test"
+MARKS = {
+    Tool.HAND: {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{}"}},
+    Tool.HELM: {"annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "default"}},
+    Tool.COMPONENT: {},
+    Tool.FLUX: {"labels": {"kustomize.toolkit.fluxcd.io/name": "shop"}},
+    Tool.ARGO_CD: {"annotations": {"argocd.argoproj.io/tracking-id": "shop:core.cs.sap.com/Component:default/app"}},
+}
+DATA_PATHS = (
+    "/api/v1/persistentvolumeclaims",
+    "/apis/things.example/v1/widgets",
+    "/api/v1/configmaps",
+    "/api/v1/secrets",
+)
+
+
+class ComponentProblem:
+    def __init__(self, cluster: RunningCluster, tool: Tool, row: Row) -> None:
+        self.cluster, self.user, self.tool, self._row = cluster, cluster.user(), tool, row
+        self.target: User = self.user
+        """The user of the cluster with the objects."""
+        self.manifest: Object | None = merge_patch(
+            component("app"), {"metadata": {"namespace": "default"} | MARKS[tool]}
+        )
+        """What the tool has in its source."""
+        self.has_chart = True
+        self.saved: Any = None
+        """What a case keeps for its later steps, such as a backup."""
+        self._applies, self._switches = 0, False
+
+    async def provide(self, *manifests: str, files: Object | None = None) -> None:
+        """Publishes a version of the source."""
+        if not self.has_chart:
+            await self.user.provide(*manifests)
+            return
+        templates = {f"templates/{number}.yaml": text for number, text in enumerate(manifests)}
+        chart = {"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}"} | templates | (files or {})
+        await self.user.apply(blueprint("app") | {"spec": {"files": chart}})
+
+    async def deploy(self, *manifests: str, files: Object | None = None, **spec: Any) -> None:
+        await self.provide(*manifests, files=files)
+        await self.edit({"spec": spec})
+
+    async def install(self, *manifests: str, files: Object | None = None, **spec: Any) -> None:
+        await self.deploy(*manifests, files=files, **spec)
+        await self.until(self.is_ready)
+
+    async def edit(self, change: Object) -> None:
+        self.manifest = merge_patch(self.manifest, change)
+        await self.apply_again()
+
+    async def delete(self) -> None:
+        self.manifest = None
+        await self.user.delete("Component", "app")
+
+    async def use_other_cluster(self) -> Object:
+        """Returns the part of a spec that puts the objects into a second cluster."""
+        self.cluster.net.hosts[FAR] = KubernetesApi(self.cluster.clock, seeded_random(2)).app
+        self.target = User(LeanClient(transport=self.cluster.net, base_url=f"http://{FAR}"), self.cluster.clock)
+        await self.user.apply(secret("far", value=kubeconfig(f"http://{FAR}")))
+        return {"kubeConfig": {"secretRef": {"name": "far"}}}
+
+    async def is_ready(self) -> bool:
+        live = await self.user.get("Component", "app") or {"metadata": {}}
+        status = live.get("status", {})
+        return (status.get("state"), status.get("observedGeneration")) == ("Ready", live["metadata"].get("generation"))
+
+    async def is_gone(self) -> bool:
+        return await self.user.get("Component", "app") is None
+
+    async def message(self) -> Message:
+        status = (await self.user.get("Component", "app") or {}).get("status", {})
+        return read_message(status, next((condition["message"] for condition in status.get("conditions", ())), ""))
+
+    async def data(self) -> set[str]:
+        """Returns the PVCs and Widgets, and the content of each ConfigMap and Secret with the name `data`."""
+        found = [(await self.target.client.get(path)).json().get("items", ()) for path in DATA_PATHS]
+        volumes = {item["metadata"]["uid"] for items in found[:2] for item in items}
+        return volumes | {
+            str(item["data"]) for items in found[2:] for item in items if item["metadata"]["name"] == "data"
+        }
+
+    async def edit_manifest(self, key: ObjectName, annotation: str, value: str | None) -> None:
+        assert key == ObjectName("Component", "default", "app")
+        self.manifest = merge_patch(self.manifest, {"metadata": {"annotations": {annotation: value}}})
+
+    async def take_other_steps(self, advice: Advice) -> None:
+        if "put the following change into" in advice.action:
+            change = json.loads(advice.command[advice.command.index("-p") + 1])
+            self.manifest = (json_patch if "--type=json" in advice.command else merge_patch)(self.manifest, change)
+        self._switches = "switch kubectl to the cluster of the Secret default/far" in advice.action
+        if self._row.step:
+            await self._row.step(self)
+
+    async def run(self, line: str) -> None:
+        if self._row.run:
+            await self._row.run(self, line)
+        else:
+            await run_line(line, (self.target if self._switches else self.user).client)
+
+    async def apply_again(self) -> None:
+        if self.manifest is None:
+            return
+        if self.tool is Tool.COMPONENT:
+            await self._apply_with_parent(self.manifest)
+            return
+        live = await User(self.user.client, self.user.clock, manager=self.tool).apply(self.manifest)
+        managers = [entry["manager"] for entry in live["metadata"]["managedFields"]]
+        assert self.tool is not Tool.FLUX or not any(name.startswith("kubectl") for name in managers), (
+            "Flux undoes that"
+        )
+
+    async def _apply_with_parent(self, manifest: Object) -> None:
+        self._applies += 1
+        request, parent = str(self._applies), component("parent", skipTemplates=True)
+        parent["metadata"]["annotations"] = {RECONCILE_AT: request}
+        await self.user.apply(blueprint("parent", yaml.safe_dump(manifest)), parent)
+
+        async def has_applied() -> bool:
+            status = (await self.user.live("Component", "parent")).get("status", {})
+            items = status.get("inventory") or [{"due": True}]
+            is_written = not items[0].get("due") and items[0]["phase"] != "ScheduledForApplication"
+            return status.get("lastHandledReconcileAt") == request and status["state"] != "Pending" and is_written
+
+        await self.until(has_applied)
+
+    async def is_solved(self) -> bool:
+        shown = {advice.name for advice in (await self.message()).advice}
+        return self._row.remedy.name not in shown and bool(await self._row.solved(self))
+
+    async def until(self, condition: Callable[[], Awaitable[Any]]) -> None:
+        await self.user.until(condition, within=900)
+
+
+Step = Callable[[ComponentProblem], Awaitable[Any]]
+
+
+class Row(NamedTuple):
+    remedy: Remedy
+    produce: Step
+    step: Step | None = None
+    """Does what the advice asks for besides its command."""
+    solved: Step = ComponentProblem.is_ready
+    run: Callable[[ComponentProblem, str], Awaitable[None]] | None = None
+    """Runs a command that is about local files."""
+
+
+def as_cases(rows: Iterable[Row]) -> list[Case]:
+    """The first row of a remedy runs for each tool for which the advice differs."""
+    cases: list[Case] = []
+    for row in rows:
+        is_first = all(case.remedy is not row.remedy for case in cases)
+        tools = row.remedy.shown_for if is_first and row.remedy.depends_on_applier else (Tool.HAND,)
+        cases.append(Case(row.remedy, row.produce.__name__, partial(_start, row), tools))
+    return cases
+
+
+@asynccontextmanager
+async def _start(row: Row, tool: Tool) -> AsyncIterator[ComponentProblem]:
+    async with running_components() as cluster:
+        problem = ComponentProblem(cluster, tool, row)
+        await row.produce(problem)
+        yield problem

@@ -1,0 +1,534 @@
+"""Follows the advice in the status of a Component."""
+
+from __future__ import annotations
+
+import tempfile
+from pathlib import Path
+
+import pytest
+import yaml
+
+from hooks.common.advice import Tool
+from hooks.component.model import remedies
+from hooks.component.model.names import APPLY_ORDER, CONFIRM, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
+from hooks.component.names import KEY_SECRET, NAMESPACE
+from hooks.component.render.remedies import ESCAPE_VARIABLE
+from hooks.fakes.kubernetes import kubeconfig
+from tests.advice.catalog import TOP
+from tests.advice.component import FAR, ComponentProblem, Row, as_cases
+from tests.advice.harness import follow, parameters
+from tests.advice.shell import run_line
+from tests.support.component import deploying
+from tests.support.component.app import GROUP, deployment, job, manifest, widget
+from tests.support.component.commands import Commands
+from tests.support.component.runs import helm, hook_job
+from tests.support.component.scenarios_protection import namespace
+from tests.support.component.scenarios_transitions import as_flux, lose_lease, marked
+from tests.support.component.upgrades import PVC, claim_spec, database, scale, workload
+from tests.support.component.user import User, blueprint, component, config_map, definition, secret
+from tests.support.shop import MERGE
+
+Problem = ComponentProblem
+PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
+GENERATED = PASSWORD % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
+VOLUME = manifest(PVC, "files", spec=claim_spec())
+DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
+HISTORY = {"rollback": {"history": 3}}
+OLD, NEW = config_map("a", text="old"), config_map("a", text="new")
+
+
+def provides(*manifests: str):
+    return lambda problem: problem.provide(*manifests)
+
+
+def has_text(text: str):
+    async def solved(problem: Problem) -> bool:
+        return await problem.is_ready() and (await problem.target.live("ConfigMap", "a"))["data"]["text"] == text
+
+    return solved
+
+
+def has_state(*states: str):
+    async def solved(problem: Problem) -> bool:
+        status = await problem.user.status()
+        return f"{status['state']}/{status['conditions'][0]['reason']}" in states
+
+    return solved
+
+
+async def has_no_advice(problem: Problem) -> bool:
+    return await problem.is_ready() and not (await problem.message()).advice
+
+
+def with_wave(kind: str, order: int):
+    patch = {"kind": kind, "metadata": {"name": "any", "annotations": {APPLY_ORDER: str(order)}}}
+    return {"patches": [{"target": {"kind": kind}, "patch": yaml.safe_dump(patch)}]}
+
+
+def crd_with(**rule: str) -> str:
+    """Returns the CRD of Widgets with a rule for their spec."""
+    crd = yaml.safe_load(definition(GROUP))
+    spec = {"type": "object", "properties": {name: {"type": "integer"} for name in ("size", "limit")}}
+    properties = {"spec": spec | {"x-kubernetes-validations": [rule]}}
+    crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"] = properties
+    return yaml.safe_dump(crd)
+
+
+# Refused writes
+
+
+async def changed_job(problem: Problem) -> None:
+    await problem.install(job("migrate"))
+    await problem.provide(job("migrate", "example.org/job:2"))
+
+
+async def changed_job_after_deploy(problem: Problem) -> None:
+    """`deploy` keeps the patch, and the Component already has another one."""
+    problem.manifest = None
+    await deploying.deploy(problem.user, deploying.manifests(job("migrate")))
+    patch = {"target": {"kind": "Job"}, "patch": "{kind: Job, metadata: {name: any, labels: {mine: kept}}}"}
+    await problem.user.patch("Component", "app", {"spec": {"postBuild": {"patches": [patch]}}})
+    assert await deploying.deploy(problem.user, deploying.manifests(job("migrate", "example.org/job:2"))) == 1
+
+
+async def is_deployed_again(problem: Problem) -> bool:
+    if not await problem.is_ready():
+        return False
+    assert await deploying.deploy(problem.user, deploying.manifests(job("migrate", "example.org/job:3"))) == 0
+    return "mine" in (await problem.user.live("Job", "migrate"))["metadata"]["labels"]
+
+
+async def duplicate_keys_in_another_namespace(problem: Problem) -> None:
+    main = {"name": "main", "image": "app:1", "env": [{"name": "A", "value": value} for value in "12"]}
+    await problem.deploy(workload("web.v1", {"containers": [main]}), namespace="shop", postBuild={"syntax": "Flux"})
+
+
+async def leftover_field(problem: Problem) -> None:
+    await problem.user.install(crd_with(rule="!has(self.limit) || self.size <= self.limit", message="too large"))
+    await problem.install(widget("w"))
+    await User(problem.user.client, problem.user.clock, manager="other").patch("Widget", "w", {"spec": {"limit": 1}})
+    await problem.provide(widget("w", 2))
+
+
+async def recreated_namespace(problem: Problem) -> None:
+    problem.has_chart = False
+    await problem.install(namespace("shop", update_policy="recreate"))
+    await problem.user.apply(config_map("data", "shop", delete_policy="orphan"))
+    await problem.provide(namespace("shop", "b", update_policy="recreate"))
+
+
+async def changed_selector_in_another_cluster(problem: Problem) -> None:
+    await problem.install(workload("web"), **await problem.use_other_cluster())
+    await problem.provide(workload("web").replace("app: web", "app: new"))
+
+
+async def shrinking_widget(problem: Problem) -> None:
+    await problem.user.install(crd_with(rule="self.size >= oldSelf.size", message="it only grows"))
+    await problem.install(widget("w", 2))
+    await problem.provide(widget("w", 1))
+
+
+def disk(size: int) -> str:
+    spec = {"projectReference": {"name": "shop"}, "sizeGB": size, "region": "ITBG-Bergamo", "zone": "ITBG-1"}
+    return manifest("BlockStorage", "data", "arubacloud.com/v1alpha1", spec | {"billingPeriod": "Hour"})
+
+
+async def install_cloud_kind(problem: Problem) -> None:
+    await problem.user.apply((TOP / "crds" / "blockstorages.yaml").read_text())
+    await problem.user.until_served("BlockStorage")
+
+
+async def shrinking_cloud_disk(problem: Problem) -> None:
+    await install_cloud_kind(problem)
+    await problem.deploy(disk(30))
+    await problem.user.until_live("BlockStorage", "data")
+    path = "/apis/arubacloud.com/v1alpha1/namespaces/default/blockstorages/data/status"
+    await problem.user.client.patch(path, json={"status": {"resourceID": "1", "sizeGB": 30}}, headers=MERGE)
+    await problem.provide(disk(20))
+    await problem.user.until_shown("Error")
+    assert [advice.name for advice in (await problem.message()).advice] == [remedies.KEEP_LIVE_VALUE.name]
+
+
+async def has_cloud_disk(problem: Problem) -> bool:
+    """No operator makes it ready."""
+    return await problem.user.get("BlockStorage", "data") and (await problem.user.status())["state"] != "Error"
+
+
+async def scaled_database(problem: Problem, **spec: object) -> None:
+    await problem.install(database(**DELETES_CLAIMS, **spec))
+    await scale(problem.user, "statefulsets", "db", 3)
+    for number in range(3):
+        await problem.user.apply(manifest(PVC, f"data-db-{number}", spec=claim_spec()))
+
+
+async def changed_service_name(problem: Problem) -> None:
+    await scaled_database(problem)
+    await problem.provide(database(**DELETES_CLAIMS, serviceName="other"))
+
+
+def has_replicas(count: int):
+    async def solved(problem: Problem) -> bool:
+        return (
+            await has_no_advice(problem) and (await problem.user.live("StatefulSet", "db"))["spec"]["replicas"] == count
+        )
+
+    return solved
+
+
+async def kept_replicas(problem: Problem) -> None:
+    await scaled_database(problem, replicas=1)
+    await problem.provide(database(**DELETES_CLAIMS, replicas=1, minReadySeconds=1))
+
+
+def with_versions(*names: str) -> str:
+    crd = yaml.safe_load(definition(GROUP))
+    (version,) = crd["spec"]["versions"]
+    crd["spec"]["versions"] = [version | {"name": name, "storage": name == names[-1]} for name in names]
+    return yaml.safe_dump(crd)
+
+
+async def dropped_version_in_crds(problem: Problem) -> None:
+    await problem.install(OLD, files={"crds/widgets.yaml": with_versions("v1")})
+    await problem.user.apply(widget("w"))
+    await problem.provide(NEW, files={"crds/widgets.yaml": with_versions("v2")})
+
+
+async def dropped_version(problem: Problem) -> None:
+    await problem.install(with_versions("v1"))
+    await problem.provide(with_versions("v2"))
+
+
+async def missing_namespace(problem: Problem) -> None:
+    await problem.deploy(config_map("a", "shop"), missingNamespacesPolicy="DoNotCreate")
+
+
+# Invalid manifests
+
+
+async def object_before_its_namespace(problem: Problem) -> None:
+    objects = namespace("shop"), config_map("a", "shop"), config_map("b", "shop")
+    await problem.deploy(*objects, postBuild=with_wave("Namespace", 2))
+
+
+async def argo_hook(problem: Problem) -> None:
+    problem.has_chart = False
+    await problem.deploy(marked(job("migrate"), **{"argocd.argoproj.io/hook": "PreSync"}))
+
+
+async def unknown_kind(problem: Problem) -> None:
+    await problem.deploy(widget("a"), widget("b"))
+    assert (await problem.user.until_shown("Error")).count("the cluster has no Widget") == 1
+
+
+async def disabled_cloud_kind(problem: Problem) -> None:
+    await problem.deploy(disk(20))
+
+
+async def dropped_own_namespace(problem: Problem) -> None:
+    await problem.install(namespace("default"), OLD)
+    await problem.provide(OLD)
+
+
+async def can_drop_namespace(problem: Problem) -> bool:
+    if not await problem.is_ready():
+        return False
+    await problem.provide(NEW)
+    return await has_text("new")(problem)
+
+
+async def shell_script(problem: Problem) -> None:
+    await problem.deploy(config_map("a", text="${!x}"), postBuild={"substitute": {"a": "1"}})
+
+
+async def empty_source(problem: Problem) -> None:
+    await problem.install(VOLUME)
+    await problem.provide()
+
+
+# Waits
+
+
+async def server_that_needs_a_hook(problem: Problem, timeout: str = "1h") -> None:
+    await problem.deploy(deployment("web"), helm(config_map("key"), hook="post-install"), timeout=timeout)
+
+
+async def overdue_server_that_needs_a_hook(problem: Problem) -> None:
+    await server_that_needs_a_hook(problem, "5s")
+
+
+async def server_that_needs_a_widget(problem: Problem) -> None:
+    await problem.deploy(deployment("web"), definition(GROUP), widget("key"), timeout="5s")
+
+
+async def server_starts(problem: Problem) -> bool:
+    has_key = await problem.user.get("ConfigMap", "key") or await problem.user.get("Widget", "key")
+    if has_key and await problem.user.get("Deployment", "web"):
+        await problem.user.run_deployment("web")
+    return await problem.is_ready()
+
+
+FAILING = '{{ if lookup "v1" "ConfigMap" "default" "fixed" }}1s{{ else }}failed{{ end }}'
+
+
+async def failed_hook(problem: Problem) -> None:
+    await problem.deploy(OLD, hook_job("migrate", "pre-install", takes="TAKES").replace("TAKES", FAILING))
+
+
+async def job_with_the_name_of_a_hook(problem: Problem) -> None:
+    await problem.user.apply(job("migrate"))
+    await problem.deploy(OLD, hook_job("migrate", "pre-install"))
+
+
+# Objects of others
+
+
+async def object_of_another_component(problem: Problem) -> None:
+    await problem.user.apply(blueprint("other", OLD), component("other"))
+    await problem.user.until_state("Ready", "other")
+    await problem.deploy(NEW)
+
+
+async def unowned_object(problem: Problem) -> None:
+    await problem.user.apply(OLD, config_map("data"))
+    await problem.deploy(NEW, config_map("data", text="new"), adoptionPolicy="Never")
+
+
+async def object_of_a_deleted_component(problem: Problem) -> None:
+    await problem.user.apply(blueprint("other", OLD), component("other", deletePolicy="Orphan"))
+    await problem.user.until_state("Ready", "other")
+    await problem.user.delete("Component", "other")
+    await problem.user.until_gone("Component", "other")
+    await problem.deploy(NEW)
+    assert "To move" not in await problem.user.until_shown("Error")
+
+
+async def takeover(problem: Problem) -> None:
+    await as_flux(problem.user, OLD)
+    await problem.deploy(NEW)
+
+
+# Generated values
+
+
+async def lost_key(problem: Problem) -> None:
+    await problem.install(GENERATED)
+    problem.saved = (await problem.user.live("Secret", KEY_SECRET, NAMESPACE))["data"]
+    await problem.user.delete("Secret", KEY_SECRET, NAMESPACE)
+    await problem.provide(GENERATED, OLD)
+
+
+async def restore_key(problem: Problem) -> None:
+    metadata = {"name": KEY_SECRET, "namespace": NAMESPACE}
+    await problem.user.apply(secret(KEY_SECRET) | {"metadata": metadata, "data": problem.saved})
+
+
+async def existing_password(problem: Problem) -> None:
+    await problem.user.apply(secret("data", word="an-old-word"))
+    await problem.deploy(GENERATED)
+
+
+async def password_of_flux(problem: Problem) -> None:
+    """One pass needs two confirmations, and the second must not replace the first."""
+    await as_flux(problem.user, yaml.safe_dump(secret("word", word="an-old-word")))
+    await problem.deploy(GENERATED.replace("name: data", "name: word"))
+    await problem.user.until_shown("Error", "would overwrite")
+    await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
+
+
+async def pass_password(problem: Problem) -> None:
+    await problem.user.apply(secret("values", values="word: an-old-word"))
+    await problem.edit({"spec": {"valuesFrom": [{"name": "values"}]}})
+
+
+async def restored_component(problem: Problem) -> None:
+    await problem.install(GENERATED, deletePolicy="Orphan")
+    problem.saved = (await problem.user.status())["keyFingerprint"]
+    await problem.user.delete("Component", "app")
+    await problem.until(problem.is_gone)
+    await problem.apply_again()
+
+
+async def set_fingerprint(problem: Problem) -> None:
+    await problem.edit({"metadata": {"annotations": {CONFIRM: f"restored:{problem.saved}"}}})
+
+
+# Rollbacks
+
+
+async def rolled_back(problem: Problem, *manifests: str) -> None:
+    await problem.install(OLD, *manifests, **HISTORY)
+    await problem.provide(NEW)
+    await problem.until(lambda: has_text("new")(problem))
+    await Commands(problem.user)("component rollback app --no-wait")
+
+
+async def failed_rollback_hook(problem: Problem) -> None:
+    await rolled_back(problem, hook_job("undo", "pre-rollback", takes="failed"))
+
+
+async def unknown_revision(problem: Problem) -> None:
+    await problem.install(OLD, **HISTORY)
+    request = {"metadata": {"annotations": {ROLLBACK: "7"}}}
+    await (problem.user.patch("Component", "app", request) if problem.tool is Tool.HAND else problem.edit(request))
+
+
+# Clusters
+
+
+async def other_cluster(problem: Problem) -> None:
+    await problem.install(OLD)
+    await problem.edit({"spec": await problem.use_other_cluster()})
+
+
+async def large_kubeconfig(problem: Problem) -> None:
+    spec = await problem.use_other_cluster()
+    config = yaml.safe_load(kubeconfig(f"http://{FAR}"))
+    config["clusters"] += [{"name": f"c{number}", "cluster": {"server": "x" * 9000}} for number in range(20)]
+    problem.saved = yaml.safe_dump(config)
+    await problem.user.apply(secret("far", value=problem.saved))
+    await problem.deploy(OLD, **spec)
+
+
+async def store_output(problem: Problem, line: str) -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        config, output = Path(folder, "config"), Path(folder, "output")
+        config.write_text(problem.saved)  # noqa: ASYNC240 - virtual time stands still
+        await run_line(f"export KUBECONFIG={config}; {line} >{output}", problem.user.client)
+        await problem.user.apply(secret("far", value=output.read_text()))  # noqa: ASYNC240 - as above
+
+
+# Pruning and deletion
+
+
+async def dropped_volume(problem: Problem) -> None:
+    await problem.install(OLD, VOLUME)
+    await problem.edit({"metadata": {"annotations": {PRUNE: "confirm-data"}}})
+    await problem.provide(OLD)
+
+
+async def recreated_database(problem: Problem) -> None:
+    await problem.install(
+        database(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}), updatePolicy="Recreate"
+    )
+    await problem.provide(database(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}, serviceName="other"))
+
+
+async def dropped_crd_in_another_cluster(problem: Problem) -> None:
+    await problem.install(OLD, definition(GROUP), **await problem.use_other_cluster())
+    await problem.target.apply(widget("w"))
+    await problem.provide(OLD)
+
+
+async def foreign_widget(problem: Problem) -> None:
+    await problem.install(definition(GROUP))
+    await problem.user.apply(widget("w"))
+    await problem.delete()
+
+
+async def widget_of_a_managed_type(problem: Problem) -> None:
+    await problem.user.install(definition(GROUP))
+    await problem.install(OLD, additionalManagedTypes=[{"group": GROUP, "kind": "*"}])
+    await problem.user.apply(widget("w"))
+    await problem.delete()
+
+
+async def lost_lease(problem: Problem) -> None:
+    await problem.install(VOLUME)
+    await lose_lease(problem.user, "app")
+    await problem.user.patch("Component", "app", {"metadata": {"managedFields": [{}]}})
+    await problem.delete()
+
+
+async def failed_delete_hook(problem: Problem) -> None:
+    await problem.install(OLD, hook_job("cleanup", "pre-delete", takes="failed"))
+    await problem.delete()
+
+
+async def lost_kubeconfig(problem: Problem) -> None:
+    await problem.install(VOLUME, **await problem.use_other_cluster())
+    await problem.user.delete("Secret", "far")
+    await problem.delete()
+
+
+GONE = Problem.is_gone
+CASES = as_cases(
+    [
+        Row(remedies.SET_UPDATE_POLICY, changed_job),
+        Row(remedies.SET_UPDATE_POLICY, changed_job_after_deploy, solved=is_deployed_again),
+        Row(remedies.SET_UPDATE_POLICY, duplicate_keys_in_another_namespace),
+        Row(remedies.SET_UPDATE_POLICY, leftover_field),
+        Row(remedies.SET_UPDATE_POLICY, recreated_namespace),
+        Row(remedies.REPLACE_OBJECT, changed_selector_in_another_cluster),
+        Row(remedies.REPLACE_OBJECT, job_with_the_name_of_a_hook),
+        Row(remedies.KEEP_LIVE_VALUE, shrinking_cloud_disk, provides(disk(30)), has_cloud_disk),
+        Row(remedies.KEEP_LIVE_VALUE, kept_replicas, provides(database(**DELETES_CLAIMS, replicas=3)), has_replicas(3)),
+        Row(remedies.SCALE_DOWN, kept_replicas, solved=has_replicas(1)),
+        Row(remedies.REPLACE_STATEFUL_SET, changed_service_name, solved=has_replicas(3)),
+        Row(remedies.DELETE_OBJECT, shrinking_widget),
+        Row(remedies.DELETE_OBJECT, foreign_widget, solved=GONE),
+        Row(remedies.SKIP_CRDS, dropped_version_in_crds, solved=has_text("new")),
+        Row(remedies.KEEP_STORED_VERSION, dropped_version, provides(with_versions("v1", "v2"))),
+        Row(remedies.CREATE_NAMESPACE, missing_namespace),
+        Row(remedies.SET_ORDER, object_before_its_namespace),
+        Row(remedies.SET_ORDER, argo_hook),
+        Row(remedies.SET_ORDER, overdue_server_that_needs_a_hook, solved=server_starts),
+        Row(remedies.SET_ORDER, server_that_needs_a_widget, solved=server_starts),
+        Row(
+            remedies.CHANGE_WAVE,
+            server_that_needs_a_hook,
+            lambda problem: problem.edit({"spec": {"postBuild": with_wave("ConfigMap", 0)}}),
+            server_starts,
+        ),
+        Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install(definition(GROUP))),
+        Row(remedies.ENABLE_KINDS, disabled_cloud_kind, install_cloud_kind, has_cloud_disk),
+        Row(
+            remedies.KEEP_OWN_NAMESPACE, dropped_own_namespace, provides(namespace("default"), OLD), can_drop_namespace
+        ),
+        Row(ESCAPE_VARIABLE, shell_script, provides(config_map("a", text="$${!x}")), has_text("${!x}")),
+        Row(
+            ESCAPE_VARIABLE,
+            shell_script,
+            provides(marked(config_map("a", text="${!x}"), **{DISABLE_SUBSTITUTION: "true"})),
+        ),
+        Row(remedies.RESTORE_FILES, empty_source, provides(VOLUME)),
+        Row(remedies.RETRY, failed_hook, lambda problem: problem.user.apply(config_map("fixed"))),
+        Row(
+            remedies.MOVE,
+            object_of_another_component,
+            lambda problem: problem.user.apply(blueprint("other", config_map("a", moved="true"))),
+            has_text("new"),
+        ),
+        Row(remedies.RENAME, unowned_object, provides(config_map("b"))),
+        Row(remedies.ADOPT, unowned_object, solved=has_text("new")),
+        Row(remedies.ADOPT, object_of_a_deleted_component, solved=has_text("new")),
+        Row(remedies.MATCH_RELEASE, takeover, provides(OLD)),
+        Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
+        Row(remedies.CONFIRM_TAKEOVER, password_of_flux),
+        Row(remedies.RESTORE_KEY, lost_key, restore_key, has_text("old")),
+        Row(remedies.CONFIRM_NEW_VALUES, existing_password),
+        Row(remedies.CONFIRM_NEW_VALUES, lost_key, solved=has_text("old")),
+        Row(remedies.PASS_VALUES, existing_password, pass_password),
+        Row(remedies.RESTORE_FINGERPRINT, restored_component, set_fingerprint),
+        Row(remedies.SKIP_HOOKS, failed_rollback_hook, solved=has_state("Pending/RolledBack")),
+        Row(remedies.SKIP_HOOKS, failed_delete_hook, solved=GONE),
+        Row(remedies.UNDO_ROLLBACK, rolled_back, solved=has_text("new")),
+        Row(remedies.CANCEL_ROLLBACK, unknown_revision),
+        Row(remedies.CONFIRM_MOVE, other_cluster, solved=has_text("old")),
+        Row(remedies.MINIFY_KUBECONFIG, large_kubeconfig, run=store_output),
+        Row(remedies.CONFIRM_DELETION, dropped_volume, solved=has_no_advice),
+        Row(remedies.CONFIRM_DELETION, recreated_database),
+        Row(remedies.CONFIRM_DELETION, empty_source),
+        Row(remedies.CONFIRM_DELETION, lost_lease, solved=GONE),
+        Row(remedies.ORPHAN, dropped_volume, solved=has_no_advice),
+        Row(remedies.ORPHAN, dropped_crd_in_another_cluster),
+        Row(remedies.ORPHAN, foreign_widget, solved=GONE),
+        Row(remedies.IGNORE_TYPES, widget_of_a_managed_type, solved=GONE),
+        Row(remedies.KEEP_OBJECTS, lost_lease, solved=GONE),
+        Row(remedies.REMOVE_FINALIZER, lost_kubeconfig, solved=GONE),
+    ]
+)
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(CASES))
+async def test_following_the_advice_solves_the_problem(case, tool):
+    await follow(case, tool)
