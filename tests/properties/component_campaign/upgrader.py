@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from hooks.component.model.names import CONFIRM, ROLLBACK
+from hooks.component.model.remedies import CANCEL_ROLLBACK
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.properties.component_campaign.losses import generation_in_use
 from tests.properties.component_campaign.manifests import SHARED, Object, draw, key_of, text
 from tests.properties.component_campaign.user import User
-from tests.support.component.app import confirm
+from tests.support.component.app import advised, asked_confirmation
 from tests.support.component.user import component
 
 PATIENCE = 900.0
@@ -38,13 +39,13 @@ class Upgrader(User):
         for name in self._wanted:
             live = await self._kubectl.live("Component", name)
             status = live["status"]
-            if "does not match a revision" in str(status["conditions"]):  # it had just left the history
+            if CANCEL_ROLLBACK.name in advised(status):  # it had just left the history
                 await self._request(name, None)
             if status["conditions"][0]["reason"] not in ("Ready", "RolledBack"):
                 return False
-            message = status["conditions"][0]["message"]
-            if status["conditions"][0]["reason"] == "RolledBack" and f"{CONFIRM}=" in message:
-                await confirm(self._kubectl, message, name)  # a rollback prunes Namespaces and CRDs only with consent
+            # A rollback prunes Namespaces and CRDs only with consent.
+            if status["conditions"][0]["reason"] == "RolledBack" and (value := asked_confirmation(status)):
+                await self._kubectl.patch("Component", name, {"metadata": {"annotations": {CONFIRM: value}}})
             manifests = self._versions[name][(generation_in_use(live) or 0) - 1]
             recorded = {(item["kind"], item["name"]) for item in status["inventory"]}
             if self._differences(name, manifests) or recorded != {key_of(manifest)[1::2] for manifest in manifests}:

@@ -9,6 +9,7 @@ import yaml
 
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
+from hooks.component.model.names import CONFIRM
 from tests.support.component.user import Object, User, blueprint, component, marks
 
 GROUP = "things.example"
@@ -148,6 +149,17 @@ def gate(name: str, **annotations: Any) -> str:
 
 def widget(name: str, size: int = 1, **annotations: Any) -> str:
     return manifest("Widget", name, f"{GROUP}/v1", {"size": size}, **annotations)
+
+
+def advised(status: Object) -> dict[str, list[str]]:
+    """Returns the command of each advice in a status, by the name of the advice."""
+    return {advice["name"]: advice.get("command", []) for advice in status.get("details", {}).get("advice", ())}
+
+
+def asked_confirmation(status: Object) -> str:
+    """Returns the value of the annotation `confirm` that a status advises, or an empty text."""
+    words = (word for command in advised(status).values() for word in command)
+    return next((word.partition("=")[2] for word in words if word.startswith(f"{CONFIRM}=")), "")
 
 
 async def confirm(user: User, message: str, name: str = "app") -> None:

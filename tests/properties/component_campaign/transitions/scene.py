@@ -9,6 +9,7 @@ from hooks.component.model.names import API_VERSION, CONFIRM
 from tests.properties.component_campaign.reapply import COMPONENTS
 from tests.properties.component_campaign.transitions.observer import Observer, Request
 from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Part, Version, draw_part, is_kept
+from tests.support.component.app import asked_confirmation
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import Object, User, blueprint, component
 
@@ -78,9 +79,8 @@ class Scene:
         await self.kubectl.patch("Component", "app", {"metadata": {"annotations": {name: value}}}, NAMESPACE)
 
     async def confirm(self) -> None:
-        """Sets the annotation with which the message ends, if there is one."""
-        _, asked, value = self.condition().get("message", "").rpartition(f"{CONFIRM}=")
-        if asked:
+        """Sets the annotation that the status advises, if it does."""
+        if value := asked_confirmation((self.component() or {}).get("status", {})):
             self.observer.confirmed |= set(value.split(","))
             await self.annotate(CONFIRM, value)
 
