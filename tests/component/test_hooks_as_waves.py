@@ -34,6 +34,8 @@ def lay_out(runs: Runs, objects: list[tuple[str, Object]]) -> None:
         status = item.get("status") or {}
         finished = any(map(status.get, ("succeeded", "failed", "readyReplicas"))) and not status.get("active")
         store.observers = [] if finished else observers
+        if table == "persistentvolumeclaims":  # a real API server also fills in defaults when it reads an object
+            item["spec"].setdefault("volumeMode", "Filesystem")
         store.put(table, item)
     store.observers = observers
     runs.taken()

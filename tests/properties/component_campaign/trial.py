@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+from concurrent.futures import Future, ThreadPoolExecutor
 
 from hooks.common.clock import Random, seeded_random
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
@@ -28,6 +29,18 @@ FIRST_TRANSITIONS = 21
 """From this seed on, every third seed has a story of transitions."""
 
 
+class _InlineExecutor(ThreadPoolExecutor):
+    """Runs the work at once. A real thread ends after a varying number of steps, which would reorder the requests."""
+
+    def submit(self, work, /, *args, **kwargs):
+        future = Future()
+        try:
+            future.set_result(work(*args, **kwargs))
+        except Exception as error:  # noqa: BLE001 - the caller gets it
+            future.set_exception(error)
+        return future
+
+
 def has_transitions(seed: int) -> bool:
     return seed >= FIRST_TRANSITIONS and seed % 3 == 0
 
@@ -39,6 +52,7 @@ def favourite_of(seed: int) -> str:
 
 async def trial(seed: int) -> Result:
     """Runs a trial that depends only on the seed."""
+    asyncio.get_running_loop().set_default_executor(_InlineExecutor())
     if has_transitions(seed):
         return await transitions.trial(seed)
     result, chance, delivery = Result(seed), seeded_random(seed), Lagging(seeded_random(seed + 1))
