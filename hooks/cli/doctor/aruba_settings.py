@@ -20,8 +20,9 @@ async def check_aruba_settings(
     cluster: ApiClient, http: AsyncClient, namespace: str, setup: OperatorSetup, peers: Mapping[str, str]
 ) -> list[Finding]:
     """Reports missing and invalid keys, and unreachable addresses. `peers` are the operator's connection states."""
-    sources, findings = await read_sources(cluster, namespace, setup.workload)
-    if sources is None:
+    restore = setup.reinstall("To restore it")
+    sources, findings = await read_sources(cluster, namespace, setup.workload, restore_config_map=restore)
+    if sources is None or sources.unread_config_maps:  # the defaults would not be the operator's settings
         return findings
     return [*findings, *_check_keys(sources, setup), *await _check_addresses(http, sources, peers)]
 

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, warn
 from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.setup import Step
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.text import normalize_bytes
@@ -60,10 +61,12 @@ async def read_sources(
     workload: Workload | None,
     prefix: str = "ARUBA_",
     default_names: tuple[str, ...] = GO_OPERATOR_NAMES,
+    restore_config_map: Step = "create it",
 ) -> tuple[SettingsSources | None, list[Finding]]:
     """Returns the settings, or None if nothing is readable, and findings about the objects that hold them.
 
     `prefix` is that of the variables. The objects with the `default_names` are read if the workload mounts none.
+    `restore_config_map` is the step for the installation's own ConfigMap, which has the name of the workload.
     """
     environ, references = read_environment(workload, prefix)
     mounted = tuple(dict.fromkeys(_mounted_objects(workload)))
@@ -72,7 +75,8 @@ async def read_sources(
     for source in mounted or tuple(MountedObject(kind, name) for name in default_names for kind in data):
         raw = await cluster.get(f"/api/v1/namespaces/{namespace}/{source.kind.lower()}s/{source.name}")
         name = f"{source.kind} {namespace}/{source.name}"
-        unread += [name] if source.kind == "ConfigMap" and not isinstance(raw, dict) else []
+        is_unread = isinstance(raw, KubeFailure) or (raw is None and mounted)
+        unread += [name] if source.kind == "ConfigMap" and is_unread else []
         if isinstance(raw, dict):
             data[source.kind] |= source.by_file_name(_decode_data(raw))
             read_names.append(name)
@@ -80,7 +84,12 @@ async def read_sources(
             findings.append(not_checked(name, raw))
             secret_unreadable = secret_unreadable or source.kind == "Secret"
         elif mounted:
-            findings.append(fail(f"{name} is missing, but {workload} uses it", "create it"))
+            fix = (
+                restore_config_map
+                if source.kind == "ConfigMap" and workload and source.name == workload.name
+                else "create it"
+            )
+            findings.append(fail(f"{name} is missing, but {workload} uses it", fix))
     if default_names and not read_names and not environ:
         not_found = warn(
             f"no ConfigMap or Secret {' or '.join(default_names)} in {namespace}", "pass their namespace as --namespace"

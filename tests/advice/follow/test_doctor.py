@@ -162,6 +162,8 @@ OTHERS = [
     row(remedies.EDIT_MANIFESTS, "flags", Kustomization, "component", ENGINE, SLOW, tools=(Tool.HAND, Tool.HELM)),
     row(remedies.APPLY_AGAIN, "exported", Chart, "component", *NO_CONTROLLER, tools=(Tool.FLUX, Tool.COMPONENT)),
     row(remedies.APPLY_AGAIN, "overlay", Kustomization, "component", *NO_CONTROLLER),
+    row(remedies.APPLY_AGAIN, "settings", Chart, "aruba", "kubectl -n ops delete cm aruba-cloud-operator-hooks",
+        "^ConfigMap .* is missing|api-gateway is not set"),
     row(remedies.APPLY_AGAIN, "crds", Chart, "aruba", *NO_CRDS, tools=(Tool.FLUX,)),
     row(own.DELETE_DUPLICATE, "second", Chart, "component", DUPLICATE, "also serves"),
 ]  # fmt: skip
