@@ -60,12 +60,13 @@ class Advisor(NamedTuple):
             return Message()
         keys, post_build = keys[:MAX_LISTED], self._spec.get("postBuild")
         entries = [self._patch_entry(key, annotation, str(value)) for key in keys]
-        additions: dict[str, Sequence[object]] = {"/spec/postBuild/patches/-": entries}
-        if not (post_build or {}).get("patches"):
-            additions = (
-                {"/spec/postBuild/patches": [entries]} if post_build else {"/spec/postBuild": [{"patches": entries}]}
-            )
-        patch = [{"op": "add", "path": path, "value": new} for path, added in additions.items() for new in added]
+        patch: list[dict[str, object]]
+        if not post_build:
+            patch = [{"op": "add", "path": "/spec/postBuild", "value": {"patches": entries}}]
+        elif not post_build.get("patches"):
+            patch = [{"op": "add", "path": "/spec/postBuild/patches", "value": entries}]
+        else:
+            patch = [{"op": "add", "path": "/spec/postBuild/patches/-", "value": entry} for entry in entries]
         names = ", ".join(map(str, keys))
         message = self.for_component(remedy, patch, objects=names, annotation=f"{annotation}={value}", **values)
         return Message(advice=message.advice, objects=tuple(key.object_name for key in keys))

@@ -233,9 +233,8 @@ class DependentWriter:
         item = step.item
         if step.dependent is not None:
             dry_run = await self._client.try_create(resource, self._with_ownership(step.dependent), self._deadline)
-            if isinstance(dry_run, KubeFailure) and not any(
-                phrase in dry_run.server_message for phrase in HELD_BY_PREDECESSOR
-            ):
+            refusal = dry_run.server_message if isinstance(dry_run, KubeFailure) else ""
+            if isinstance(dry_run, KubeFailure) and not any(phrase in refusal for phrase in HELD_BY_PREDECESSOR):
                 text = f"it is kept, because its new manifest failed a dry run: {dry_run.text}"
                 return dry_run._replace(text=text)
         if item.managedTypes:

@@ -164,10 +164,8 @@ class Rollout(NamedTuple):
             write_counts.update((step.item.key, step.action) for step in planned.steps)
             faults = (*applied.faults, *_describe_reverted(write_counts))
             if faults or applied.waits:
-                waits, throttled = (*planned.waits, *applied.waits), writer.throttled
-                plan = Plan(
-                    tuple(inventory), waits=waits, faults=faults, throttled=throttled, error_code=applied.error_code
-                )
+                plan = Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
+                plan = plan._replace(throttled=writer.throttled, error_code=applied.error_code)
                 return _with_workloads(plan._replace(waves_ready=planned.waves_ready), snapshot)
 
     async def _next_plan(
@@ -288,19 +286,14 @@ async def find_foreign_instance(
     for item in deleted:
         api_unavailable = any(managed.group in resources.unavailable for managed in item.managedTypes)
         if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
-            return about(
-                item.key,
-                f"the server behind {item.key} cannot list its objects: repair the server, or delete {item.key}",
-            )
+            cause = f"the server behind {item.key} cannot list its objects"
+            return about(item.key, f"{cause}: repair the server, or delete {item.key}")
     advisor, selector = component.advisor, f"{OWNER_ID}!={owner.label}"
     types = [managed for item in deleted for managed in item.managedTypes]
     found = await find_instance(types, resources, client, deadline, selector)
     if isinstance(found, Key):
-        defining = (
-            item
-            for item in deleted
-            if any(managed.group == found.group and managed.kind in ("*", found.kind) for managed in item.managedTypes)
-        )
+        kinds = {(found.group, found.kind), (found.group, "*")}
+        defining = (item for item in deleted if kinds & {(entry.group, entry.kind) for entry in item.managedTypes})
         keep = Message.join(advisor.for_dependent(remedies.ORPHAN, item.key) for item in defining)
         cause = "its kind would be deleted with this Component"
     else:
