@@ -136,6 +136,59 @@ spec:
                 message:
                   description: What the object is waiting for, or what went wrong and what to do.
                   type: string
+                details:
+                  description: The cause, advice and related objects of the message, for programs.
+                  type: object
+                  properties:
+                    cause:
+                      description: The message without its advice. It is omitted if there is no advice.
+                      type: string
+                    advice:
+                      description: What a person can do. Advice that destroys data is last.
+                      type: array
+                      items:
+                        description: One thing that a person can do.
+                        type: object
+                        properties:
+                          name:
+                            description: Name in the reference of advice.
+                            type: string
+                          action:
+                            description: What to do.
+                            type: string
+                          command:
+                            description: Words of the command.
+                            type: array
+                            items:
+                              type: string
+                          destroysData:
+                            description: Following it deletes or overwrites data.
+                            type: boolean
+                        required:
+                          - name
+                          - action
+                    objects:
+                      description: Other objects that the message is about, such as those that are waited for.
+                      type: array
+                      items:
+                        description: Another object.
+                        type: object
+                        properties:
+                          group:
+                            description: API group.
+                            type: string
+                          kind:
+                            description: Kind.
+                            type: string
+                          namespace:
+                            description: Namespace.
+                            type: string
+                          name:
+                            description: Name.
+                            type: string
+                        required:
+                          - kind
+                          - name
                 resourceID:
                   description: ID of the cloud resource.
                   type: string
@@ -173,6 +226,22 @@ spec:
                     in the cloud.'
                   type: string
                   format: date-time
+                lastError:
+                  description: Response of the cloud to the create or change request that the operator repeats or waits
+                    for.
+                  type: string
+                readFailure:
+                  description: Time and digest of the failed read that the message describes. Similar failures do not change
+                    the message.
+                  type: string
+                remainingCopies:
+                  description: 'During a deletion: the number of snapshots and backups in the cloud that block it.'
+                  type: integer
+                  format: int64
+                conflict:
+                  description: ID of the resource that this object may not have, and the object in this cluster that owns
+                    it, if any.
+                  type: string
                 lastChange:
                   description: Digest of the last change sent, the IDs to attach, and whether the API accepted it. Removed
                     once it is done.
@@ -258,15 +327,16 @@ spec:
                   description: ID of the cloud resource that spec.volumeReference refers to (BlockStorage).
                   type: string
                 conditions:
-                  description: One condition for each phase that the object has been in, and Ready, Stalled, ChangeRefused
-                    and Suspended.
+                  description: One condition for each phase that the object has been in, Ready, Stalled, and those that
+                    record a fact.
                   type: array
                   items:
                     description: A standard Kubernetes condition.
                     type: object
                     properties:
                       type:
-                        description: A phase that the object has been in, or Ready, Stalled, ChangeRefused or Suspended.
+                        description: A phase that the object has been in, Ready, Stalled, or a fact such as Suspended or
+                          DeletionBlocked.
                         type: string
                         maxLength: 316
                       status:

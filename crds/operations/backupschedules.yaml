@@ -181,6 +181,59 @@ spec:
                 message:
                   description: What went wrong and what to do, and which old copies are not deleted.
                   type: string
+                details:
+                  description: The cause, advice and related objects of the message, for programs.
+                  type: object
+                  properties:
+                    cause:
+                      description: The message without its advice. It is omitted if there is no advice.
+                      type: string
+                    advice:
+                      description: What a person can do. Advice that destroys data is last.
+                      type: array
+                      items:
+                        description: One thing that a person can do.
+                        type: object
+                        properties:
+                          name:
+                            description: Name in the reference of advice.
+                            type: string
+                          action:
+                            description: What to do.
+                            type: string
+                          command:
+                            description: Words of the command.
+                            type: array
+                            items:
+                              type: string
+                          destroysData:
+                            description: Following it deletes or overwrites data.
+                            type: boolean
+                        required:
+                          - name
+                          - action
+                    objects:
+                      description: Other objects that the message is about, such as those that are waited for.
+                      type: array
+                      items:
+                        description: Another object.
+                        type: object
+                        properties:
+                          group:
+                            description: API group.
+                            type: string
+                          kind:
+                            description: Kind.
+                            type: string
+                          namespace:
+                            description: Namespace.
+                            type: string
+                          name:
+                            description: Name.
+                            type: string
+                        required:
+                          - kind
+                          - name
                 observedGeneration:
                   description: Generation of the spec that this status is about.
                   type: integer
@@ -223,7 +276,8 @@ spec:
                     type: object
                     properties:
                       type:
-                        description: A phase that the object has been in, or Ready, Stalled, ChangeRefused or Suspended.
+                        description: A phase that the object has been in, Ready, Stalled, or a fact such as Suspended or
+                          DeletionBlocked.
                         type: string
                         maxLength: 316
                       status:

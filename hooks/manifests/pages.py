@@ -21,6 +21,8 @@ _RANGES = {
     ("minimum", "maximum"): "{} to {}",
     ("minItems", "maxItems"): "{} to {} items",
 }
+_DESCRIBED_ELSEWHERE = ("details",)
+"""Fields that all kinds share. The reference of advice lists their parts."""
 STATUS_TITLES = ["Field", "Type", "Description"]
 COLUMN_TITLES = ["Column", "Field", "Shown"]
 
@@ -45,7 +47,7 @@ def iter_fields(schema: Schema, prefix: str = "") -> Iterator[tuple[str, Schema,
     for name, node in schema["properties"].items():
         yield f"{prefix}{name}", node, name in schema.get("required", ())
         inner = node.get("items", node)
-        if "properties" in inner:
+        if "properties" in inner and f"{prefix}{name}" not in _DESCRIBED_ELSEWHERE:
             yield from iter_fields(inner, f"{prefix}{name}{'[]' if 'items' in node else ''}.")
 
 

@@ -23,6 +23,7 @@ NO_ADVICE = (
 )
 """Simulated servers, generators of manifests and pages, and the demos, which run the commands that they print."""
 MENTIONS = {
+    "hooks/aruba/model/naming.py": ("set another name in",),  # for a manifest that is not applied yet
     "hooks/__main__.py": ("kubectl ", "aruba-hooks "),
     "hooks/cli/completion.py": ("function __aruba_hooks", "the kubectl plugins use"),
     "hooks/cli/doctor/installation.py": ("`kubectl get {}` shows only one",),
@@ -34,7 +35,6 @@ MENTIONS = {
     "hooks/cli/shared/operators.py": ("kubectl apply -f {folder}", "kubectl wait", "aruba tree", "kubectl delete"),
 }
 """Texts that name a command or an annotation, but are no advice for a problem: the beginnings or parts, by file."""
-PENDING = ("aruba",)
 PENDING_COMMANDS = (
     "deploy/",
     "plan/",
@@ -81,8 +81,6 @@ def test_the_reference_is_fresh():
 
 @pytest.mark.parametrize("package", sorted(path.parent.name for path in TOP.glob("hooks/*/__init__.py")))
 def test_no_advice_is_written_outside_of_the_remedies(package):
-    if package in PENDING:
-        pytest.xfail("not converted yet")
     pending = tuple(str(TOP / "hooks" / "cli" / name) for name in PENDING_COMMANDS)
     paths = [path for path in sorted(TOP.glob(f"hooks/{package}/**/*.py")) if not str(path).startswith(pending)]
     assert [found for path in paths for found in undeclared_advice(path)] == []

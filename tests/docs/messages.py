@@ -25,14 +25,6 @@ from tools.docs import derived
 PAGE = Path(__file__).parents[2] / "docs" / "reference" / "messages.md"
 ENDINGS = {
     "<retry>": "The operator retries at <time>",
-    "<keep resource>": (
-        "To remove the object and keep the resource, set the annotation arubacloud.com/delete-policy: orphan"
-    ),
-    "<keep resources>": "To remove this object and keep the resources, set arubacloud.com/delete-policy: orphan on it",
-    "<new resource>": (
-        "To create a new, empty resource instead, choose another metadata.name, or set the annotation "
-        "arubacloud.com/resource-name"
-    ),
     "<observe>": (
         "The operator sends nothing while arubacloud.com/mode is observe on the object, its Namespace or in the "
         "settings"
@@ -46,9 +38,10 @@ This page lists the messages that the Aruba operator writes to `status.message`.
 and the reason of the condition `Ready`. **Stalled** means that the condition `Stalled` is True: waiting does not help,
 and you must act.
 
-`<id>` is the ID of a cloud resource, `<error>` the text of the API's response, and `<trace>` the trace ID that Aruba's
-support asks for. The tables omit `(seen at <time>)` after a failed read. A message that is shown with `[Rule]` first
-begins with `validation failed:` and ends with `Nothing was sent to the cloud`.
+A name in braces stands for the [advice](advice.md) that follows the text. `<id>` is the ID of a cloud resource,
+`<error>` the text of the API's response, and `<trace>` the trace ID that Aruba's support asks for. The tables omit
+`(seen at <time>)` after a failed read. A message that is shown with `[Rule]` first begins with `validation failed:`
+and ends with `Nothing was sent to the cloud`.
 
 These placeholders stand for recurring sentences:
 
@@ -56,7 +49,7 @@ These placeholders stand for recurring sentences:
 SHARED = "Errors in several phases"
 SHARED_ABOUT = (
     "`<request>` is Create, Change or Delete. During a deletion, messages about credentials, permissions or an"
-    " unreachable API also contain `<keep resource>`."
+    " unreachable API also have the advice `keep-resource`."
 )
 
 
@@ -96,16 +89,16 @@ class Entry(NamedTuple):
     @property
     def message(self) -> str:
         """Returns the message with placeholders for the recurring parts."""
-        text = _API_ERROR.sub("<error>", self.report.message).replace(" (seen at <time>)", "")
+        text = _API_ERROR.sub("<error>", self.report.cause).replace(" (seen at <time>)", "")
         text = _VALIDATION.sub(r"\1", text)
         for name, sentence in ENDINGS.items():
             text = text.replace(sentence, name)
-        return text.replace("|", "\\|")
+        return " ".join((text.replace("|", "\\|"), *(f"{{{name}}}" for name in self.report.advice)))
 
     @property
     def shared_message(self) -> str:
         """Returns the message without the parts that depend on the phase."""
-        return _REQUEST.sub("<request>", self.message).replace(". <keep resource>", "")
+        return _REQUEST.sub("<request>", self.message).replace(" {keep-resource}", "")
 
 
 class Row(NamedTuple):

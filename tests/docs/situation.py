@@ -10,6 +10,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from hooks.common.advice.details import read_message
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.running_system import running_system
@@ -58,6 +59,9 @@ class Report(NamedTuple):
     reason: str
     stalled: bool
     message: str
+    cause: str
+    advice: tuple[str, ...]
+    """The names of the advice, which the message has after the cause."""
 
 
 async def play(situation: Situation) -> Report:
@@ -79,7 +83,11 @@ def report(item: Object) -> Report:
     status = item.get("status") or {}
     stalled = condition(item, "Stalled").get("status") == "True"
     reason = str(condition(item, "Ready").get("reason"))
-    return Report(str(status.get("phase")), reason, stalled, with_placeholders(status.get("message", "")))
+    message = read_message(status, status.get("message", ""))
+    texts = map(with_placeholders, (str(message), message.cause))
+    return Report(
+        str(status.get("phase")), reason, stalled, *texts, tuple(dict.fromkeys(a.name for a in message.advice))
+    )
 
 
 def with_placeholders(text: str) -> str:

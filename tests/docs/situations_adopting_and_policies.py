@@ -159,7 +159,7 @@ async def restored(system: System) -> str:
 
 
 HAS_IT = "VPC default/shop"
-POLICY = "arubacloud.com/adoption-policy: always"
+POLICY = "arubacloud.com/adoption-policy=always"
 TAGGED = "tag of an object outside this cluster"
 STRANGER, STRANGERS_NAME = there(GONE_OBJECT, by_id=True), there(GONE_OBJECT)
 ADOPTION = [
@@ -184,14 +184,14 @@ ADOPTION = [
     Situation(
         "Several resources have this name", "Ambiguous", there([], 2, adoption_policy="always"), "<id>, <id>", "Several"
     ),
-    Situation("Only a copy of the object's resource is left", "Ambiguous", only_a_copy_is_left, "resource-id: <id>"),
+    Situation("Only a copy of the object's resource is left", "Ambiguous", only_a_copy_is_left, "resource-id=<id>"),
     Situation(
         "The response to the create request was lost, and later the tags", "Ambiguous", tags_and_answer_lost, "<id>"
     ),
     Situation("A new object has taken over the resource", "Moved", moves("shop", "shop"), "default/files", "has taken"),
     Situation("The old object of a rename does not exist", "CannotMove", moves("shpo", "files"), "default/shpo"),
     Situation("A restore finds no resource", "NotRestored", nothing_to_restore, "resource-id"),
-    Situation("The object was restored from a backup", "AlreadyExists", restored, "on the Namespace"),
+    Situation("The object was restored from a backup", "AlreadyExists", restored, "adoption-policy=restore"),
     Situation("The named resource is being deleted", "NameTaken", adoptee_leaves),
     Situation(
         "The annotation names another resource than the object's",
@@ -274,7 +274,7 @@ HELD = [
         "arubacloud.com/installation=this",
     ),
     Situation("Suspended before its creation", "Suspended", applied(suspend="true"), "arubacloud.com/suspend"),
-    Situation("Suspended, and the object is deleted", "Suspended", deleted(suspend="true"), "delete-policy: orphan"),
+    Situation("Suspended, and the object is deleted", "Suspended", deleted(suspend="true"), "delete-policy=orphan"),
     Situation("Observed: the operator would create it", "Observing", applied(mode="observe"), "POST /projects/<id>/"),
     Situation("Observed: the operator would adopt it by its name", "Observing", BY_NAME, "<id>", "adopt"),
     Situation("Observed: the operator would change it", "Observing", edited, "spec.tags", "PUT"),

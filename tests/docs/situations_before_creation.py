@@ -59,7 +59,7 @@ WAITS = "WaitingForReferences"
 VPC = "VPC default/shop"
 WAITING = [
     Situation("A referenced object does not exist", WAITS, missing, VPC),
-    Situation("A referenced object is not Active yet", WAITS, on_its_way, VPC, "Active. No action"),
+    Situation("A referenced object is not Active yet", WAITS, on_its_way, VPC, "Waiting until"),
     Situation("A referenced object has failed", "DependencyFailed", failed, VPC),
     Situation("A referenced object is being deleted", WAITS, leaving, VPC, "is being deleted"),
     Situation(

@@ -42,7 +42,7 @@ async def test_the_page_shows_the_message(chapter: str, situation: Situation) ->
     sections, entry = read_rows(PAGE.read_text()), Entry(chapter, situation.title, report)
     assert any(row.shows(entry) for row in (*sections[chapter], *sections[SHARED])), report
     assert situation.names in report.message
-    assert NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
+    assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
 
 
 def test_the_page_has_every_situation_and_no_others() -> None:

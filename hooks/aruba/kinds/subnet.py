@@ -17,7 +17,6 @@ from hooks.aruba.kinds.ranges import (
     range_warnings,
     validate_range,
 )
-from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.impossible import ADDRESS, has, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, Sibling, Translation
 from hooks.aruba.model.live import Live
@@ -164,9 +163,7 @@ def cidr_must_not_overlap(spec: SubnetSpec, other: Live) -> str | None:
         return None
     if not ip_network(spec.cidr).overlaps(network):
         return None
-    text = f"spec.cidr {spec.cidr} overlaps {network} of subnet {other.name!r} ({other.id}) in the same VPC"
-    advice = f"If this is the new name of that subnet's object, set the annotation {MOVED_FROM} to the old name"
-    return f"{text}. {advice}" if ip_network(spec.cidr) == network else text
+    return f"spec.cidr {spec.cidr} overlaps {network} of subnet {other.name!r} ({other.id}) in the same VPC"
 
 
 _VALID, _SIZE = cel_is_range("self.cidr"), cel_range_size("self.cidr")

@@ -3,6 +3,8 @@
 from enum import Enum
 from typing import NamedTuple
 
+from hooks.common.advice import Advice
+
 
 class Cause(Enum):
     """Classes of failures. `cloud/errors.py` assigns them; `engine/decide/failures.py` defines their consequences."""
@@ -57,6 +59,8 @@ class Failure(NamedTuple):
     """Replaces the default advice of the class."""
     fields: tuple[str, ...] = ()
     """The fields of the request that the API names as faulty."""
+    remedies: tuple[Advice, ...] = ()
+    """The advice that names a command or an annotation."""
 
     @property
     def category(self) -> str:

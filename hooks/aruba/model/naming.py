@@ -10,15 +10,16 @@ from collections.abc import Iterator
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.phases import API_VERSION
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import ObjectMeta, Raw
 
 NAME_PATTERN = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]")
 TAG_PATTERN = re.compile(r"[A-Za-z0-9-]{4,30}")
 """The provider's pages disagree on the longest tag, 20 or 30 characters (api §4.1), so the longer limit applies."""
-NAME_RULE = (
-    "is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no hyphen at the start or end: "
-    f"set another name in the annotation {RESOURCE_NAME}"
+NAME_LIMITS = (
+    "is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no hyphen at the start or end"
 )
+NAME_RULE = f"{NAME_LIMITS}: set another name in the annotation {RESOURCE_NAME}"
+"""For a manifest that is not applied yet. The status has the advice `new-resource` instead."""
 SQL_NAME = "[a-z][a-z0-9_]*"
 """For a database or its user. Nobody knows whether the cloud tells `shop` from `Shop`, so new names are lower case."""
 SQL_NAME_RULE = (
@@ -46,3 +47,8 @@ def _name(item: Raw | None) -> str:
 
 def _tags(item: Raw | None) -> list[str]:
     return list(raw_at(item, "spec.tags") or ())
+
+
+def unused_name(meta: ObjectMeta) -> str:
+    """Returns a valid name for the object's resource that no other object has."""
+    return f"{re.sub('[^a-z0-9]+', '-', meta.name)[:40].strip('-')}-{meta.uid[:5]}"

@@ -7,6 +7,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from hooks.aruba.model.marks import AtMeta, CaseInsensitive, Ignored, Inherited, To
 from hooks.aruba.model.tenant import TENANT
+from hooks.common.advice.details import Details
 
 
 class Schema(BaseModel):
@@ -103,7 +104,7 @@ class ConditionSchema(Schema):
     """A standard Kubernetes condition."""
 
     type: Annotated[str, Field(max_length=316)]
-    """A phase that the object has been in, or Ready, Stalled, ChangeRefused or Suspended."""
+    """A phase that the object has been in, Ready, Stalled, or a fact such as Suspended or DeletionBlocked."""
     status: str
     """True, False or Unknown."""
     observedGeneration: int | None = None
@@ -123,6 +124,7 @@ class CommonStatus(Schema):
     """Phase of the object: Pending, Creating, Provisioning, WaitingCondition, Active, Updating, Deleting, Deleted or Failed."""  # noqa: E501 - one sentence, shown whole by kubectl explain
     message: str | None = None
     """What the object is waiting for, or what went wrong and what to do."""
+    details: Details | None = None
     resourceID: str | None = None
     """ID of the cloud resource."""
     origin: str | None = None
@@ -141,6 +143,14 @@ class CommonStatus(Schema):
     """Time when the cloud first refused the request that the operator is repeating. The backoff grows from here."""
     missingSince: datetime | None = None
     """During a deletion: when the operator first found both the resource and its project missing in the cloud."""
+    lastError: str | None = None
+    """Response of the cloud to the create or change request that the operator repeats or waits for."""
+    readFailure: str | None = None
+    """Time and digest of the failed read that the message describes. Similar failures do not change the message."""
+    remainingCopies: int | None = None
+    """During a deletion: the number of snapshots and backups in the cloud that block it."""
+    conflict: str | None = None
+    """ID of the resource that this object may not have, and the object in this cluster that owns it, if any."""
     lastChange: str | None = None
     """Digest of the last change sent, the IDs to attach, and whether the API accepted it. Removed once it is done."""
     waitingChanges: list[str] | None = None
@@ -166,7 +176,7 @@ class CommonStatus(Schema):
     lastHandledReconcileAt: str | None = None
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None
-    """One condition for each phase that the object has been in, and Ready, Stalled, ChangeRefused and Suspended."""
+    """One condition for each phase that the object has been in, Ready, Stalled, and those that record a fact."""
 
 
 class RotatingStatus(CommonStatus):

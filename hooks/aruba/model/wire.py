@@ -22,6 +22,8 @@ class Call(NamedTuple):
     query: Mapping[str, str] = MappingProxyType({})
     effect: tuple[str, Any, Any] | None = None
     """For a plan: the field that an action changes, with its old and its new value."""
+    rotates: bool = False
+    """For a plan: the body has a new value from a Secret."""
 
     @property
     def target(self) -> str:

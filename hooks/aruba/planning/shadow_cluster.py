@@ -8,6 +8,7 @@ from copy import deepcopy
 from hooks.aruba.engine.customize import related_rules
 from hooks.aruba.engine.decide.failures import WRITE_RULES
 from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.remembered import last_error
 from hooks.aruba.engine.read.secrets import rotated_key
 from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, SCHEDULED_FOR
 from hooks.aruba.model.catalog import Catalog
@@ -54,7 +55,8 @@ class ShadowObjects(KubePort):
         self._namespaces = dict(namespaces)
         self._secrets: dict[SecretName, Raw] = {}
         self._writes = 0
-        self.events: list[tuple[str, str]] = []
+        self.events: list[str] = []
+        """The reasons of the Events."""
         self.deleted: dict[ObjectKey, None] = {}
         """The objects whose deletion this plan asks for, in that order."""
         self.refused: dict[ObjectKey, int] = {}
@@ -91,7 +93,7 @@ class ShadowObjects(KubePort):
             else:
                 meta["generation"] = int(meta.get("generation") or 1) + 1
                 if key in self.refused and repeats_refused_value(
-                    spec, old.get("spec") or {}, str(old["status"].get("message"))
+                    spec, old.get("spec") or {}, last_error(old["status"])
                 ):
                     self.refused[key] = meta["generation"]
             old_annotations = old["metadata"].get("annotations") or {}
@@ -309,7 +311,7 @@ class ShadowObjects(KubePort):
         return None
 
     def record_event(self, raw: Raw, kind: str, warning: bool, reason: str, message: str, occasion: str = "") -> None:
-        self.events.append((reason, message))
+        self.events.append(reason)
 
 
 def last_applied(item: Raw) -> Raw:

@@ -11,14 +11,15 @@ from typing import NamedTuple
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.other_object import ids_in
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.engine.reconcile import reconcile
-from hooks.aruba.engine.report.messages import SETS_SECRET
+from hooks.aruba.engine.report.events import describe_release
 from hooks.aruba.engine.report.resizing import RESIZING
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import named_references
-from hooks.aruba.model.moves import MOVED
+from hooks.aruba.model.moves import MOVED, moved_from
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
 from hooks.aruba.planning.shadow_cloud import ShadowCloud
@@ -171,7 +172,10 @@ class PlanSimulation:
         calls_before, events_before = len(self._resources.sent), len(self._objects.events)
         deadline = Deadline(self._clock.monotonic() + PASS_TIMEOUT)
         reply = await reconcile(kind, self._catalog, call, self._ports, self._settings, deadline)
-        self._record_actions(key, self._resources.sent[calls_before:], self._objects.events[events_before:])
+        events = self._objects.events[events_before:]
+        self._record_calls(key, self._resources.sent[calls_before:], events)
+        if not isinstance(reply, RetryLater):
+            self._record_ownership(kind, parent, reply.status, events)
         if isinstance(reply, RetryLater):
             return self._objects.get(key) != item, float(reply.retry_after)
         if isinstance(reply, FinalizeReply) and reply.finalized:
@@ -192,14 +196,14 @@ class PlanSimulation:
             for used_id in ids_in(item["status"], field.id_field):
                 self._resources.release(used_id)
 
-    def _record_change(self, key: ObjectKey, call: Call, states: tuple[Live, Live], messages: dict[str, str]) -> None:
+    def _record_change(self, key: ObjectKey, call: Call, states: tuple[Live, Live], events: list[str]) -> None:
         """Records a change, and the destruction of each item that it removes from a keyed list."""
         kind = self._kinds[key[0]]
         action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
         fields = tuple(changed_values(kind, *states, self._objects.names))
-        if kind.rotation and any(SETS_SECRET in message for message in messages.values()):
+        if kind.rotation and call.rotates:
             fields += (FieldChange(kind.rotation.field, "(hidden)", "(the value of the Secret)"),)
-        remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in messages else ""
+        remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in events else ""
         self.planned.append(action(call, PlanVerb.CHANGE, fields, remark, warnings=tuple(disruptions(kind, *states))))
         self.planned += (action(None, PlanVerb.DESTROY, item=name) for name in removed_items(kind, *states))
         for field in (field for field in kind.attachments if field.exclusive):
@@ -207,13 +211,13 @@ class PlanSimulation:
             for detached_id in before - after:
                 self._resources.release(detached_id)
 
-    def _record_actions(self, key: ObjectKey, calls: list[Call], events: list[tuple[str, str]]) -> None:
-        kind, item, messages = self._kinds[key[0]], self._objects.get(key) or {}, dict(events)
+    def _record_calls(self, key: ObjectKey, calls: list[Call], events: list[str]) -> None:
+        kind, item = self._kinds[key[0]], self._objects.get(key) or {}
         action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
         for call in calls:
-            if call.method == "DELETE" and kind.resize is not None and RESIZING in messages:
+            if call.method == "DELETE" and kind.resize is not None and RESIZING in events:
                 self._record_resize(key, call, kind.resize.field, item)
-            elif call.method == "DELETE" and "Replaced" in messages:
+            elif call.method == "DELETE" and "Replaced" in events:
                 remark = f"{call.path.rpartition('/')[2]}, replaced by a new one"
                 self.planned.append(action(call, PlanVerb.DESTROY, remark=remark, warnings=REPLACEMENT_WARNINGS))
             elif call.method == "DELETE":
@@ -222,18 +226,22 @@ class PlanSimulation:
                 resource_id = call.path.rpartition("/")[2]
                 self.planned.append(action(call, PlanVerb.DESTROY, remark=resource_id, irreversible=loses_data))
             elif self._resources.last_change is not None:
-                self._record_change(key, call, self._resources.last_change, messages)
+                self._record_change(key, call, self._resources.last_change, events)
             else:
                 values, remark = tuple(created_values(item.get("spec") or {})), _describe_overwrite(kind, item)
                 self.planned.append(action(call, PlanVerb.ADD, values, remark, irreversible=bool(remark)))
-        if "Adopted" in messages:
-            remark = messages["Adopted"].partition(";")[0].replace("Adopted", "adopts")
-            self.planned.append(action(None, PlanVerb.ADOPT, remark=remark))
-        if MOVED in messages:
-            remark = messages[MOVED].partition(";")[0].replace("Took", "takes")
-            self.planned.append(action(None, PlanVerb.MOVE, remark=remark))
-        if "Released" in messages:
-            self.planned.append(action(None, PlanVerb.RELEASE, remark=messages["Released"].partition("; ")[2]))
+
+    def _record_ownership(self, kind: Kind, parent: Parent, status: Raw, events: list[str]) -> None:
+        """Records the actions that send no request."""
+        action = partial(PlannedAction, kind.names.kind, parent.metadata.path, None)
+        resource = f"the resource {status.get('resourceID')}"
+        if "Adopted" in events:
+            self.planned.append(action(PlanVerb.ADOPT, remark=f"adopts {resource}"))
+        if MOVED in events and (old := moved_from(parent.metadata)):
+            remark = f"takes over {resource} from {kind} {old.namespace}/{old.name}"
+            self.planned.append(action(PlanVerb.MOVE, remark=remark))
+        if "Released" in events:
+            self.planned.append(action(PlanVerb.RELEASE, remark=describe_release(read_status(parent))))
 
 
 async def simulate(

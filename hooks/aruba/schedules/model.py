@@ -9,6 +9,7 @@ from pydantic import Field
 
 from hooks.aruba.model.kind import Kind, Names
 from hooks.aruba.model.schema import ConditionSchema, Schema, Tenant
+from hooks.common.advice.details import Details
 from hooks.common.kube_types.objects import Raw
 
 SCHEDULE = Names("BackupSchedule", "backupschedules", "bkpsched", "arusched")
@@ -93,6 +94,7 @@ class BackupScheduleStatus(Schema):
     """Active; Pending while the source is missing; or Failed if the spec is invalid."""
     message: str | None = None
     """What went wrong and what to do, and which old copies are not deleted."""
+    details: Details | None = None
     observedGeneration: int | None = None
     """Generation of the spec that this status is about."""
     copies: int | None = None

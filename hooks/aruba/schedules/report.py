@@ -4,11 +4,16 @@ from collections.abc import Iterator, Mapping
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.aruba.model.annotations import MODE, RUN_AT, SUSPEND, reconcile_at
-from hooks.aruba.model.phases import Phase
+from hooks.aruba.engine.read.fingerprint import short_digest
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import MODE, SUSPEND, reconcile_at
+from hooks.aruba.model.phases import GROUP, Phase
 from hooks.aruba.schedules.decide import ScheduleRun, complete_copies, is_paused, last_run_time
+from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.observe import CopyState, ScheduleFacts
 from hooks.aruba.schedules.schedule import Schedule
+from hooks.common.advice import Advice, Message, Subject
+from hooks.common.advice.details import details_of
 from hooks.common.kube_types.conditions import Condition, conditions_by_type, with_transition_time
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import capitalize, list_first
@@ -31,7 +36,7 @@ class ScheduleOutcome(NamedTuple):
 
 def invalid_status(parent: Parent, fault: str, now: datetime) -> Raw:
     """Returns the status for an invalid spec. It keeps the times of earlier runs, so the alert still fires."""
-    kept = {name: value for name, value in (parent.status or {}).items() if name != "nextScheduleTime"}
+    kept = {name: value for name, value in (parent.status or {}).items() if name not in ("nextScheduleTime", "details")}
     message = f"No copy is created or deleted, because {fault}"
     conditions = [
         Condition(name, status, "InvalidSpec", message) for name, status in (("Ready", "False"), ("Stalled", "True"))
@@ -54,12 +59,15 @@ def build_status(
         "overdueTime": overdue,
     }
     is_overdue = overdue is not None and now >= overdue
-    reason, problem = next(_find_problems(schedule, facts, outcome, is_overdue), (AVAILABLE, ""))
-    message = ". ".join(filter(None, (problem, *_notes(facts, outcome))))
-    conditions = [Condition("Ready", str(not problem), reason, problem)]
+    reason, problem = next(_find_problems(schedule, facts, outcome, is_overdue), (AVAILABLE, Message()))
+    message = Message.join((problem, *map(Message, _notes(facts, outcome))), ". ")
+    conditions = [Condition("Ready", str(not problem), reason, str(problem))]
     conditions += [Condition("Suspended", "True", "Suspended", _pause_note(facts))] * paused
     status = {
-        **_common_fields(parent, Phase.PENDING if facts.source_problem else Phase.ACTIVE, message, conditions, now),
+        **_common_fields(
+            parent, Phase.PENDING if facts.source_problem else Phase.ACTIVE, str(message), conditions, now
+        ),
+        "details": details_of(message),
         **{name: format_time(time) for name, time in times.items() if time},
         "copies": len(complete),
         "lastCopy": run.name if run else next((copy.object.name for copy in facts.copies), None),
@@ -84,21 +92,31 @@ def _common_fields(parent: Parent, phase: Phase, message: str, conditions: list[
 
 def _find_problems(
     schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome, is_overdue: bool
-) -> Iterator[tuple[str, str]]:
+) -> Iterator[tuple[str, Message]]:
     """Yields the reasons why the schedule is not Ready, each with its message, in the order of their importance."""
     if facts.source_problem:
         advice = f"check it, or correct spec.template.spec.{schedule.source.field}"
-        yield "WaitingForReferences", f"No copy is created or deleted, because {facts.source_problem}: {advice}"
+        yield (
+            "WaitingForReferences",
+            Message(f"No copy is created or deleted, because {facts.source_problem}: {advice}"),
+        )
     if outcome.failure:
-        yield "KubernetesRefused", capitalize(outcome.failure)
+        yield "KubernetesRefused", Message(capitalize(outcome.failure))
     last = None if outcome.run else next((copy for copy in facts.copies if not copy.object.deleting), None)
     if last and last.object.phase == Phase.FAILED and last.state is not CopyState.UNKNOWN:
-        advice = f"see its message. To try again before the next run, change the annotation {RUN_AT}"
-        yield LAST_RUN_FAILED, f"The last copy, {last.object}, has failed: {advice}"
+        text = f"The last copy, {last.object}, has failed: see its message"
+        yield LAST_RUN_FAILED, Message(text, (_advise_run(schedule),), (last.object.object_name,))
     if is_overdue:
-        yield OVERDUE, "The last complete copy is too old: see the message of the copy in status.lastCopy"
+        text = "The last complete copy is too old: see the message of the copy in status.lastCopy"
+        yield OVERDUE, Message(text, (_advise_run(schedule),))
     if text := describe_short_retention(schedule):
-        yield "RetentionTooShort", text
+        yield "RetentionTooShort", Message(text)
+
+
+def _advise_run(schedule: Schedule) -> Advice:
+    """Returns how to request a run, with a value that differs from the last request and is the same in each pass."""
+    value = short_digest(f"{schedule.meta.uid} {schedule.status.get('lastHandledRunAt')}")
+    return remedies.RUN_NOW.advise(Subject.of(GROUP, SCHEDULE.kind, schedule.meta.model_dump()), value=value)
 
 
 def describe_short_retention(schedule: Schedule) -> str:
@@ -114,7 +132,7 @@ def describe_short_retention(schedule: Schedule) -> str:
 def _notes(facts: ScheduleFacts, outcome: ScheduleOutcome) -> Iterator[str]:
     if is_paused(facts):
         yield _pause_note(facts)
-    yield from map(capitalize, facts.policies.invalid)
+    yield from (capitalize(text) for _, text in facts.policies.invalid)
     if outcome.kept:
         kept = [f"{name} ({reason})" for name, reason in outcome.kept.items()]
         yield f"These old copies are not deleted: {list_first(kept)}"

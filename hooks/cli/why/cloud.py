@@ -1,7 +1,7 @@
 """Examines an object of the Aruba operator: what it waits for, or what the cloud has refused."""
 
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
-from hooks.aruba.engine.report.messages import objects_in_message
+from hooks.aruba.engine.read.remembered import objects_in_old_message
 from hooks.aruba.model.annotations import RUN_AT, SUSPEND, UNDELETE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
@@ -17,6 +17,7 @@ from hooks.cli.why.diagnosis import (
     kubectl_command,
     unreadable_diagnosis,
 )
+from hooks.common.advice.details import read_message
 from hooks.common.kube_types.results import KubeFailure
 
 WAITING_REASONS = frozenset(
@@ -67,15 +68,20 @@ def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
     if not obj.deleting:
         keys = [key for _, key in obj.references]
         if obj.reason == RESIZE_BLOCKED:
-            return [key for key in keys if str(key) in objects_in_message(obj.message)]
+            return [key for key in keys if key in _awaited(obj)]
         return keys if obj.reason in WAITING_REASONS or obj.reason.endswith("Mismatch") else []
-    mentioned = [ObjectKey(*text.replace("/", " ").split()) for text in sorted(objects_in_message(obj.message))]
+    mentioned = sorted(_awaited(obj))
     return [key for key in mentioned if obj.reason in WAITING_REASONS and catalog.get(key.kind)]
+
+
+def _awaited(obj: ObjectView) -> set[ObjectKey]:
+    status = obj.raw.get("status") or {}
+    return {ObjectKey(*name) for name in read_message(status, obj.message).objects or objects_in_old_message(status)}
 
 
 def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:
     """Whether a reference blocks the object. An Active reference does so only if the operator's message names it."""
-    is_mentioned = str(other.key) in objects_in_message(obj.message)
+    is_mentioned = other.key in _awaited(obj)
     is_inactive = other.phase != Phase.ACTIVE and obj.reason != "Timeout"
     return obj.reason in (*WAITING_REASONS, RESIZE_BLOCKED) and not other.ready and (is_mentioned or (is_inactive))
 

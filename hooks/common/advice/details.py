@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from pydantic import BaseModel, ConfigDict, ValidationError
+from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from hooks.common.advice.message import Advice, Message, ObjectName
 from hooks.common.kube_types.objects import Raw
 
 
 class _Model(BaseModel):
+    """Factories keep the defaults out of the CRD. The stored status must be the one that the operator has sent."""
+
     model_config = ConfigDict(frozen=True, extra="ignore", use_attribute_docstrings=True)
 
 
@@ -22,33 +24,33 @@ class StoredAdvice(_Model):
     """Name in the reference of advice."""
     action: str
     """What to do."""
-    command: tuple[str, ...] = ()
+    command: tuple[str, ...] = Field(default_factory=tuple)
     """Words of the command."""
-    destroysData: bool = False  # noqa: N815 - the name in the API
+    destroysData: bool = Field(default_factory=bool)  # noqa: N815 - the name in the API
     """Following it deletes or overwrites data."""
 
 
 class StoredObject(_Model):
     """Another object."""
 
-    group: str = ""
+    group: str = Field(default_factory=str)
     """API group."""
     kind: str
     """Kind."""
-    namespace: str = ""
+    namespace: str = Field(default_factory=str)
     """Namespace."""
     name: str
     """Name."""
 
 
 class Details(_Model):
-    """The parts of the message, for programs."""
+    """The cause, advice and related objects of the message, for programs."""
 
-    cause: str = ""
+    cause: str = Field(default_factory=str)
     """The message without its advice. It is omitted if there is no advice."""
-    advice: tuple[StoredAdvice, ...] = ()
+    advice: tuple[StoredAdvice, ...] = Field(default_factory=tuple)
     """What a person can do. Advice that destroys data is last."""
-    objects: tuple[StoredObject, ...] = ()
+    objects: tuple[StoredObject, ...] = Field(default_factory=tuple)
     """Other objects that the message is about, such as those that are waited for."""
 
 

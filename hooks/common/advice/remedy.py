@@ -28,7 +28,7 @@ class Remedy:
     command: str = ""
     """It is split at spaces before the values are inserted, so that a value cannot add words. A tuple can."""
     annotations: Mapping[str, str | None] = field(default_factory=dict)
-    """Instead of `command`: the annotations to set on the subject. None removes one."""
+    """Instead of `command`: the annotations to set on the subject. None removes one, and an empty value is skipped."""
     once: bool = False
     """The annotations are an instruction for this moment, and do not belong in a manifest."""
     edits_spec: bool = False
@@ -52,7 +52,8 @@ class Remedy:
             command = (*command, *subject.applier.kubectl_flags)
         if self.annotations:
             assert subject is not None, "annotations need an object"
-            changes = {key.format_map(values): new and new.format_map(values) for key, new in self.annotations.items()}
+            wanted = ((key.format_map(values), new and new.format_map(values)) for key, new in self.annotations.items())
+            changes = {key: new for key, new in wanted if new or (new is None and key in subject.annotations)}
             steps += self._manifest_steps(subject, changes)
             command = (*_annotate_command(subject, changes), *command)
         action = self.action.format_map(values)

@@ -145,7 +145,7 @@ async def test_a_resource_with_the_owner_tag_of_a_deleted_object(kind: str, poli
             await system.until(lambda: refused(system, kind, "AlreadyExists"))
             message = (await shown(system, kind))["status"]["message"]
             assert "has the tag of an object outside this cluster" in message
-            assert f"arubacloud.com/resource-id: {resource} and arubacloud.com/adoption-policy: always" in message
+            assert f"arubacloud.com/resource-id={resource} arubacloud.com/adoption-policy=always" in message
         assert await system.writes(since) == []
 
 
@@ -162,7 +162,7 @@ async def test_case_20_the_id_to_adopt_does_not_exist(kind: str) -> None:
             await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
         await system.until(lambda: refused(system, kind, "IntentionValidationFailed"))
         message = (await shown(system, kind))["status"]["message"]
-        assert "correct or remove the annotation arubacloud.com/resource-id" in message
+        assert "check the annotation arubacloud.com/resource-id" in message
         await system.patch(kind, kinds.name(kind), annotations_patch(resource_id=ids[kind, kinds.name(kind)]))
         await system.until(system.all_active)
         assert await system.writes(since) == []

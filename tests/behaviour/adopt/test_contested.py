@@ -149,7 +149,7 @@ async def test_case_20_an_adopted_object_loses_metadata_and_status(kind: str) ->
         since = await last_call(system)
         await forget_both(system, kind)
         await system.until(lambda: reason_is(system, kind, "AlreadyExists"))
-        assert f"arubacloud.com/resource-id: {resource}" in await message(system, kind)
+        assert f"arubacloud.com/resource-id={resource}" in await message(system, kind)
         await system.patch(kind, kinds.name(kind), annotations_patch(resource_id=resource))
         await system.until(system.all_active)
         await forget_both(system, kind)
@@ -277,7 +277,7 @@ async def test_case_20_the_id_to_adopt_belongs_to_another_parent(kind: str) -> N
         await system.apply(with_resource_id(item, resource))
         await system.until(lambda: reason_is(system, kind, "IntentionValidationFailed"))
         assert resource in await message(system, kind)
-        assert "correct or remove the annotation arubacloud.com/resource-id" in await message(system, kind)
+        assert "check the annotation arubacloud.com/resource-id" in await message(system, kind)
         assert await system.writes(since) == []
 
 
@@ -394,7 +394,7 @@ async def test_an_active_object_loses_metadata_and_status(kind: str) -> None:
         since = await last_call(system)
         await LOSSES["both"](system, kind)
         await system.until(lambda: kinds.reason_is(system, kind, "Ambiguous"), within=100)
-        assert f"arubacloud.com/resource-id: {resource}" in (await shown(system, kind))["status"]["message"]
+        assert f"arubacloud.com/resource-id={resource}" in (await shown(system, kind))["status"]["message"]
         await system.patch(kind, kinds.name(kind), annotations_patch(resource_id=resource))
         await system.until(system.all_active, within=100)
         assert await system.writes(since) == []
@@ -526,7 +526,7 @@ async def test_an_object_is_recreated_after_its_finalizer_was_removed_by_hand(ki
         since = await last_call(system)
         await system.apply(kinds.subject(kind))
         await system.until(lambda: reason_is(system, kind, "AlreadyExists"))
-        paste = f"arubacloud.com/resource-id: {resource} and arubacloud.com/adoption-policy: always"
+        paste = f"arubacloud.com/resource-id={resource} arubacloud.com/adoption-policy=always"
         assert paste in await message(system, kind)
         await system.patch(kind, kinds.name(kind), annotations_patch(resource_id=resource, adoption_policy="always"))
         await system.until(lambda: reason_is(system, kind, "Available"))

@@ -156,12 +156,12 @@ async def test_each_message_names_the_way_that_keeps_the_data_first(way):
                     f"{second.path(item)}/shop/status", json={"status": item["status"]}, headers=MERGE
                 )
             message = await until_reason(second, "Project", "AlreadyExists")
-            assert message.index("adoption-policy: restore") < message.index("another metadata.name")
+            assert message.index("adoption-policy=restore") < message.index("new, empty resource")
             await annotate(second, "Namespace", "default", adoption_policy="restore")
             message = await until_reason(second, "DBaaS", "AdoptionNotAllowed")
             [project] = await first.resources("Project")
-            command = f"kubectl annotate namespace default arubacloud.com/allow-adoption-in={project['id']}"
-            assert message.index(command) < message.index("another metadata.name")
+            command = f"kubectl annotate namespace/default --overwrite arubacloud.com/allow-adoption-in={project['id']}"
+            assert message.index(command) < message.index("new, empty resource")
 
 
 async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_the_cloud_name():

@@ -120,7 +120,7 @@ async def test_a_backup_of_manifests_is_applied_to_a_new_cluster() -> None:
         async with second_cluster(first) as second:
             await apply_backup(await first.objects(), second)
             await second.until(lambda: _project_says(second, "AlreadyExists"), within=60)
-            assert "on the Namespace" in (await second.list("Project"))[0]["status"]["message"]
+            assert "annotate namespace/default" in (await second.list("Project"))[0]["status"]["message"]
             await annotate_namespace(second, adoption_policy="always")
             await second.until(second.all_active, within=200)
             assert {item["status"]["origin"] for item in await second.objects()} == {"Created"}

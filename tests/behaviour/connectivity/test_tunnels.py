@@ -84,7 +84,7 @@ async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> Non
         system.simulator.world.store.find(made).hidden["key"] = "from-the-console"
         since = await last_call(system)
         await edit(system, TUNNEL, "tags", ["other"])
-        assert "annotate secret password" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
+        assert "annotate secret/password" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         await set_password(system, word(1))

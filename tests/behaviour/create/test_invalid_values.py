@@ -22,7 +22,7 @@ RENAME = "arubacloud.com/resource-name"
 NAMES = ["db", "net.a.example", "n" * 63]
 NAME_RULE = (
     "[NameFits] the name {!r} is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no "
-    "hyphen at the start or end: set another name in the annotation {}"
+    "hyphen at the start or end"
 )
 TAGS = [["env"], ["cost:42"], ["t" * 31], ["good", "not good"]]
 TAG_RULE = "[TagsFit] spec.tags has {!r}, but the cloud accepts 4 to 30 letters, digits and hyphens"
@@ -87,7 +87,7 @@ async def test_case_25_invalid_names_and_tags_are_reported_before_any_call(kind:
         assert await of_collection(system, kind) == []
         for name in NAMES:
             message = await told(system, kind, name)
-            assert NAME_RULE.format(name, RENAME) in message
+            assert NAME_RULE.format(name) in message
         for name, item in list(wrong.items())[len(NAMES) :]:
             assert TAG_RULE.format(item["spec"]["tags"][-1]) in await told(system, kind, name)
         uids = {name: (await system.get(kind, name) or {})["metadata"]["uid"] for name in wrong}

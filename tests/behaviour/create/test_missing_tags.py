@@ -173,7 +173,7 @@ async def test_the_advice_for_a_rule_whose_records_are_lost_keeps_it_managed() -
         earlier = await make_in_console(system)
         await system.apply(item)
         await system.until(lambda: kinds.reason_is(system, RULE, "AlreadyExists"))
-        advice = f"arubacloud.com/resource-id: {earlier}, and arubacloud.com/delete-policy: delete"
+        advice = f"arubacloud.com/resource-id={earlier} arubacloud.com/delete-policy=delete"
         assert advice in (await system.status(RULE, NAME))["message"]
         await system.patch(RULE, NAME, annotations_patch(resource_id=earlier, delete_policy="delete"))
         await system.until(system.all_active)

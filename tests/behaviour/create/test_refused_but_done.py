@@ -162,7 +162,7 @@ async def test_the_answer_and_the_tags_are_lost(kind: str) -> None:
         [made] = await kinds.ever(system, kind)
         await system.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
         await system.until(lambda: reason_is(system, kind, "Ambiguous"), within=150)
-        assert f"arubacloud.com/resource-id: {made['id']}" in (await shown(system, kind))["status"]["message"]
+        assert f"arubacloud.com/resource-id={made['id']}" in (await shown(system, kind))["status"]["message"]
         annotations = {"arubacloud.com/resource-id": made["id"]}
         await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": annotations}})
         await system.until(system.all_active, within=60)

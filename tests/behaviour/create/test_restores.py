@@ -51,7 +51,7 @@ async def shows(system, reason, name="undo", namespace="default"):
 
 async def agree(system, message):
     """Does what the message says."""
-    await system.patch(VOLUME, "scratch", annotations_patch(allow_restore=message.rpartition("=")[2]))
+    await system.patch(VOLUME, "scratch", annotations_patch(allow_restore=message.rpartition("=")[2].rstrip("`")))
 
 
 async def forget_record(system):
@@ -76,7 +76,7 @@ async def test_it_waits_until_the_volume_names_it(given):
         await system.apply(restore())
         message = await shows(system, "ConsentMissing")
         assert message.endswith(
-            "kubectl annotate --overwrite arubs scratch -n default arubacloud.com/allow-restore=undo"
+            "blockstorage.arubacloud.com/scratch -n default --overwrite arubacloud.com/allow-restore=undo`"
         )
         assert await sent(system) == []
         await agree(system, message)
@@ -95,7 +95,7 @@ async def test_a_namesake_in_another_namespace_has_no_consent():
         await system.namespace("team")
         await system.apply(restore(namespace="team"))
         message = await shows(system, "ConsentMissing", namespace="team")
-        assert (await sent(system), message.rpartition("=")[2]) == ([], "team/undo")
+        assert (await sent(system), message.rpartition("=")[2].rstrip("`")) == ([], "team/undo")
         await agree(system, message)
         await shows(system, "Available", namespace="team")
 
@@ -189,7 +189,7 @@ async def test_the_same_manifest_again_needs_a_new_consent(volume_replaced):
         await system.apply(restore())
         message = await shows(system, "ConsentMissing")
         assert len(await sent(system)) == 1
-        assert message.endswith((await system.get(KIND, "undo"))["metadata"]["uid"])
+        assert message.endswith((await system.get(KIND, "undo"))["metadata"]["uid"] + "`")
         await agree(system, message)
         await shows(system, "Available")
         assert len(await sent(system)) == 2

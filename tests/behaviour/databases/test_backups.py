@@ -64,7 +64,7 @@ async def test_without_tags_a_lost_reply_leads_to_a_question_and_not_to_a_second
         told = await until_reason(system, BACKUP, "Ambiguous")
         await asyncio.sleep(120)
         *_, made = await system.resources(BACKUP)
-        assert (f"resource-id: {made['id']}" in told, len(await kinds.posts(system, BACKUP))) == (True, 1)
+        assert (f"resource-id={made['id']}" in told, len(await kinds.posts(system, BACKUP))) == (True, 1)
         await annotate(system, BACKUP, "shop", "resource-id", made["id"])
         await system.until(lambda: all_settled(system))
 

@@ -260,7 +260,7 @@ async def test_without_the_right_the_message_names_the_command() -> None:
 
         faulty.begin(no_secrets)
         await system.patch(KAAS, "shop", {"spec": OUT})
-        assert "kubectl -n default create rolebinding" in await until_reason(system, KAAS, "SecretUnavailable")
+        assert "kubectl create rolebinding" in await until_reason(system, KAAS, "SecretUnavailable")
         await system.patch(KAAS, "shop", {"spec": {"connectionSecret": None}})
         assert not await until_reason(system, KAAS, "Available")
 

@@ -75,7 +75,7 @@ async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
         await until_reason(system, "DBaaSDatabase", "Available", "older")
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", "a-younger")
         assert "belongs to DBaaSDatabase default/older. Nothing was changed" in message
-        assert message.index("moved-from: older") < message.index("change spec.name")
+        assert all(text in message for text in ("moved-from=older", "change spec.name"))
         await gone(system, "DBaaSDatabase", "a-younger")
         assert await names(system) == ["shop"]
 
@@ -139,7 +139,9 @@ async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_mes
         await system.faults({"match": {"method": "POST", "path": "/databases$"}, "then": refusal})
         await system.apply(database())
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists")
-        await annotate(system, "DBaaSDatabase", "shop", "resource-id", re.findall(r"resource-id: (\S+)\.", message)[0])
+        await annotate(
+            system, "DBaaSDatabase", "shop", "resource-id", re.findall(r"resource-id=([^\s`']+)", message)[0]
+        )
         await until_reason(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
 

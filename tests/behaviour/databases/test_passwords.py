@@ -93,7 +93,7 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
         await set_password(system, word(2), kind="Opaque")
         message = await until_reason(system, "DBaaSUser", "SecretUnavailable")
         assert "secretKeyRef names the Secret default/password, but no such Secret has the type" in message
-        assert "kubectl -n default patch secret password" in message
+        assert "kubectl patch secret/password -n default" in message
         assert await has(system, word())
         await system.kube.delete("/api/v1/namespaces/default/secrets/password")
         await set_password(system, word(2))
@@ -160,7 +160,10 @@ async def test_only_a_new_value_changes_the_password(origin: str) -> None:
 async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> None:
     async with running_system() as system:
         await adopted(system)
-        assert "annotate secret password confirmed=" in (await system.status("DBaaSGrant", "shop"))["message"]
+        assert (
+            "secret/password -n default --overwrite confirmed="
+            in (await system.status("DBaaSGrant", "shop"))["message"]
+        )
         since = await last_call(system)
         await touch(system, annotations={"confirmed": "today"})
         assert (await has(system, word()), (await values(system))["password"]) == (True, word())

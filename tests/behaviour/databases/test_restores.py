@@ -75,7 +75,9 @@ async def test_it_waits_for_the_consent_and_holds_its_backup():
         await prepare(system, allow_restore="other")
         await system.apply(restore())
         message = await shows(system, "ConsentMissing")
-        assert message.endswith("kubectl annotate --overwrite arudb shop -n default arubacloud.com/allow-restore=undo")
+        assert message.endswith(
+            "dbaasdatabase.arubacloud.com/shop -n default --overwrite arubacloud.com/allow-restore=undo`"
+        )
         assert await sent(system) == []
 
         await system.patch(DATABASE, "shop", annotations_patch(allow_restore="undo"))
@@ -227,7 +229,7 @@ async def test_neither_a_replace_nor_the_same_manifest_runs_it_again():
         await system.apply(restore())
         message = await shows(system, "ConsentMissing")
         assert len(await sent(system)) == 1
-        await system.patch(DATABASE, "shop", annotations_patch(allow_restore=message.rpartition("=")[2]))
+        await system.patch(DATABASE, "shop", annotations_patch(allow_restore=message.rpartition("=")[2].rstrip("`")))
         await shows(system, "Available")
         assert len(await sent(system)) == 2
 

@@ -261,7 +261,7 @@ async def test_a_project_with_a_kept_backup_offers_to_stay() -> None:
         await annotate(system, BACKUP, "deletion-protection", None)
         for key in (BACKUP, SNAPSHOT, VOLUME, PROJECT):  # as the deletion of their Namespace does
             await system.delete(*key)
-        assert "set arubacloud.com/delete-policy: orphan on it" in await told(system, PROJECT, "DeletionBlocked")
+        assert "arubacloud.com/delete-policy=orphan" in await told(system, PROJECT, "DeletionBlocked")
         await asyncio.sleep(60)
         assert await kinds.deletes(system) == []
 
@@ -273,4 +273,4 @@ async def test_a_backup_of_a_volume_in_deletion_says_that_none_is_made() -> None
         await system.apply(make("Backup", "last", sample("Backup")["spec"]))
         message = await told(system, ("Backup", "last"), "WaitingForReferences")
         assert message.startswith("No copy is created")
-        assert message.endswith("undelete blockstorage shop-web1-data -n default")
+        assert message.endswith("undelete blockstorage.arubacloud.com/shop-web1-data -n default`")

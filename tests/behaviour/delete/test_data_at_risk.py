@@ -123,7 +123,7 @@ async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_ke
         await asyncio.sleep(45)
         message = await restores.shows(system, "ConsentMissing")
         uid = (await system.get("DBaaSRestore", "undo"))["metadata"]["uid"]
-        assert message.endswith(f"arudb ledger -n default arubacloud.com/allow-restore={uid}")
+        assert message.endswith(f"/ledger -n default --overwrite arubacloud.com/allow-restore={uid}`")
         assert await restores.sent(system) == []
         await system.patch("DBaaSDatabase", "ledger", annotations_patch(allow_restore=uid))
         await restores.shows(system, "Available")

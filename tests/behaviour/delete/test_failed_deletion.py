@@ -41,7 +41,7 @@ async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -
         await system.until(lambda: _stalled(system, kind), within=15)
         status = (await shown(system, kind))["status"]
         assert (status["phase"], WHY in status["message"]) == ("Deleting", True)
-        assert status["message"].endswith(f"The operator retries at {status['nextAttemptTime']}")
+        assert status["details"]["cause"].endswith(f"The operator retries at {status['nextAttemptTime']}")
         await asyncio.sleep(1800)
         assert await _stalled(system, kind)
         times = [datetime.fromisoformat(row["time"]).timestamp() for row in await system.calls(method="DELETE")]

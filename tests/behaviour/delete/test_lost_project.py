@@ -20,7 +20,7 @@ Object = dict[str, Any]
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden", "status": 403}}
 WINDOW = 60
 """Seconds of one propagation window. After two of them the loss of a project is believed."""
-RELEASE = "arubacloud.com/delete-policy: orphan"
+RELEASE = "arubacloud.com/delete-policy=orphan"
 """The way out that the message must name."""
 
 

@@ -93,7 +93,7 @@ async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
         await until_gone(system, "DBaaSDatabase")
         assert len(await system.resources("DBaaSDatabase")) == 1
         [event] = [event for event in await system.events() if event["reason"] == "Orphaned"]
-        assert "arubacloud.com/allow-delete: shop" in event["message"]
+        assert "delete-policy is orphan" in event["message"]
 
 
 @pytest.mark.quick
@@ -107,7 +107,7 @@ async def test_the_command_in_the_status_drops_one_database():
         )
         await prune(system, [database(), database("other")])
         message = await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
-        assert "kubectl annotate --overwrite arudb shop -n default arubacloud.com/allow-delete=shop" in message
+        assert "dbaasdatabase.arubacloud.com/shop -n default --overwrite arubacloud.com/allow-delete=shop" in message
         for name in ("shop", "other"):  # the value names one object, so a common annotation allows nothing else
             await annotate(system, "DBaaSDatabase", name, allow_delete="shop")
         await until_gone(system, "DBaaSDatabase")

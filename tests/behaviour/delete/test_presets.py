@@ -47,7 +47,7 @@ async def test_a_preset_rule_alone_names_the_way_out() -> None:
         await asyncio.sleep(60)
         message = condition(await system.get("SecurityRule", name, "adopted"), "Ready")["message"]
         assert "only together with its SecurityGroup" in message
-        assert f"{DELETE_POLICY}: orphan" in message
+        assert f"{DELETE_POLICY}=orphan" in message
         assert await kinds.deletes(system) == []
 
 

@@ -128,7 +128,7 @@ async def test_orphan_releases_an_object_without_credentials(kind: str) -> None:
         await system.admin("POST", "tokens", {"revoke": "all"})
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(120)
-        assert "delete-policy: orphan" in (await shown(system, kind))["status"]["message"]
+        assert "delete-policy=orphan" in (await shown(system, kind))["status"]["message"]
         await system.patch(kind, kinds.name(kind), annotations_patch(delete_policy="orphan"))
         await system.until(lambda: absent(system, kind), within=10)
         assert resource in {row["id"] for row in await system.resources()}

@@ -81,7 +81,7 @@ async def test_s23_the_boot_volume_is_not_ready_yet() -> None:
         await asyncio.sleep(90)
         assert await standing(system, "CloudServer") == "Pending/Synchronized"
         told = (await shown(system, "CloudServer"))["status"]["message"]
-        assert told == "Waiting until BlockStorage default/shop is Active. No action is needed"
+        assert told == "Waiting until BlockStorage default/shop is Active"
         assert await kinds.posts(system, "CloudServer") == []
         await system.quirks(neverSettle=None)
         async with recording(system) as history:

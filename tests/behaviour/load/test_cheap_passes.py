@@ -47,7 +47,7 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
             if before["phase"] == after["phase"]:
                 assert before.get("phaseStartTime") == after.get("phaseStartTime"), key
         # After a minute, the server's message drops what it no longer waits for.
-        for words, most in (("Active. No action", 1 + ("CloudServer" in str(key))), ("these are deleted", 1)):
+        for words, most in (("Waiting until", 1 + ("CloudServer" in str(key))), ("these are deleted", 1)):
             assert len({repr(status) for status in statuses if words in status.get("message", "")}) <= most, key
 
 
@@ -57,7 +57,7 @@ async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
         await system.apply(*stack_of("full"))
         await asyncio.sleep(MESSAGE_HOLD_TIME.total_seconds() + 35)
         message = (await system.status("CloudServer", "shop"))["message"]
-        assert message == "Waiting until Subnet default/shop is Active. No action is needed"
+        assert message == "Waiting until Subnet default/shop is Active"
         before = reads(system)
         await asyncio.sleep(120)
         assert reads(system) == before

@@ -117,7 +117,7 @@ async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
         await system.apply(renamed(old, "store", **asking))
         await prune(system, [old])
         message = await until_reason(system, kind, "DeletionBlocked")
-        assert f"set the annotation arubacloud.com/moved-from: shop on {kind} default/store" in message
+        assert "/store -n default --overwrite arubacloud.com/moved-from=shop" in message
         advice = (await system.status(kind, "store"))["message"]
         assert advice.index("moved-from") < advice.index("empty resource")
         await annotate(system, kind, "store", moved_from="shop")
@@ -226,7 +226,7 @@ async def test_a_reverted_rename_keeps_the_data():
         await until_ready(system)
         await system.apply(volume()[0])
         await system.delete("BlockStorage", "files")
-        assert "moved-from: files" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
+        assert "moved-from=files" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
         await annotate(system, "BlockStorage", "shop", moved_from="files")
         await until_ready(system)
         assert await system.writes(since) == []

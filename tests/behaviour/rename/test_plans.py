@@ -54,7 +54,7 @@ async def test_a_rename_that_keeps_the_cloud_name_would_wait():
         await start(system, PROJECT, VOLUME)
         made = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
         assert (made.data["changes"], codes(made)) == ([], (1, 1))
-        assert all("moved-from: shop" in problem["message"] for problem in made.data["problems"])
+        assert all("moved-from=shop" in problem["message"] for problem in made.data["problems"])
 
 
 @pytest.mark.parametrize(("annotations", "warnings"), [({}, 1), ({"moved_from": "shop"}, 0)])

@@ -186,6 +186,6 @@ async def test_case_100_the_message_names_references_that_are_not_active() -> No
         await asyncio.sleep(95)
         message = (await system.status("Subnet", "shop"))["message"]
         assert "Project" not in message
-        assert message == "Waiting until VPC default/shop is Active. No action is needed"
+        assert message == "Waiting until VPC default/shop is Active"
         await system.quirks(neverSettle=None)
         await system.until(system.all_active, within=40)

@@ -121,7 +121,7 @@ async def test_case_3_a_forged_tenant_annotation_gives_no_access(kind: str) -> N
         await system.delete(kind, kinds.name(kind))
         item = await until_ready(system, kind, "DeletionBlocked")
         assert f"'{OTHER}' is not allowed" in item["status"]["message"]
-        assert "delete-policy: orphan" in item["status"]["message"]
+        assert "delete-policy=orphan" in item["status"]["message"]
         await asyncio.sleep(60)
         later = await everything_since(system, since)  # what the subject needs is still read from time to time
         assert {(call["method"], call["clientId"]) for call in later} <= {("GET", "one")}

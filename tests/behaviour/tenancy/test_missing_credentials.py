@@ -49,7 +49,7 @@ async def test_case_10_the_credentials_are_deleted_before_the_objects(kind: str)
         told = item["status"]["message"]
         assert f"tenant {OWN}" in told
         assert f"kv/{OWN}" in told
-        assert "delete-policy: orphan" in told
+        assert "delete-policy=orphan" in told
         assert pair[1] not in str(item)
         await asyncio.sleep(600)
         assert await ready(system, kind) == NONE

@@ -67,7 +67,7 @@ async def test_only_the_object_itself_can_ask_for_a_new_one(kind: str) -> None:
         await system.admin("DELETE", f"resources/{made}")
         await system.until(lambda: kinds.reason_is(system, kind, "ExternallyDeleted"), within=200)
         await asyncio.sleep(120)
-        assert "on-external-delete: recreate on this object" in (await system.status(kind, "shop"))["message"]
+        assert "on-external-delete=recreate" in (await system.status(kind, "shop"))["message"]
         assert len(await kinds.posts(system, kind)) == 1
         await system.patch(kind, "shop", RECREATE)
         await system.until(system.all_active)

@@ -373,7 +373,7 @@ async def test_an_adopted_rule_is_replaced_only_if_it_may_be_deleted() -> None:
         await system.apply(item)
         await ready(system)
         await edit(system, port=443)
-        assert f"{DELETE_POLICY}: delete to have it replaced" in (await ready(system, "ChangeRefused"))["message"]
+        assert f"{DELETE_POLICY}=delete" in (await ready(system, "ChangeRefused"))["message"]
         await annotate(system, {DELETE_POLICY: "delete"})
         await system.until(lambda: was_created(system), every=0.05)
         await annotate(system, {RESOURCE_ID: old})  # as a GitOps tool does

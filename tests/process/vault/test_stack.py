@@ -187,7 +187,7 @@ async def test_case_10_deletions_wait_for_missing_credentials(place: Place) -> N
         assert (phase, why) in {("Deleting", "CredentialsUnavailable"), ("Failed", "Timeout")}
         assert "tenant t-100: " in told
         assert f"the latest version of {place.mount}/t-100 is deleted" in told
-        assert "arubacloud.com/delete-policy: orphan" in told
+        assert "arubacloud.com/delete-policy=orphan" in told
         assert "secret-100" not in told
         assert await system.calls(since) == []
         assert await metric(system, "missing") < 60

@@ -16,24 +16,26 @@ from functools import partial
 from hashlib import sha256
 from multiprocessing import get_context
 
-from tests.properties.campaign.run import TRIALS, prepare, run
+from tests.properties.campaign.run import TRIALS, prepare, run, run_with_nonsense
 
 
-def alone(operator: str, seed: int) -> int:
+def alone(operator: str, seed: int, nonsense: bool) -> int:
     """Runs one seed and prints everything that happened."""
     prepare()
-    result = run(operator, seed)
+    result = (run_with_nonsense if nonsense else run)(operator, seed)
     print("\n".join([*result.story, *result.problems, str(result)]))
     return int(bool(result.problems))
 
 
-def many(operator: str, first: int, count: int, jobs: int) -> int:
+def many(operator: str, first: int, count: int, jobs: int, nonsense: bool) -> int:
     """Runs seeds in parallel. The digest of the summary covers the traces of all of them."""
-    again = f"{os.path.relpath(sys.executable)} -m tests.properties.campaign --operator {operator} --seed"
+    options = f"--operator {operator}{' --nonsense' * nonsense}"
+    again = f"{os.path.relpath(sys.executable)} -m tests.properties.campaign {options} --seed"
+    run_seed = partial(run_with_nonsense if nonsense else run, operator)
     failed, traces, began = 0, sha256(), time.monotonic()
     # Helm's library, which reads the YAML, hangs in forked processes.
     with ProcessPoolExecutor(jobs, mp_context=get_context("spawn"), initializer=prepare) as pool:
-        for done, result in enumerate(pool.map(partial(run, operator), range(first, first + count)), 1):
+        for done, result in enumerate(pool.map(run_seed, range(first, first + count)), 1):
             traces.update(result.digest.encode())
             if result.problems:
                 failed += 1
@@ -54,10 +56,11 @@ def main() -> int:
     parser.add_argument("--first", type=int, default=1, help="the first of them")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many side by side")
     parser.add_argument("--seed", type=int, help="run this one alone and tell its whole story")
+    parser.add_argument("--nonsense", action="store_true", help="compare with a run without real stored messages")
     given = parser.parse_args()
     if given.seed is not None:
-        return alone(given.operator, given.seed)
-    return many(given.operator, given.first, given.seeds, given.jobs)
+        return alone(given.operator, given.seed, given.nonsense)
+    return many(given.operator, given.first, given.seeds, given.jobs, given.nonsense)
 
 
 if __name__ == "__main__":

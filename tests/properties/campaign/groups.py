@@ -111,7 +111,9 @@ class Keeper(User):
                 self.allowed.add((item["kind"], status["resourceID"]))
                 await self._annotate(item, {ON_EXTERNAL_DELETE: "recreate"})
             elif reason == "ConsentMissing" and not await restores(self._system, item["kind"]):
-                consent = {"annotations": {ALLOW_RESTORE: status["message"].rpartition("=")[2]}}
+                consent = {
+                    "annotations": {ALLOW_RESTORE: status["details"]["advice"][-1]["command"][-1].partition("=")[2]}
+                }
                 target = kinds.KINDS[item["kind"]].overwrites
                 await self._system.patch(target.to.kind, item["spec"][target.name]["name"], {"metadata": consent})
             elif reason in ("ConsentMissing", "MayHaveRun") and "deletionTimestamp" not in item["metadata"]:

@@ -6,10 +6,12 @@ import asyncio
 import gc
 import logging
 import traceback
+from itertools import zip_longest
 from pkgutil import resolve_name
 
 from tests.properties.campaign.plan import plan_of
 from tests.properties.campaign.result import Result
+from tests.support.nonsense import recorded_writes
 from tests.support.time import virtual_loop
 
 TRIALS = {
@@ -42,3 +44,16 @@ def run(operator: str, seed: int) -> Result:
             return runner.run(trial(seed))
     except Exception as error:  # noqa: BLE001 - reported with its seed
         return Result(seed, problems=[f"the trial raised {error!r:.200}\n{traceback.format_exc()}"])
+
+
+def run_with_nonsense(operator: str, seed: int) -> Result:
+    """Runs a trial twice. With nonsense in place of all stored messages, the operator must send the same writes."""
+    with recorded_writes(nonsense=False) as expected:
+        run(operator, seed)
+    with recorded_writes(nonsense=True) as writes:
+        result = run(operator, seed)
+    if different := next((pair for pair in zip_longest(expected, writes) if pair[0] != pair[1]), None):
+        result.problems.append(f"with nonsense, the write {different[0]!s:.300} becomes {different[1]!s:.300}")
+    if not writes:
+        result.problems.append("no write was recorded")
+    return result

@@ -71,7 +71,8 @@ def _subject(world: World) -> Any:
     if world.subject is None:
         return None
     meta, status = world.subject["metadata"], dict(world.status)
-    status.pop("message", None)
+    for name in ("message", "details", "lastError", "readFailure"):
+        status.pop(name, None)
     newest = meta["generation"]
     conditions = [
         [c["type"], c["status"], c["reason"], c["observedGeneration"] == newest] for c in status.pop("conditions", ())

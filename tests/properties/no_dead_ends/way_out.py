@@ -38,7 +38,7 @@ class Fix(NamedTuple):
 
 def put_right(world: World) -> None:
     assert world.subject is not None
-    if f"correct or remove the annotation {RESOURCE_ID}" in str(world.status["message"]):
+    if f"check the annotation {RESOURCE_ID}" in str(world.status["message"]):
         unclaimed(world)
         return
     if "NameFits" in str(world.status["message"]):
@@ -118,7 +118,7 @@ def given_up(world: World) -> None:
 def unclaimed(world: World) -> None:
     """Removes the annotation, and sets another name if the message asks for it."""
     world.annotations.pop(RESOURCE_ID, None)
-    if "and set another arubacloud.com/resource-name" in str(world.status["message"]):
+    if "arubacloud.com/resource-name=" in str(world.status["message"]):
         world.annotations["arubacloud.com/resource-name"] = "unit-b"
     world.touched()
 
@@ -196,16 +196,16 @@ FIXES = {
     "IntentionValidationFailed": Fix("validation failed: [", put_right),
     "ValidationFailed": Fix("Correct the spec", another_value),
     "ChangeRefused": Fix("The cloud cannot change this", old_value),
-    "AlreadyExists": Fix("set the annotation arubacloud.com/resource-name", another_name),
-    "Ambiguous": Fix("et the annotation arubacloud.com/resource-id", one_named),
-    "ExternallyDeleted": Fix("arubacloud.com/on-external-delete: recreate", make_again),
+    "AlreadyExists": Fix("arubacloud.com/resource-name=", another_name),
+    "Ambiguous": Fix("arubacloud.com/resource-id=", one_named),
+    "ExternallyDeleted": Fix("arubacloud.com/on-external-delete=recreate", make_again),
     "PostValidationFailed": Fix("the cloud shows it in", brought_home),
     "CloudFailed": Fix("Repair the resource in the cloud", repaired),
     "Drifted": Fix("arubacloud.com/drift-policy", put_back),
     "DeleteRefused": Fix("Delete these resources in the cloud", emptied),
     "SnapshotsExist": Fix("snapshot", emptied),
     "InUse": Fix("Still used by", given_up),
-    "Adopted by another": Fix("remove the annotation arubacloud.com/resource-id from one of the two", unclaimed),
+    "Adopted by another": Fix("arubacloud.com/resource-id-", unclaimed),
     "A stranger's": Fix("if nobody manages it any more", taken),
     "Suspended": Fix("until arubacloud.com/suspend is removed", resumed),
     "Observing": Fix("arubacloud.com/mode is observe", managed),
@@ -213,7 +213,7 @@ FIXES = {
     "DeletionBlocked": Fix("The deletion is blocked", unblocked),
     "WaitingForOwner": Fix("It was deleted together with", confirmed),
     "WaitingForSource": Fix("It was deleted together with", confirmed),
-    "DetachBlocked": Fix("remove arubacloud.com/deletion-protection from it", unprotected),
+    "DetachBlocked": Fix("arubacloud.com/deletion-protection=false", unprotected),
     "A volume leaves": Fix("Refer to another object in spec.dataVolumeReferences", unnamed),
 }
 """By the reason of Ready. After a timeout the reason differs, but the text is the same."""

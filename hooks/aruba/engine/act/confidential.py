@@ -40,7 +40,9 @@ async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> Confi
             secret = await read_secret(field, spec_value, ctx.parent.metadata.namespace or "", kube, deadline)
             if secret.error:
                 text = secret.error
-                failure = Failure(Cause.NOT_READY, text, title="Secret unavailable", detail=text, sent=False)
+                failure = Failure(
+                    Cause.NOT_READY, text, title="Secret unavailable", detail=text, sent=False, remedies=secret.advice
+                )
                 return failure._replace(reason="SecretUnavailable") if ctx.kind.rotation else failure
             values.by_path[field.confidential.path] = secret.value
             values = values._replace(rotated=secret) if ctx.kind.rotation else values

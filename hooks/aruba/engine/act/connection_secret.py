@@ -12,11 +12,12 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.fingerprint import Fingerprint
-from hooks.aruba.engine.read.secrets import read_secret, role_binding_advice, rotated_key
+from hooks.aruba.engine.read.secrets import advise_role_binding, read_secret, rotated_key
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.output import Accepted, Download, Written
 from hooks.aruba.model.ports import Outputs, Ports
+from hooks.common.advice import Advice, Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
@@ -30,6 +31,7 @@ class SecretState(NamedTuple):
     written: Written
     reason: str = ""
     text: str = ""
+    advice: tuple[Advice, ...] = ()
 
 
 class _MissingValue(NamedTuple):
@@ -99,7 +101,8 @@ class _SecretWriter:
             return SecretState(self._recorded, WAITING, f"{self._description} is written as soon as {values}")
         key = self._output.confidential
         if reason := decide.withheld_reason(self._ctx, key):
-            return await self._store(live, values, Written(), f"{self._description} has no {key.key}, because {reason}")
+            note = reason.with_cause(f"{self._description} has no {key.key}, because {reason.cause}")
+            return await self._store(live, values, Written(), note)
         return await self._store_with_confidential(live, values, key)
 
     async def _take_ownership(self, live: Raw) -> SecretState | StaleCheck:
@@ -168,7 +171,7 @@ class _SecretWriter:
         return values if all(values.values()) else failed
 
     async def _store(
-        self, live: Raw | None, values: dict[str, bytes], written: Written, note: str = ""
+        self, live: Raw | None, values: dict[str, bytes], written: Written, note: Message | None = None
     ) -> SecretState | StaleCheck:
         data = {key: b64encode(value).decode() for key, value in values.items()}
         stored: Raw | Stale | KubeFailure
@@ -194,7 +197,7 @@ class _SecretWriter:
         metadata = {"name": self._name, "namespace": self._namespace, "ownerReferences": owners}
         return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": CONNECTION, "data": data}
 
-    async def delete_old_secrets(self, written: Written, note: str = "") -> SecretState | StaleCheck:
+    async def delete_old_secrets(self, written: Written, note: Message | None = None) -> SecretState | StaleCheck:
         """Deletes the Secrets with earlier names. A failed deletion does not prevent the object from being Ready."""
         names = [self._name] if self._name else []
         for name in (name for name in written.names if name != self._name):
@@ -206,11 +209,13 @@ class _SecretWriter:
             deleted = found if isinstance(found, KubeFailure) else await self._secrets.delete(found, self._deadline)
             if not isinstance(deleted, dict):
                 names.append(name)
-                advice = ""
+                text = f"the earlier Secret {name} is not deleted yet"
                 if isinstance(deleted, KubeFailure) and deleted.permanent:
-                    advice = role_binding_advice(self._namespace, deleted)
-                note = f"the earlier Secret {name} is not deleted yet: {advice or 'the operator retries'}"
-        return SecretState(written.model_copy(update={"names": tuple(names)}) if names else Written(), "", note)
+                    note = Message(f"{text}, because Kubernetes refuses", advise_role_binding(self._namespace, deleted))
+                else:
+                    note = Message(f"{text}: the operator retries")
+        written = written.model_copy(update={"names": tuple(names)}) if names else Written()
+        return SecretState(written, "", note.cause, note.advice) if note else SecretState(written)
 
     async def _check_fresh(self) -> StaleCheck:
         """Checks, once per pass, that the webhook call is not stale."""
@@ -222,7 +227,8 @@ class _SecretWriter:
         """Describes a failure. It hides the response to a write, because an admission webhook may quote the Secret."""
         if not failure.permanent:
             return failure._replace(text=f"cannot write {self._description}") if on_write else failure
-        advice = role_binding_advice(self._namespace, failure)
-        if on_write and "cannot " not in failure.text:  # it was not RBAC
+        text = f"Kubernetes refuses to write {self._description}"
+        if on_write and not (failure.code == 403 and "cannot " in failure.server_message):
             advice = "check the quota and admission policies of the Namespace, or delete the Secret if it is immutable"
-        return SecretState(self._recorded, UNAVAILABLE, f"Kubernetes refuses to write {self._description}: {advice}")
+            return SecretState(self._recorded, UNAVAILABLE, f"{text}: {advice}")
+        return SecretState(self._recorded, UNAVAILABLE, text, advise_role_binding(self._namespace, failure))

@@ -8,7 +8,7 @@ from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.delete_leftovers import delete_innermost
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.deletion_guards import find_objections
+from hooks.aruba.engine.decide.deletion_guards import find_objections, strongest
 from hooks.aruba.engine.observe.leftovers import find_presets
 from hooks.aruba.engine.observe.name_checks import check_name_not_reused
 from hooks.aruba.engine.observe.not_found import confirm_not_found
@@ -19,6 +19,7 @@ from hooks.aruba.engine.observe.preflight import check_delete_blockers
 from hooks.aruba.engine.observe.unmanaged import find_unmanaged
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DELETE_POLICY, RECONCILE_AT, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -32,7 +33,6 @@ from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
 
 REFUSAL_CAUSES = frozenset({Cause.NOT_READY, Cause.SEMANTIC, Cause.CONFLICT})
-ORPHAN_ADVICE = f"Or set {DELETE_POLICY}: orphan on this object, which keeps its resource"
 BATCH_SIZE = 10
 """Number of children that are written concurrently."""
 TIME_TO_REPORT = 5.0
@@ -118,9 +118,10 @@ async def _recheck_objections(assessment: Assessment, ports: Ports, deadline: De
         obj.id = assessment.resource_path.rpartition("/")[2]  # the status may not have it yet
         unmanaged = await find_unmanaged(assessment, [obj], ports.clock.now(), ports.cloud, deadline)
         facts = facts._replace(unmanaged=unmanaged)
-    for text, _, reason, _, failure in find_objections(assessment, facts):
-        refusal = Failure(Cause.IN_USE, text, title="In the way", detail=text, reason=reason)
-        return (failure or refusal)._replace(text=text, sent=False)
+    for objection in strongest(find_objections(assessment, facts)):
+        text, advice = objection.text, (remedies.KEEP_RESOURCE.advise(assessment.subject), *objection.advice)
+        refusal = Failure(Cause.IN_USE, text, title="In the way", detail=text, reason=objection.reason)
+        return (objection.failure or refusal)._replace(text=text, sent=False, remedies=advice)
     return None
 
 
@@ -141,8 +142,12 @@ def _defer_to_owner(assessment: Assessment) -> Outcome:
     if owner_object is None or owner_object.deleting:
         return Done(gone=True)
     owner = assessment.kind.owner.to.kind if assessment.kind.owner and assessment.kind.owner.to else "owner"
-    text = f"the cloud deletes this preset only together with its {owner}. {ORPHAN_ADVICE}"
-    return Failure(Cause.SEMANTIC, text, title="Preset", detail=text, sent=False)
+    text = f"the cloud deletes this preset only together with its {owner}"
+    return _or_keep(assessment, Failure(Cause.SEMANTIC, text, title="Preset", detail=text, sent=False))
+
+
+def _or_keep(assessment: Assessment, refusal: Failure) -> Failure:
+    return refusal._replace(remedies=(remedies.KEEP_RESOURCE.advise(assessment.subject),))
 
 
 async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports, deadline: Deadline) -> Failure | None:
@@ -154,7 +159,7 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
     put = assessment.kind.default_change
     if put is None or assessment.kind.owner is None or "default" not in refusal.text.lower():
         return None
-    with_advice = refusal._replace(text=f"{refusal.text}. Make another resource the default. {ORPHAN_ADVICE}")
+    with_advice = _or_keep(assessment, refusal._replace(text=f"{refusal.text}. Make another resource the default"))
     owner = _owner_object(assessment)  # without an object, its resource may well stay
     if owner is None or not owner.deleting:
         return with_advice
@@ -216,8 +221,8 @@ async def _explain_refusal(refusal: Failure, assessment: Assessment, ports: Port
         return refusal
     names = [f"{row.meta('category.typology.name') or 'resource'} {row.name!r} ({row.id})" for row in contents]
     advice = "Delete these resources in the cloud, because no Kubernetes object manages them"
-    text = f"{refusal.text}. {advice}: {list_first(names)}. {ORPHAN_ADVICE} with them"
-    return refusal._replace(cause=Cause.SEMANTIC, text=text)
+    text = f"{refusal.text}. {advice}: {list_first(names)}"
+    return _or_keep(assessment, refusal._replace(cause=Cause.SEMANTIC, text=text))
 
 
 async def _list_contents(assessment: Assessment, ports: Ports, deadline: Deadline) -> AsyncIterator[Live]:

@@ -7,6 +7,7 @@ from hooks.aruba.engine.observe.adoption_scope import may_adopt
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.ownership import check_no_rival, foreign_tag
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import REPLACED
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -42,7 +43,7 @@ async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, d
     if live is None or is_gone or (foreign_tag(assessment, live) and not is_ours(assessment, old, live)):
         return await _record_replaced(assessment, Replaced(old.id), Done(gone=True), ports, deadline)
     if not is_ours(assessment, old, live):  # to forget it could leave a port open
-        return _unproven_failure()
+        return _unproven_failure(assessment, old)
     if old.is_being_deleted(now) or state_of(assessment, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
         return Done()
     return await _send_delete(assessment, old, live, ports, deadline)
@@ -75,10 +76,12 @@ def temporary_name(assessment: Assessment, resource_id: str) -> str:
     return f"{assessment.name[:40].rstrip('-')}-{resource_id.lower()[-8:]}"
 
 
-def _unproven_failure() -> Failure:
+def _unproven_failure(assessment: Assessment, old: Replaced) -> Failure:
     text = "it has no owner tag, and the status does not show that it belongs to this object"
-    advice = f"If it does, delete it in the console. If not, remove its path from the annotation {REPLACED}"
-    return Failure(Cause.SEMANTIC, text, title="No proof", reason="Ambiguous", advice=advice)
+    records = mark_replaced(assessment.parent.metadata, assessment.previous.replaced, Replaced(old.id))
+    forget = remedies.FORGET_REPLACED.advise(assessment.subject, value=records[REPLACED])
+    failure = Failure(Cause.SEMANTIC, text, title="No proof", reason="Ambiguous")
+    return failure._replace(advice="If it does, delete it in the console", remedies=(forget,))
 
 
 async def _record_replaced(

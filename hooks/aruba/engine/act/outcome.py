@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.ownership import Owner
 from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.resize import OpenResize
@@ -23,7 +24,7 @@ class Done(NamedTuple):
     """The response to a write, or the resource to adopt."""
     gone: bool = False
     """There was nothing left to delete, or to hand over."""
-    rival: str = ""
+    rival: Owner = ""
     """Another object that owns or is adopting the resource. If it is set, nothing was adopted."""
     rival_yields: bool = False
     """The rival is younger and will withdraw."""

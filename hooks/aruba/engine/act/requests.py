@@ -93,7 +93,8 @@ def secret_request(assessment: Assessment, pending: PendingChange, live: Live, v
     call = change_request(assessment, pending, live)
     assert call.body is not None
     _set_confidential(assessment.kind, call.body.get("properties", call.body), values)
-    return call
+    in_each_put = (other.change for other in assessment.diff.changes if isinstance(other.change, Rotate))
+    return call._replace(rotates=isinstance(pending.change, Rotate) or any(not item.name for item in in_each_put))
 
 
 def _set_confidential(kind: Kind, properties: Raw, values: Mapping[str, bytes]) -> None:

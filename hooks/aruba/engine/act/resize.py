@@ -10,9 +10,11 @@ from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, owne
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.resize import OpenResize, read_resize
-from hooks.aruba.model.annotations import RESIZING, RESOURCE_NAME
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import RESIZING
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, users
+from hooks.aruba.model.naming import unused_name
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing
@@ -124,7 +126,8 @@ async def _check_name(assessment: Assessment, live: Live, ports: Ports, deadline
     for row in listing.rows:
         is_other = row.id.lower() != live.id.lower() and not assessment.previous.is_replaced(row.id)
         if is_other and row.name in assessment.names and state_of(assessment, row) is not StateClass.GONE:
-            return _blocked(f"{row.id} has the name {row.name!r} too: set the annotation {RESOURCE_NAME} to a new name")
+            advice = remedies.RENAME_SERVER.advise(assessment.subject, new_name=unused_name(assessment.parent.metadata))
+            return _blocked(f"{row.id} has the name {row.name!r} too")._replace(remedies=(advice,))
     return None
 
 

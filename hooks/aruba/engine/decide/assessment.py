@@ -3,13 +3,14 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from hooks.aruba.engine.decide.deletion_guards import Objection, find_objections
+from hooks.aruba.engine.decide.deletion_guards import Objection, find_objections, strongest
 from hooks.aruba.engine.decide.resize import ResizeRequest, decide_resize, find_request
 from hooks.aruba.engine.decide.step import Situation, Step, classify_situation, decide, find_violations
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation
+from hooks.aruba.engine.observe.ownership import Owner
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import CreateMark
@@ -29,16 +30,17 @@ class Assessment(Context):
     situation: Situation
     decided_step: Step
     """The step that a suspended or observed object would take."""
-    resource_owners: Mapping[str, str] = field(default_factory=dict)
+    resource_owners: Mapping[str, Owner] = field(default_factory=dict)
     """Objects of this cluster that own other resources, by the resource's ID in lower case."""
     deletion_facts: DeletionFacts | None = None
     """The input of the deletion guards. If it is None, nothing is deleted."""
     objections: tuple[Objection, ...] = ()
-    """The reasons why the deletion must not destroy anything now."""
+    """The reasons why the deletion must not destroy anything now: the first of those with the strongest effect."""
+    all_objections: tuple[Objection, ...] = ()
     resize: ResizeRequest | None = None
 
     @property
-    def conflict_owner(self) -> str:
+    def conflict_owner(self) -> Owner:
         """The object that owns the conflicting resource; empty if it is unknown."""
         live = self.observation.live
         return self.resource_owners.get(live.id.lower(), "") if live is not None else ""
@@ -84,12 +86,13 @@ class Assessment(Context):
 
 
 def assess(
-    ctx: Context, observation: Observation, diff: Diff, deletion: DeletionState, owners: Mapping[str, str]
+    ctx: Context, observation: Observation, diff: Diff, deletion: DeletionState, owners: Mapping[str, Owner]
 ) -> Assessment:
     """Decides the next step, and returns it with everything that led to it."""
     violations = find_violations(ctx, observation, diff)
     dependents, facts = deletion
-    objections = find_objections(ctx, facts) if facts is not None else ()
+    all_objections = find_objections(ctx, facts) if facts is not None else ()
+    objections = strongest(all_objections)
     situation = classify_situation(ctx, observation, diff, violations, dependents, objections)
     resize = find_request(ctx, observation, diff)
     step = decide_resize(decide(situation), ctx, situation, diff, resize)
@@ -106,5 +109,6 @@ def assess(
         resource_owners=owners,
         deletion_facts=facts,
         objections=objections,
+        all_objections=all_objections,
         resize=resize,
     )

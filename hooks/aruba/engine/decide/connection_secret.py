@@ -5,14 +5,15 @@ from datetime import timedelta
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.read.fingerprint import UNSENT
+from hooks.aruba.engine.read.fingerprint import UNSENT, Fingerprint
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
+from hooks.aruba.engine.read.secrets import advise_confirmation, rotated_key
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import CONNECTION, At
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.output import Accepted, Download, Output, Written
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 
 DOWNLOAD_INTERVAL = timedelta(days=1)
@@ -103,21 +104,21 @@ def value_version(assessment: Assessment, key: Accepted | Download) -> str:
     return f"{assessment.observation.ready.id}/{assessment.observation.ready.get(key.version) or ''}"
 
 
-def withheld_reason(assessment: Assessment, key: Accepted | Download) -> str:
-    """Returns why the Secret cannot get the confidential value even by waiting, or an empty string."""
+def withheld_reason(assessment: Assessment, key: Accepted | Download) -> Message | None:
+    """Returns why the Secret cannot get the confidential value even by waiting."""
     if isinstance(key, Download):
-        return ""
+        return None
     other, source = assessment.references.for_field(key.reference)[0], value_version(assessment, key)
     if other.namespace != assessment.parent.metadata.namespace:
-        return f"{other} is in another Namespace"
+        return Message(f"{other} is in another Namespace")
     unknown = source.endswith(UNSENT) or (not source and other.status.get("origin") == "Adopted")
     if not unknown:
-        return ""
-    advice = "specify a Secret in its spec to set a new value"
+        return None
+    text = f"{other} was adopted with a {key.key} that the operator does not know"
     if key_ref := rotated_key(other.kind, other.spec):
-        command = confirm_command(other.namespace, key_ref[1])
-        advice = f"change the value in the Secret, or apply the Secret's current value: {command}"
-    return f"{other} was adopted with a {key.key} that the operator does not know: {advice}"
+        advice = advise_confirmation(other.namespace, key_ref[1], Fingerprint.from_status(other.status))
+        return Message(f"{text}: change the value in the Secret, or confirm it", (advice,))
+    return Message(f"{text}: specify a Secret in its spec to set a new value")
 
 
 def needs_refresh(assessment: Assessment, key: Accepted | Download) -> bool:

@@ -12,21 +12,26 @@ from typing import NamedTuple
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, WAITING_FOR_SOURCE
-from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.observe.shared_advice import (
+    advise_deletion,
+    advise_take_over,
+)
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor
-from hooks.aruba.engine.read.policies import own_deletion_policy
-from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, MOVED_FROM, PROTECTION
+from hooks.aruba.engine.read.policies import ALLOWED_VALUES, own_deletion_policy
+from hooks.aruba.engine.read.remembered import BLOCKED, WAITING_FOR_SOURCE
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import DELETE_POLICY, MODE, MOVED_FROM, PROTECTION, SUSPEND
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
+from hooks.common.advice import Advice, Message, ObjectName, Subject
 from hooks.common.text import MAX_LISTED, list_first
 
-BLOCKED, DELAYED = "DeletionBlocked", "DeletionDelayed"
+DELAYED = "DeletionDelayed"
 
 
 class ObjectionEffect(IntEnum):
@@ -43,7 +48,7 @@ class ObjectionEffect(IntEnum):
 
 
 class Objection(NamedTuple):
-    """A reason not to destroy anything now. `text` is a clause with the cause and the next step."""
+    """A reason not to destroy anything now. `text` is a clause with the cause."""
 
     text: str
     effect: ObjectionEffect = ObjectionEffect.BLOCK
@@ -52,13 +57,35 @@ class Objection(NamedTuple):
     until: datetime | None = None
     failure: Failure | None = None
     """The failed read, if the objection is that something is unknown."""
+    advice: tuple[Advice, ...] = ()
+    objects: tuple[ObjectName, ...] = ()
+    """The objects that the deletion waits for."""
+    needs_consent: bool = False
+    """The block protects data, so it remains until `allow-delete` if the object of an owner disappears."""
+
+    @property
+    def message(self) -> Message:
+        return Message(self.text, self.advice, self.objects)
 
 
 def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
-    """Returns the objections with the strongest effect, or nothing if the deletion may continue."""
-    found = [objection for guard in GUARDS for objection in guard(ctx, facts)]
-    strongest = min((objection.effect for objection in found), default=None)
-    return tuple(dict.fromkeys(objection for objection in found if objection.effect is strongest))[:MAX_LISTED]
+    """Returns nothing if the deletion may continue."""
+    return tuple(dict.fromkeys(objection for guard in GUARDS for objection in guard(ctx, facts)))
+
+
+def strongest(objections: tuple[Objection, ...]) -> tuple[Objection, ...]:
+    """Returns the first objections of those whose effect decides."""
+    effect = min((objection.effect for objection in objections), default=None)
+    return tuple(objection for objection in objections if objection.effect is effect)[:MAX_LISTED]
+
+
+def _ask_consent(ctx: Context, cause: str, target: OtherObject, *safe: Advice, reason: str = BLOCKED) -> Objection:
+    return Objection(cause, reason=reason, advice=(*safe, advise_deletion(ctx, target)), needs_consent=True)
+
+
+def _wait_for(ctx: Context, other: OtherObject, cause: str, reason: str) -> Objection:
+    advice = (remedies.KEEP_RESOURCE.advise(ctx.subject), advise_deletion(ctx, ctx.as_object))
+    return Objection(cause, ObjectionEffect.WAIT, reason, advice=advice, objects=(other.object_name,))
 
 
 def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
@@ -69,12 +96,12 @@ def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
 def check_tenant(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Blocks the deletion if the Namespace may not use the credentials that the DELETE needs."""
     if ctx.goal is Goal.DELETE and facts.may_exist:
-        yield from (Objection(violation.text) for violation in ctx.tenant_violations)
+        yield from (Objection(violation.text, advice=violation.advice) for violation in ctx.tenant_violations)
 
 
 def check_own_protection(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     if ctx.policies.protected and _would_destroy(ctx, facts):
-        yield Objection(f"this object is protected: {UNPROTECT_ADVICE}")
+        yield Objection("this object is protected", advice=(remedies.DELETE_PROTECTED.advise(ctx.subject),))
 
 
 def check_deletion_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -101,13 +128,12 @@ def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[
     Somebody may have removed the owner's finalizer, or edited the reference. Any other deletion remains blocked only if
     it was waiting for `allow-delete` when the owner's object disappeared.
     """
-    ready = ctx.previous.condition("Ready")
-    was_blocked = ready.get("reason") == BLOCKED and f" {ALLOW_DELETE}=" in str(ready.get("message"))
+    was_blocked = ctx.previous.remembered.needs_consent
     for owner in ctx.ancestors:
         at_risk = not owner.verified and (was_blocked or _is_data_of(ctx.as_object, owner))
         if at_risk and _owner_policies_apply(ctx, facts):
             cause = f"the {owner.object.kind} that contains it has no object, and may have been protected"
-            yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}")
+            yield _ask_consent(ctx, cause, ctx.as_object)
 
 
 def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -130,17 +156,16 @@ def check_deleted_together(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
     """Keeps what is deleted together with an owner or a source until that one has found nothing to wait for."""
     if (owner := awaited_owner(ctx)) and _owner_policies_apply(ctx, facts):
         cause = f"It was deleted together with {owner.object}, whose deletion has not begun: see that object's message"
-        yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}", ObjectionEffect.WAIT, WAITING_FOR_OWNER)
+        yield _wait_for(ctx, owner.object, cause, WAITING_FOR_OWNER)
     if facts.awaited_source is None:
         return
     source, user = facts.awaited_source
     if source is None:
         cause = "it was deleted together with its source, whose resource was then kept"
-        yield Objection(f"{cause}. {_allow_delete_advice(ctx.as_object)}", reason=WAITING_FOR_SOURCE)
+        yield _ask_consent(ctx, cause, ctx.as_object, reason=WAITING_FOR_SOURCE)
     else:
         wait = f"which is still used by {user}" if user else "whose deletion has not begun: see that object's message"
-        text = f"It was deleted together with its source {source}, {wait}. {_allow_delete_advice(ctx.as_object)}"
-        yield Objection(text, ObjectionEffect.WAIT, WAITING_FOR_SOURCE)
+        yield _wait_for(ctx, source, f"It was deleted together with its source {source}, {wait}", WAITING_FOR_SOURCE)
 
 
 def _owner_policies_apply(ctx: Context, facts: DeletionFacts) -> bool:
@@ -154,24 +179,11 @@ def _is_data_of(inner: OtherObject, owner: Ancestor) -> bool:
 def _inherit_owner_policy(ctx: Context, owner: Ancestor, inner: OtherObject) -> Objection:
     if owner.orphans:
         remark = owner.policies.invalid_remark(DELETE_POLICY)
-        cause = f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{remark}"
-        advice = f"set the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name} before you delete its object"
-        return Objection(f"{cause}. To delete such a resource on purpose, {advice}", ObjectionEffect.ORPHAN)
+        return Objection(
+            f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{remark}", ObjectionEffect.ORPHAN
+        )
     cause = f"it is inside {owner.object}, which is protected{owner.policies.invalid_remark(PROTECTION)}"
-    return Objection(f"{cause}. {_allow_delete_advice(inner)}")
-
-
-def _allow_delete_advice(target: OtherObject) -> str:
-    arguments = f"{target.kind.names.long_short} {target.name} -n {target.namespace}"
-    data = " and its data" if target.kind.may_contain_data else ""
-    risk = ", at the risk of losing its backups" if _has_backups(target.kind) else ""
-    command = f"kubectl annotate --overwrite {arguments} {ALLOW_DELETE}={target.name}"
-    return f"To delete {target}{data} on purpose{risk}, run: {command}"
-
-
-def _has_backups(kind: Kind) -> bool:
-    """Whether `allow-delete` also ends the wait for backups of such a resource."""
-    return any(holder.risk and not holder.increments for holder in kind.held_by)
+    return _ask_consent(ctx, cause, inner)
 
 
 def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -181,9 +193,7 @@ def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
     for claim in facts.claims:
         if claim.basis is ClaimBasis.MOVE and not claim.target.allows_deletion:
             cause = f"{claim.claimant} is taking over the resource of {claim.target}"
-            yield Objection(
-                f"{cause}: if the takeover does not finish, see that object's message, or remove {MOVED_FROM} from it"
-            )
+            yield Objection(f"{cause}: if the takeover does not finish, see that object's message")
 
 
 def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -191,36 +201,32 @@ def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Object
     for claim in facts.claims if _would_destroy(ctx, facts) else ():
         consent = claim.target.allows_deletion or ctx.as_object.allows_deletion
         if claim.basis is not ClaimBasis.MOVE and claim.target.kind.may_contain_data and not consent:
-            yield Objection(f"{_explain_claim_basis(claim)}. {_allow_delete_advice(claim.target)}")
+            cause, advice = _explain_claim(claim)
+            yield _ask_consent(ctx, cause, claim.target, advice)
 
 
-def _explain_claim_basis(claim: ResourceClaim) -> str:
+def _explain_claim(claim: ResourceClaim) -> tuple[str, Advice]:
+    """Returns the cause, and the advice that keeps the claimed data."""
     target, other = claim.target, claim.claimant
-    move = f"{MOVED_FROM}: {target.name if other.namespace == target.namespace else target.key}"
     if claim.basis is ClaimBasis.PREDECESSOR:
-        return (
-            f"{other}, from which {target} took the resource, still exists: to give the resource back, set "
-            f"{DELETE_POLICY}: orphan on {target}, and then see the message of the old object"
-        )
+        cause = f"{other}, from which {target} took the resource, still exists and can take it back"
+        return cause, remedies.KEEP_RESOURCE.advise(target.subject)
     if claim.basis is ClaimBasis.LATE_MOVE:
-        return (
-            f"{other} names {target} in {MOVED_FROM}, but had already created its own resource: to keep the older "
-            f"data, first set {PROTECTION}: 'true' on {target}, then delete {other} and create it again"
-        )
+        cause = f"{other} names {target} in {MOVED_FROM}, but had already created its own resource"
+        return cause, remedies.REPEAT_MOVE.advise(target.subject, new=other, new_object=other.subject.arguments)
     if claim.basis is ClaimBasis.UNRESOLVED_MOVE:
-        return (
-            f"{MOVED_FROM} of {other} refers to no existing object: if that object is the new name of {target}, set "
-            f"{move} on it"
-        )
-    basis = "by its ID" if claim.basis is ClaimBasis.ID else "by its name"
-    return f"{other} asks for the resource of {target} {basis}: to keep the data, set the annotation {move} on {other}"
+        cause = f"{MOVED_FROM} of {other} refers to no existing object"
+    else:
+        cause = f"{other} asks for the resource of {target} by its {'ID' if claim.basis is ClaimBasis.ID else 'name'}"
+    return cause, advise_take_over(other.subject, target.object_name)
 
 
 def check_protected_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     for descendant in facts.descendants:
         if descendant.policies.protected:
             remark = descendant.policies.invalid_remark(PROTECTION)
-            yield Objection(f"{descendant.object} is protected{remark}: {UNPROTECT_ADVICE}")
+            advice = remedies.DELETE_PROTECTED.advise(descendant.object.subject)
+            yield Objection(f"{descendant.object} is protected{remark}", advice=(advice,))
 
 
 def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -233,8 +239,8 @@ def check_kept_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
         if must_remain and loses_owner and not descendant.policies.protected:
             cause = f"{DELETE_POLICY} is orphan" if descendant.policies.deletion == "orphan" else "it was adopted"
             cause += descendant.policies.invalid_remark(DELETE_POLICY)
-            advice = f"set {DELETE_POLICY}: delete on it to delete it too"
-            yield Objection(f"the resource of {descendant.object} must be kept, because {cause}: {advice}")
+            advice = remedies.DELETE_KEPT.advise(descendant.object.subject)
+            yield Objection(f"the resource of {descendant.object} must be kept, because {cause}", advice=(advice,))
 
 
 def check_foreign_copies(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -255,8 +261,15 @@ def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Ob
         if descendant.managed_elsewhere:
             yield Objection(f"another installation manages {descendant.object}: see the message of that object")
         elif descendant.policies.suspended or (descendant.policies.observing and not ctx.policies.observing):
-            state = "suspended" if descendant.policies.suspended else "only observed"
-            yield Objection(f"{descendant.object} is {state}: remove that annotation from it or its Namespace")
+            state, key = ("suspended", SUSPEND) if descendant.policies.suspended else ("only observed", MODE)
+            yield Objection(
+                f"{descendant.object} is {state}", advice=(advise_resumption(descendant.object.subject, key),)
+            )
+
+
+def advise_resumption(subject: Subject, key: str) -> Advice:
+    """Returns how to let a deletion continue. A value on the object overrides its Namespace and the settings."""
+    return remedies.RESUME_DELETION.advise(subject, key=key, value=ALLOWED_VALUES[key][0])
 
 
 def _object_to_users(
@@ -268,10 +281,11 @@ def _object_to_users(
     if remaining := [str(user) for user in users if facts.fates[user.uid] is UserFate.REMAINS]:
         advice = "delete those objects first, or remove their references"
         yield Objection(f"{used} is still used by {list_first(remaining)}: {advice}")
-    waiting = [str(user) for user in users if facts.fates[user.uid] is UserFate.WAITS]
+    waiting = tuple(user.object_name for user in users if facts.fates[user.uid] is UserFate.WAITS)
     if waiting and not ctx.as_object.allows_deletion:
-        text = f"{used} is still used by {list_first(waiting)}, whose deletion has not begun"
-        yield Objection(f"{text}: see the messages of those objects and their owners", ObjectionEffect.WAIT, "InUse")
+        text = f"{used} is still used by {list_first([str(user) for user in waiting])}, whose deletion has not begun"
+        text += ": see the messages of those objects and their owners"
+        yield Objection(text, ObjectionEffect.WAIT, "InUse", objects=waiting[:MAX_LISTED])
 
 
 def check_copies_at_risk(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -279,9 +293,9 @@ def check_copies_at_risk(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
     for hold in facts.holds:
         subject = "" if hold.target.uid == ctx.parent.metadata.uid else f"{hold.target} cannot be deleted: "
         if hold.rows:
-            advice = f". {_allow_delete_advice(hold.target)}" if hold.holder.risk else ""
-            text = f"{subject}{hold.describe()}. Delete them first, if you no longer need their data{advice}"
-            yield Objection(text, reason=hold.reason)
+            text = f"{subject}{hold.describe()}. Delete them first, if you no longer need their data"
+            consent = _ask_consent(ctx, text, hold.target, reason=hold.reason)
+            yield consent if hold.is_uncertain else Objection(text, reason=hold.reason)
         elif hold.failure is not None and facts.deletes_others_first:  # otherwise it counts as a failure of the DELETE
             text = f"{subject}cannot list its {hold.collection}: {hold.failure.text}. Wait for the next attempt"
             yield Objection(text, failure=hold.failure)
@@ -294,7 +308,7 @@ def check_endangered_references(ctx: Context, facts: DeletionFacts) -> Iterator[
             state = "is protected" if used.policies.protected else "must be kept"
             state = state if used.object.raw is not None else "no longer has an object"
             cause = f"the resource of {used.object} {state}, and nothing confirms that it outlives this {ctx.kind}"
-            yield Objection(f"{cause}: copy its data first. {_allow_delete_advice(ctx.as_object)}")
+            yield _ask_consent(ctx, f"{cause}: copy its data first", ctx.as_object)
 
 
 def _losing(facts: DeletionFacts) -> list[Descendant]:
@@ -311,18 +325,19 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
         assert contents.kind is not None, "the inventory of a project is no data"
         collection, is_self = contents.kind.collection.name, contents.container.uid == ctx.parent.metadata.uid
         subject, target = ("it", "this object") if is_self else (str(contents.container), str(contents.container))
-        advice = f"set the annotation {DELETE_POLICY}: delete on {target} to delete all data in it"
-        if contents.kind.collection.tag_in_name:
-            advice = f"set the annotation {DELETE_POLICY}: orphan on this object to keep them"
-        elif own_deletion_policy(contents.container.meta) == "delete":
+        can_skip = not contents.kind.collection.tag_in_name
+        if can_skip and own_deletion_policy(contents.container.meta) == "delete":
             continue
+        advice = (remedies.DELETE_KEPT.advise(contents.container.subject),) if can_skip else ()
         if contents.rows:
             names = list_first([repr(row.get("name")) for row in contents.rows])
             reason = f"{collection.capitalize()}Exist"
-            yield Objection(f"{subject} has {collection} that no object manages ({names}): {advice}", reason=reason)
+            yield Objection(
+                f"{subject} has {collection} that no object manages ({names})", reason=reason, advice=advice
+            )
         elif contents.failure is not None:
-            text = f"cannot list the {collection} of {target}: {contents.failure.text}. Or {advice}"
-            yield Objection(text, failure=contents.failure)
+            text = f"cannot list the {collection} of {target}: {contents.failure.text}"
+            yield Objection(text, failure=contents.failure, advice=advice)
 
 
 def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -333,22 +348,20 @@ def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
     """
     if not facts.deletes_children or ctx.as_object.allows_deletion:
         return
-    advice = f"or delete the rest now, with the annotation {ALLOW_DELETE}: {ctx.parent.metadata.name}"
+    advice = (advise_deletion(ctx, ctx.as_object),)
     has_data = any(descendant.object.kind.holds_data for descendant in _losing(facts))
     for found in (found for found in facts.unmanaged if not _is_data(found)):
         if found.rows:
             names = list_first([_describe_row(found, row) for row in found.rows])
-            yield Objection(
-                f"{found.container} contains {names}, which no object manages: delete these resources in the cloud, "
-                f"{advice}"
-            )
+            cause = f"{found.container} contains {names}, which no object manages"
+            yield Objection(f"{cause}: delete these resources in the cloud", advice=advice)
         elif found.users:
             names = list_first(["/".join(uri.rstrip("/").rsplit("/", 2)[-2:]) for uri in found.users])
             cause = f"{found.container} is used by {names}, which no object manages"
-            yield Objection(f"{cause}: detach it in the cloud, {advice}")
-        elif found.failure is not None and (has_data or ctx.as_object.reason == BLOCKED):
+            yield Objection(f"{cause}: detach it in the cloud", advice=advice)
+        elif found.failure is not None and (has_data or ctx.previous.remembered.blocked):
             text = f"cannot list the contents of {found.container}: {found.failure.text}. Wait for the next attempt"
-            yield Objection(f"{text}, {advice}", failure=found.failure)
+            yield Objection(text, failure=found.failure, advice=advice)
 
 
 def _is_data(contents: UnmanagedContents) -> bool:

@@ -9,15 +9,16 @@ from typing import NamedTuple
 from hooks.aruba.engine.decide.step import ReferenceState, Situation, Step
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import check_create
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import ALLOW_FLAVOR, DELETE_POLICY, PROTECTION
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.published import PUBLISHED, unpublished
 from hooks.aruba.model.resize import Resize
+from hooks.common.advice import Message
 
 
 class ResizeRequest(NamedTuple):
@@ -25,7 +26,7 @@ class ResizeRequest(NamedTuple):
 
     current: str
     wanted: str
-    obstacles: tuple[str, ...]
+    obstacles: tuple[Message, ...]
     """Why the resource is not deleted, one clause each, with the next step."""
 
 
@@ -54,8 +55,11 @@ def find_request(ctx: Context, observation: Observation, diff: Diff) -> ResizeRe
         *_check_policies(ctx, live),
         *_check_value(ctx, resize),
         *_check_differences(resize, diff),
-        *(reference.problem for reference in ctx.references.objects if reference.problem),
-        *(violation.text for violation in check_create(ctx.kind, ctx.parent, ctx.references)),
+        *(Message(item.problem, objects=(item.object_name,)) for item in ctx.references.objects if item.problem),
+        *(
+            Message(violation.text, violation.advice)
+            for violation in check_create(ctx.kind, ctx.parent, ctx.references)
+        ),
     )
     return ResizeRequest(current, wanted, tuple(dict.fromkeys(obstacles)))
 
@@ -77,33 +81,35 @@ def _goes_back(ctx: Context, resize: Resize) -> bool:
     return record is not None and record.previous == ctx.parent.spec.get(resize.field)
 
 
-def _check_policies(ctx: Context, live: Live) -> Iterator[str]:
+def _check_policies(ctx: Context, live: Live) -> Iterator[Message]:
     if ctx.policies.protected:
-        yield f"this object is protected{ctx.policies.invalid_remark(PROTECTION)}: {UNPROTECT_ADVICE}"
+        text = f"this object is protected{ctx.policies.invalid_remark(PROTECTION)}"
+        yield Message(text, (remedies.UNPROTECT.advise(ctx.subject),))
     unproven = ctx.origin is Origin.UNPROVEN and ctx.owner_tag not in live.tags and not ctx.policies.own_deletion
     if unproven or keeps_resource(ctx.policies, ctx.origin):
         cause = f"{DELETE_POLICY} is orphan" if ctx.policies.deletion == "orphan" else "it may not have created it"
-        yield f"the operator may not delete the server, because {cause}: set {DELETE_POLICY}: delete on this object"
+        advice = remedies.ALLOW_REPLACEMENT.advise(ctx.subject)
+        yield Message(f"the operator may not delete the server, because {cause}", (advice,))
 
 
-def _check_value(ctx: Context, resize: Resize) -> Iterator[str]:
+def _check_value(ctx: Context, resize: Resize) -> Iterator[Message]:
     """Checks the new value. The cloud has more values than the catalog, so an annotation can confirm one."""
     wanted = str(ctx.parent.spec.get(resize.field))
     confirmed = ctx.parent.metadata.annotations.get(ALLOW_FLAVOR) == wanted or _goes_back(ctx, resize)
     if wanted not in PUBLISHED[resize.field].values and not confirmed:
         text = dict(unpublished(ctx.parent.spec)).get(resize.field, f"the catalog spells spec.{resize.field} otherwise")
-        yield f"{text}: correct it, or set the annotation {ALLOW_FLAVOR} to that value if the cloud offers it"
+        yield Message(f"{text}: check the value", (remedies.ALLOW_FLAVOR.advise(ctx.subject, value=wanted[:64]),))
     referenced = {reference.field: reference.spec for reference in ctx.references.objects}
     if problem := resize.check(ctx.references.spec, referenced):
-        yield problem
+        yield Message(problem)
 
 
-def _check_differences(resize: Resize, diff: Diff) -> Iterator[str]:
+def _check_differences(resize: Resize, diff: Diff) -> Iterator[Message]:
     """Finds what the new resource would not get, because it is created from the spec alone."""
     for name in (name for name in diff.unresolved_fields if name != resize.field):
-        yield f"spec.{name} differs from the cloud: set it to the cloud's value"
+        yield Message(f"spec.{name} differs from the cloud: set it to the cloud's value")
     yield from diff.protected
-    yield from (describe_unnamed(link.field, link.ids) for link in diff.unmanaged)
+    yield from (Message(describe_unnamed(link.field, link.ids)) for link in diff.unmanaged)
 
 
 def describe_unnamed(field: str, ids: frozenset[str]) -> str:

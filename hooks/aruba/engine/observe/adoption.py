@@ -7,9 +7,13 @@ from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.ownership import foreign_tag, has_other_source
+from hooks.aruba.engine.observe.shared_advice import (
+    advise_new_resource,
+)
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark, is_owner_tag
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, CreateMark, is_owner_tag
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
@@ -75,9 +79,9 @@ async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, dead
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
     if not may_adopt(ctx, resource_id):  # the same message as for an ID that exists
         return refuse_adoption(ctx)
-    advice = f"correct or remove the annotation {RESOURCE_ID}"
-    text = f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: {advice}"
-    return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
+    text = f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: check the annotation {RESOURCE_ID}"
+    advice = (advise_new_resource(ctx, name_is_taken=False),)
+    return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text, advice=advice))
 
 
 def resolve_name_conflicts(ctx: Context, rows: list[Live], by_go_operator: bool = False) -> Observation:
@@ -106,10 +110,9 @@ def refuse_empty_restore(ctx: Context) -> Observation | None:
     """Refuses to create an empty resource during a restore, because that would hide that the data is elsewhere."""
     if not ctx.policies.restoring or not ctx.kind.may_contain_data:
         return None
-    other_name = "" if ctx.kind.collection.by_name else f"{RESOURCE_NAME} to its name in the cloud, or "
     text = (
         f"The cloud has no {ctx.kind} for this object, and {ADOPTION_POLICY}: restore prevents the creation of an "
-        f"empty one. If the resource exists, set the annotation {other_name}{RESOURCE_ID} to its ID. If you remove "
-        "the policy, the operator creates a new resource"
+        "empty one. Without that policy, the operator creates a new resource"
     )
-    return Observation(ResourceState.NOT_OURS, violation=Violation(NOT_RESTORED, text, NOT_RESTORED))
+    advice = () if ctx.kind.collection.by_name else (remedies.NAME_RESOURCE.advise(),)
+    return Observation(ResourceState.NOT_OURS, violation=Violation(NOT_RESTORED, text, NOT_RESTORED, advice))

@@ -13,23 +13,29 @@ from hooks.aruba.engine.observe.ownership import (
     is_recreated_by_restore,
     missing_evidence,
 )
+from hooks.aruba.engine.observe.shared_advice import (
+    advise_new_resource,
+    with_other_name,
+)
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED, advise_grant
 from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
     CREATED_ID,
-    DELETE_POLICY,
     MAX_SKEW,
     MOVED_FROM,
     RESOURCE_ID,
-    RESOURCE_NAME,
     is_owner_tag,
     owner_tag,
 )
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.phases import Phase
+from hooks.common.advice import Advice, Message
 from hooks.common.times import parse_time
+
+START_AGAIN = "To get a new resource, delete this object without its resource, and create it again"
 
 
 def restrict_to_scope(ctx: Context, found: Observation) -> Observation:
@@ -100,32 +106,32 @@ def _may_be_own_untagged(ctx: Context, live: Live) -> bool:
 
 def refuse_adoption(ctx: Context, missing: Sequence[str] = ()) -> Observation:
     """Returns the refusal, which does not identify the resource. `missing` is what a possibly own resource lacks."""
-    namespace = ctx.parent.metadata.namespace
+    refusal = f"Namespace {ctx.parent.metadata.namespace} may not adopt it"
+    if ctx.settings.adoption == "none":
+        refusal += ", unless a cluster administrator changes the setting adoption-scope"
+    ways = Message(
+        advice=(*(() if ctx.move.predecessor else (remedies.NAME_OLD_OBJECT.advise(),)), *_advise_grant(ctx))
+    )
     if ctx.previous.resource_id not in ("", ctx.previous.text_of("resourceID")):
-        cause = f"the annotation {CREATED_ID} names a resource without this object's tag"
-        advice = "remove the annotation"
+        cause = f"the annotation {CREATED_ID} names a resource without this object's tag, and {refusal}"
+        message = ways.with_cause(cause).with_advice(advise_new_resource(ctx, name_is_taken=True))
     elif ctx.annotated_id or ctx.move.offered_id:
         annotation = MOVED_FROM if ctx.move.offered_id else RESOURCE_ID
-        cause, advice = f"the annotation {annotation} asks for an existing resource", "remove the annotation"
+        cause = f"the annotation {annotation} asks for an existing resource, and {refusal}"
+        message = ways.with_cause(cause).with_advice(advise_new_resource(ctx, name_is_taken=True))
     elif missing or ctx.kind.collection.cloud_names:
-        cause = "a resource without tags may belong to this object"
-        cause += f" (the cloud does not show {', '.join(missing)})" if missing else ""
-        advice = f"set {DELETE_POLICY}: orphan and delete the object"
+        hidden = f" (the cloud does not show {', '.join(missing)})" if missing else ""
+        cause = f"a resource without tags may belong to this object{hidden}, and {refusal}. {START_AGAIN}"
+        message = ways.with_cause(cause).with_advice(remedies.KEEP_WHEN_DELETED.advise(ctx.subject))
     else:
-        cause = "a resource with this name already exists"
-        advice = f"choose another metadata.name or set the annotation {RESOURCE_NAME}"
-        advice = f"change spec.{by_name.field}" if (by_name := ctx.kind.collection.by_name) else advice
-    project = ctx.kind.collection.ids(ctx.path or "").get("project", "PROJECT_ID")
-    admin_step = (
-        f"add the ID of the project to the annotation {ADOPTION_GRANTS} of the Namespace "
-        f"(kubectl annotate namespace {namespace} {ADOPTION_GRANTS}={project})"
-    )
+        message = with_other_name(ctx, ways.with_cause(f"a resource with this name already exists, and {refusal}"))
+    violation = Violation("AdoptionMustBeAllowed", message.cause, "AdoptionNotAllowed", message.advice)
+    return Observation(ResourceState.NOT_OURS, violation=violation)
+
+
+def _advise_grant(ctx: Context) -> tuple[Advice, ...]:
+    """Returns how to allow adoption in the project. The ID of a project that was found by its name is not revealed."""
     if ctx.settings.adoption == "none":
-        admin_step = "change the setting adoption-scope"
-    move_advice = f"If this is the new name of another object, set {MOVED_FROM} to the old name. "
-    rename_hint = "" if ctx.move.predecessor else move_advice
-    text = (
-        f"{cause}, and Namespace {namespace} may not adopt it. {rename_hint}To adopt it, ask a cluster administrator "
-        f"to {admin_step}. To create a new, empty resource instead, {advice}"
-    )
-    return Observation(ResourceState.NOT_OURS, violation=Violation("AdoptionMustBeAllowed", text, "AdoptionNotAllowed"))
+        return ()
+    project = ctx.kind.collection.ids(ctx.path or "").get("project") or ctx.annotated_id[:64] or "PROJECT_ID"
+    return advise_grant(*ctx.namespaces_used[0], ADOPTION_GRANTS, project)

@@ -9,12 +9,13 @@ from datetime import timedelta
 from enum import Enum, auto
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_SOURCE, has_cascade_started
+from hooks.aruba.engine.observe.dependents import has_cascade_started
 from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor, read_ancestors
 from hooks.aruba.engine.read.policies import keeps_resource
+from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.read.status import ADOPTED, Origin, read_status
 from hooks.aruba.model.annotations import OWNER_LABEL
 from hooks.common.deadline import Deadline
@@ -124,7 +125,7 @@ class UserForecast:
     async def find_awaited_source(self, sources: Sequence[Ancestor]) -> AwaitedSource | KubeFailure | None:
         """Returns the outermost source that was deleted together with this copy, if it waits for anything else."""
         if not sources or sources[0].orphans:
-            return AwaitedSource(None) if self._ctx.as_object.reason == WAITING_FOR_SOURCE else None
+            return AwaitedSource(None) if self._ctx.previous.remembered.awaits_source else None
         source = next((item.object for item in sources if _is_deleted_together(self._ctx, item)), None)
         if source is None or _has_passed_guards(source):
             return None
@@ -147,7 +148,7 @@ class UserForecast:
         A deletion that was requested after the source began to wait is deliberate, so only a blocked copy holds it.
         """
         ctx, source_deleted_at = self._ctx, source.meta.deletionTimestamp or self._ctx.now
-        if copy.reason == "DeletionBlocked":
+        if copy.reason == BLOCKED:
             return UserFate.WAITS
         if (ctx.parent.metadata.deletionTimestamp or ctx.now) >= source_deleted_at + ctx.settings.deletion_delay:
             return UserFate.LEAVES

@@ -67,6 +67,10 @@ class DeletionFacts(NamedTuple):
     awaited_source: AwaitedSource | None = None
 
     @property
+    def remaining_copies(self) -> int:
+        return sum(len(hold.rows) for hold in self.holds)
+
+    @property
     def deletes_others_first(self) -> bool:
         """Whether children or copies are deleted before this resource, so that all obstacles must be known now."""
         return self.deletes_children or bool(self.copies)

@@ -21,7 +21,7 @@ from hooks.common.reconcile.requeue import MAX_WAIT
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Related
 
-WAITING_FOR_OWNER, WAITING_FOR_SOURCE = "WaitingForOwner", "WaitingForSource"
+WAITING_FOR_OWNER = "WaitingForOwner"
 
 
 class DependentState(Enum):

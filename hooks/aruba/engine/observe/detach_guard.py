@@ -1,14 +1,16 @@
 """Keeps a protected volume or address attached when an edit of the server's spec drops it (protocol §9.1)."""
 
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
-from hooks.aruba.engine.observe.other_policies import UNPROTECT_ADVICE, policies_of, read_namespace_annotations
+from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relative_search import RelativeSearch
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import PROTECTION
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -20,7 +22,7 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadl
     The objects are read live: the spec no longer refers to them, and the protection may be very recent.
     """
     changes: list[PendingChange] = []
-    messages: list[str] = []
+    messages: list[Message] = []
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
         detached = await _list_by_ids(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
@@ -29,8 +31,8 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadl
         reasons = await _find_protected(ctx, detached, kube, deadline)
         if isinstance(reasons, KubeFailure):
             return diff._replace(failure=reasons)
-        advice = f"{UNPROTECT_ADVICE}, or add it to spec.{field.name} again"
-        messages += [f"{text}, so it is not detached: {advice}" for text in reasons.values()]
+        undo = f"so it is not detached. To keep it attached, add it to spec.{field.name} again"
+        messages += [message.with_cause(f"{message.cause}, {undo}") for message in reasons.values()]
         changes += _exclude_ids(pending._replace(detached=tuple(detached)), field, frozenset(reasons))
     return diff._replace(changes=tuple(changes), protected=tuple(messages))
 
@@ -52,13 +54,15 @@ async def _list_by_ids(
 
 async def _find_protected(
     ctx: Context, objects: list[OtherObject], kube: KubePort, deadline: Deadline
-) -> dict[str, str] | KubeFailure:
+) -> dict[str, Message] | KubeFailure:
     """Returns a message for each protected object, by the ID of its resource."""
     namespaces = await read_namespace_annotations(objects, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     return {
-        other.id.lower(): f"{other} is protected{policies.invalid_remark(PROTECTION)}"
+        other.id.lower(): Message(
+            f"{other} is protected{policies.invalid_remark(PROTECTION)}", (remedies.UNPROTECT.advise(other.subject),)
+        )
         for other in objects
         if (policies := policies_of(ctx, other, namespaces)).protected
     }

@@ -32,6 +32,7 @@ from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.sent import read_attachments
+from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.requeue import CHANGE_VISIBLE_AFTER
 
@@ -95,13 +96,13 @@ class Diff(NamedTuple):
     """Why referenced objects cannot be attached yet, one clause each."""
     digest: str = ""
     """Digest of the desired values; empty while the ID of a reference is unknown."""
-    protected: tuple[str, ...] = ()
+    protected: tuple[Message, ...] = ()
     """Why resources that the spec has dropped remain attached, one clause each."""
     failure: KubeFailure | None = None
     """The failure to read which resources are protected. If it is set, no change may be sent."""
     replaced: tuple[str, ...] = ()
     """The edited fields that require a replacement of the resource."""
-    irreplaceable: str = ""
+    irreplaceable: Message | None = None
     """Why the resource is not replaced, although its kind supports replacement."""
     hidden: tuple[str, ...] = ()
     """The fields that the cloud has accepted but does not show."""

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.model.annotations import ALLOW_DELETE, tag_of
+from hooks.aruba.model.annotations import tag_of
 from hooks.aruba.model.backup_chain import ChainLink, later_increments
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
@@ -38,14 +38,19 @@ class Hold(NamedTuple):
     def reason(self) -> str:
         return f"{self.collection.capitalize()}Exist"
 
+    @property
+    def is_uncertain(self) -> bool:
+        """Whether `allow-delete` ends the hold: the rows may outlive the resource, or belong to another one."""
+        return bool(self.holder.risk) or not all(_source_of(row, self.holder.by) for row in self.rows)
+
     def describe(self) -> str:
-        """Returns a clause that names the rows, with the next step if one of them may belong to another resource."""
+        """Returns a clause that names the rows."""
         names = list_first([_describe_row(self.holder, row) for row in self.rows])
         if self.holder.risk:
             return f"the cloud lists {self.collection} that may be lost with it, because {self.holder.risk}: {names}"
-        text = f"it still has {self.collection}: {names}"
-        advice = f"If those belong to other resources, set the annotation {ALLOW_DELETE}: {self.target.name}"
-        return text if all(_source_of(row, self.holder.by) for row in self.rows) else f"{text}. {advice}"
+        return (
+            f"it still has {self.collection}: {names}{', unless these belong to other resources' * self.is_uncertain}"
+        )
 
 
 class HoldFinder:

@@ -10,7 +10,6 @@ from datetime import datetime
 from hooks.aruba.engine.observe.freshness import SHARE_WINDOW
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
 from hooks.aruba.engine.observe.overwrite_consent import (
-    MAY_HAVE_RUN,
     check_consent,
     may_have_run_violation,
     overwrite_target,
@@ -66,8 +65,7 @@ async def _observe_unaccepted(ctx: Context, cloud: CloudPort, deadline: Deadline
     if ctx.create_mark in (CreateMark.RECENT, CreateMark.MISSING):
         return Observation(ResourceState.NOT_FOUND)
     # The status also counts, because a saved manifest can bring back an earlier mark.
-    was_unknown = ctx.previous.condition("Ready").get("reason") in ("CreateOutcomeUnknown", MAY_HAVE_RUN)
-    if ctx.create_mark is CreateMark.EXPIRED or was_unknown:
+    if ctx.create_mark is CreateMark.EXPIRED or ctx.previous.remembered.may_have_run:
         return Observation(ResourceState.NOT_OURS, violation=may_have_run_violation(ctx))
     target = overwrite_target(ctx)
     if ctx.references.waits or ctx.violations or target is None:

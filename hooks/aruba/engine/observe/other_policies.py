@@ -6,15 +6,13 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import ADOPTED, origin_of, read_status
-from hooks.aruba.model.annotations import PROTECTION, REQUESTED, create_attempt
+from hooks.aruba.model.annotations import REQUESTED, create_attempt
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.phases import API_VERSION
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
-
-UNPROTECT_ADVICE = f"remove {PROTECTION} from it, its Namespace or the settings"
 
 
 async def read_namespace_annotations(

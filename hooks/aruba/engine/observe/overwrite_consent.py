@@ -6,7 +6,9 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.owners import read_ancestors
 from hooks.aruba.engine.read.references import reference_uri
+from hooks.aruba.engine.read.remembered import MAY_HAVE_RUN
 from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
     ALLOW_RESTORE,
     CREATE_PENDING,
@@ -20,13 +22,14 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.ports import Ports
+from hooks.common.advice import Advice
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 
-NO_CONSENT, MAY_HAVE_RUN = "ConsentMissing", "MayHaveRun"
+NO_CONSENT = "ConsentMissing"
 NO_RECORD = "A request may have reached the cloud, which shows no record of it"
 
 
@@ -53,12 +56,8 @@ def check_consent(ctx: Context, target: OtherObject) -> Violation | None:
     caveat = _reason_to_require_uid(ctx, target)
     if _consents(ctx, target, by_uid=bool(caveat)):
         return None
-    advice = "If the restore has already run, delete this object. " if caveat else ""
-    text = (
-        f"This would overwrite all data of {target}, which does not allow this restore{caveat}. Nothing was sent. "
-        f"{advice}To allow it, run: {_consent_command(ctx, target, by_uid=bool(caveat))}"
-    )
-    return Violation(NO_CONSENT, text, NO_CONSENT)
+    text = f"This would overwrite all data of {target}, which does not allow this restore{caveat}. Nothing was sent"
+    return Violation(NO_CONSENT, text, NO_CONSENT, _advise_consent(ctx, target, by_uid=bool(caveat)))
 
 
 def _own_name(ctx: Context, other: OtherObject) -> str:
@@ -72,10 +71,10 @@ def _consents(ctx: Context, other: OtherObject, by_uid: bool) -> bool:
     return other.annotation(ALLOW_RESTORE).strip() in (meta.uid, *names)
 
 
-def _consent_command(ctx: Context, other: OtherObject, by_uid: bool) -> str:
-    arguments = f"{other.kind.names.long_short} {other.name} -n {other.namespace}"
+def _advise_consent(ctx: Context, other: OtherObject, by_uid: bool, caveat: str = "") -> tuple[Advice, ...]:
     value = ctx.parent.metadata.uid if by_uid else _own_name(ctx, other)
-    return f"kubectl annotate --overwrite {arguments} {ALLOW_RESTORE}={value}"
+    cancel = remedies.advise_removal(ctx.subject, "To cancel the restore")
+    return cancel, remedies.ALLOW_RESTORE.advise(other.subject, value=value, caveat=caveat)
 
 
 async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, deadline: Deadline) -> Observation:
@@ -109,8 +108,9 @@ async def _check_siblings(ctx: Context, target: OtherObject, kube: KubePort, dea
         return Violation(NO_CONSENT, text, NO_CONSENT)
     for other, cause in guarded:
         if not _consents(ctx, other, by_uid=True):  # a name would also allow a later restore of the sibling itself
-            text = f"{other} {cause}, and does not allow this restore. Nothing was sent. To allow it, run"
-            return Violation(NO_CONSENT, f"{text}: {_consent_command(ctx, other, by_uid=True)}", NO_CONSENT)
+            text = f"{other} {cause}, and does not allow this restore. Nothing was sent"
+            advice = _advise_consent(ctx, other, by_uid=True, caveat=" too, if the cloud restores the whole server")
+            return Violation(NO_CONSENT, text, NO_CONSENT, advice)
     return None
 
 

@@ -5,7 +5,6 @@ the console. The object must have recorded the ID, or tag, name and creation tim
 tag required, because the cloud may drop it: the response to the create is proof enough.
 """
 
-import re
 from datetime import timedelta
 from enum import Enum, auto
 
@@ -16,9 +15,9 @@ from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import CREATED, Origin
 from hooks.aruba.engine.read.tenancy import Grants
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
     CREATED_ID,
-    DELETE_POLICY,
     OVERWRITTEN_AT,
     OWNER_TAG,
     RESOURCE_ID,
@@ -33,8 +32,10 @@ from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import Phase
+from hooks.common.advice import ObjectName
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
@@ -42,6 +43,8 @@ from hooks.common.times import parse_time
 
 LONGEST_RESTORE = timedelta(hours=1)
 UNKNOWN_OWNER = "an unknown owner (Kubernetes did not list the other objects)"
+Owner = ObjectName | str
+"""The object that owns a resource, a description of an owner that is no known object, or empty if there is none."""
 
 
 class Ownership(Enum):
@@ -226,34 +229,39 @@ def foreign_tag(ctx: Context, live: Live) -> str:
     return next((tag for tag in live.tags if is_owner_tag(tag) and tag != ctx.owner_tag), "")
 
 
-async def read_reported_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> str | None:
-    """Returns the owner that the status names for this resource; empty if it names none, None if a list must tell.
+def conflict_record(live: Live, owner: Owner) -> str:
+    """Returns the value of `status.conflict`; empty if the owner is unknown."""
+    if isinstance(owner, ObjectName):
+        return f"{live.id} {owner.namespace}/{owner.name}"
+    return "" if owner == UNKNOWN_OWNER else live.id
+
+
+async def read_reported_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> Owner | None:
+    """Returns the owner that the status records for this resource; empty if it has none, None if a list must tell.
 
     Thousands of objects can wait in AlreadyExists. If every pass listed their kind, the load would be quadratic.
     """
-    message = str(ctx.previous.raw.get("message") or "")
-    reported = ctx.previous.condition("Ready").get("reason") == "AlreadyExists" and live.id in message
-    if not reported or UNKNOWN_OWNER in message or ctx.edited or ctx.reconcile_requested:
+    resource_id, _, path = ctx.previous.text_of("conflict").partition(" ")
+    if resource_id != live.id or ctx.edited or ctx.reconcile_requested:
         return None
-    match = re.search(rf"belongs to {ctx.kind} ([a-z0-9-]+)/([a-z0-9.-]*[a-z0-9])", message)
-    if match is None:
+    if not (name := parse_name(path, "")):
         return ""
-    raw = await kube.get_object(ctx.kind.names.plural, match[1], match[2], deadline)
-    other = OtherObject(ctx.kind, match[1], match[2], raw if isinstance(raw, dict) else None)
-    return str(other) if isinstance(raw, KubeFailure) or (raw is not None and owns(other, live)) else None
+    raw = await kube.get_object(ctx.kind.names.plural, *name, deadline)
+    other = OtherObject(ctx.kind, *name, raw if isinstance(raw, dict) else None)
+    return other.object_name if isinstance(raw, KubeFailure) or (raw is not None and owns(other, live)) else None
 
 
-async def _find_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> str:
+async def _find_owner(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> Owner:
     reported = await read_reported_owner(ctx, live, kube, deadline)
     if reported is not None:
         return reported
     listed = await list_others(ctx, kube, deadline)
     if isinstance(listed, KubeFailure):
         return UNKNOWN_OWNER
-    return next((str(other) for other in listed if owns(other, live)), "")
+    return next((other.object_name for other in listed if owns(other, live)), "")
 
 
-async def find_owners(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> dict[str, str]:
+async def find_owners(ctx: Context, observation: Observation, kube: KubePort, deadline: Deadline) -> dict[str, Owner]:
     """Returns the objects that own other resources, by the resource's ID in lower case.
 
     It looks only for the owner of a resource that blocks this object, and for the owners of new name conflicts.
@@ -268,7 +276,7 @@ async def find_owners(ctx: Context, observation: Observation, kube: KubePort, de
     listed = await list_others(ctx, kube, deadline) if rows else []
     if isinstance(listed, KubeFailure):
         return {}
-    return {row.id.lower(): str(other) for row in rows for other in listed if owns(other, row)}
+    return {row.id.lower(): other.object_name for row in rows for other in listed if owns(other, row)}
 
 
 async def check_no_rival(ctx: Context, live: Live, kube: KubePort, deadline: Deadline) -> Failure | KubeFailure | None:
@@ -288,11 +296,9 @@ async def check_no_rival(ctx: Context, live: Live, kube: KubePort, deadline: Dea
         return rivals
     if not rivals:
         return None
-    text = (
-        f"{rivals[0]} manages the same resource {live.id}. Set {DELETE_POLICY}: orphan on the wrong object and delete "
-        "it"
-    )
-    return Failure(Cause.CONFLICT, text, title="Two objects", sent=False)
+    text = f"{rivals[0]} manages the same resource {live.id}. Delete one of the two objects without its resource"
+    keep = remedies.KEEP_RESOURCE if ctx.parent.metadata.deleting else remedies.KEEP_WHEN_DELETED
+    return Failure(Cause.CONFLICT, text, title="Two objects", sent=False, remedies=(keep.advise(ctx.subject),))
 
 
 async def filter_credible(

@@ -3,11 +3,16 @@
 from hooks.aruba.engine.observe.adoption import find_annotated_id
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.shared_advice import (
+    advise_new_resource,
+)
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import INSTALLATION, MOVED_FROM, MOVED_TO, create_attempt
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import INSTALLATION, MOVED_FROM, create_attempt
 from hooks.aruba.model.ports import CloudPort
+from hooks.common.advice import Advice, Subject
 from hooks.common.deadline import Deadline
 
 CANNOT_MOVE = "CannotMove"
@@ -30,7 +35,8 @@ async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: De
         return found
     return _refuse_move(
         f"The cloud does not have the resource {old.movable_id} of {old} at {path}, because a resource cannot change "
-        f"its parent: correct the references in the spec. If the resource is lost, remove the annotation {MOVED_FROM}"
+        "its parent: correct the references in the spec, unless the resource is lost",
+        advise_new_resource(ctx, name_is_taken=False),
     )
 
 
@@ -53,14 +59,14 @@ def refuse_empty_move(ctx: Context) -> Observation | None:
 
 def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
     """Returns the refusal. It does not reveal whether an object in another Namespace is missing or has not agreed."""
-    meta = ctx.parent.metadata
+    meta, advice = ctx.parent.metadata, [advise_new_resource(ctx, name_is_taken=False)]
     if old.namespace != meta.namespace:
-        cause = f"does not exist or does not allow the move: set {MOVED_TO}: {meta.path} on it before you delete it"
+        cause = "does not exist or does not allow the move"
+        advice.insert(0, remedies.ALLOW_MOVE.advise(Subject(old.object_name), new=meta.path))
     else:
         cause = "does not exist: correct the name" if old.raw is None else "has no resource yet: check that object"
-    advice = "If you want a new, empty resource, remove the annotation"
-    return _refuse_move(f"The annotation {MOVED_FROM} names {old}, which {cause}. Nothing was created. {advice}")
+    return _refuse_move(f"The annotation {MOVED_FROM} names {old}, which {cause}. Nothing was created", *advice)
 
 
-def _refuse_move(text: str) -> Observation:
-    return Observation(ResourceState.NOT_OURS, violation=Violation(CANNOT_MOVE, text, CANNOT_MOVE))
+def _refuse_move(text: str, *advice: Advice) -> Observation:
+    return Observation(ResourceState.NOT_OURS, violation=Violation(CANNOT_MOVE, text, CANNOT_MOVE, advice))

@@ -9,11 +9,15 @@ from datetime import timedelta
 from hooks.aruba.engine.observe.holders import HoldFinder
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
 from hooks.aruba.engine.observe.overwrite_consent import check_consent, overwrite_target
+from hooks.aruba.engine.observe.shared_advice import (
+    advise_deletion,
+)
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.validation import Violation
-from hooks.aruba.model.annotations import ON_EXTERNAL_DELETE, CreateMark, is_copy
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import CreateMark, is_copy
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Pointer, rule
 from hooks.aruba.model.live import Live, in_use, last_segment, linked
@@ -23,8 +27,7 @@ from hooks.common.deadline import Deadline
 
 LOST_COPY = (
     "The annotations of this manifest refer to a resource that no longer exists in the cloud. The operator does not "
-    f"create a new one, because it would not have the same data: set the annotation {ON_EXTERNAL_DELETE}: recreate, "
-    "or delete the object"
+    "create a new one, because it would not have the same data"
 )
 
 
@@ -38,11 +41,14 @@ async def check_before_create(
     if not ctx.may_create or ctx.references.spec is None:
         return None
     if ctx.kind.needs_own_consent and (is_copy(ctx.parent.metadata) or ctx.earlier_uid) and not ctx.recreates_lost:
-        return Observation(ResourceState.NOT_OURS, violation=Violation("CopyMustExist", LOST_COPY, "ExternallyDeleted"))
+        lost = Violation("CopyMustExist", LOST_COPY, "ExternallyDeleted", (remedies.RECREATE.advise(ctx.subject),))
+        return Observation(ResourceState.NOT_OURS, violation=lost)
     for sibling in ctx.kind.siblings:
         for row in (row for row in rows if state_of(ctx, row) not in (StateClass.DELETING, StateClass.GONE)):
             if text := sibling.test(ctx.references.spec, row):
-                return Observation(ResourceState.NOT_OURS, row, violation=Violation(rule(sibling.test), text))
+                advice = () if ctx.move.predecessor else (remedies.NAME_OLD_OBJECT.advise(),)
+                violation = Violation(rule(sibling.test), text, advice=advice)
+                return Observation(ResourceState.NOT_OURS, row, violation=violation)
     for pointer in ctx.kind.pointers:
         found = await _check_pointer(ctx, pointer, path, cloud, deadline)
         if found is not None:
@@ -156,7 +162,9 @@ async def check_delete_blockers(ctx: Context, uri: str, ports: Ports, deadline: 
         hold = await finder.find(ctx.as_object, holder, uri)
         if hold.rows:
             text = hold.describe()
-            return Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason=hold.reason)
+            failure = Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason=hold.reason)
+            keep, delete = remedies.KEEP_RESOURCE.advise(ctx.subject), advise_deletion(ctx, ctx.as_object)
+            return failure._replace(remedies=(keep, delete) if hold.is_uncertain else (keep,))
         if hold.failure is not None:
             return hold.failure
     return None

@@ -5,8 +5,10 @@ from hooks.aruba.engine.observe.values import actual_values, desired_values, dif
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
-from hooks.aruba.model.annotations import DELETE_POLICY, REQUESTED, recorded_value
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import REQUESTED, recorded_value
 from hooks.aruba.model.live import Live
+from hooks.common.advice import Message
 
 
 def create_only_digest(ctx: Context) -> str:
@@ -43,10 +45,13 @@ def with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
         return diff._replace(immutable=unfixable, waits=(*diff.waits, *references.waits))
     if not edited or unfixable:
         return diff
-    obstacle = "The cloud never deletes this preset: add another object" if live.unremovable else ""
-    if not obstacle and keeps_resource(ctx.policies, ctx.origin):
-        obstacle = f"The operator may not delete it: set the annotation {DELETE_POLICY}: delete to have it replaced"
-    return diff._replace(irreplaceable=obstacle) if obstacle else diff._replace(immutable=(), replaced=edited)
+    if live.unremovable:
+        text = "The cloud never deletes this preset: add another object, or restore the old value"
+        return diff._replace(irreplaceable=Message(text))
+    if keeps_resource(ctx.policies, ctx.origin):
+        text = "The operator may not delete it. To keep it as it is, restore the old value"
+        return diff._replace(irreplaceable=Message(text, (remedies.ALLOW_REPLACEMENT.advise(ctx.subject),)))
+    return diff._replace(immutable=(), replaced=edited)
 
 
 def _edited_fields(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:

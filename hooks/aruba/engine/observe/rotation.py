@@ -4,7 +4,7 @@ from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.fingerprint import UNKNOWN, Fingerprint
-from hooks.aruba.engine.read.secrets import confirm_command, rotated_key
+from hooks.aruba.engine.read.secrets import advise_confirmation, rotated_key
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import RESTORED, SECRET_REPLACED, recorded_value
@@ -92,8 +92,6 @@ def check_secret_confirmed(ctx: Context) -> tuple[Violation, ...]:
     key_ref, current = rotated_key(ctx.kind, ctx.parent.spec), current_fingerprint(ctx)
     if key_ref is None or not sends_secret_in_every_put(ctx) or not current.unsent or _needs_rotation(ctx):
         return ()
-    text = (
-        f"every change also sends spec.{key_ref[0].name}, which would replace the value of the adopted resource. "
-        f"To allow that, confirm the Secret: {confirm_command(ctx.parent.metadata.namespace or '', key_ref[1])}"
-    )
-    return (Violation("SecretMustBeConfirmed", text),)
+    text = f"every change also sends spec.{key_ref[0].name}, which would replace the value of the adopted resource"
+    advice = advise_confirmation(ctx.parent.metadata.namespace or "", key_ref[1], current)
+    return (Violation("SecretMustBeConfirmed", text, advice=(advice,)),)

@@ -12,6 +12,7 @@ from hooks.aruba.engine.observe.deleted_together import is_in_cascade
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
+from hooks.aruba.engine.read.remembered import read_remembered
 from hooks.aruba.model.annotations import REQUESTED, tag_of
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
@@ -100,7 +101,10 @@ class _UnmanagedFinder:
                 kinds = tuple(kind for kind in kinds if _path_in_project(kind).removeprefix("providers/") in holders)
                 rows = self._direct_contents(inventory.rows, skipped={_path_in_project(kind).lower() for kind in kinds})
                 found.append(self._without_managed(inventory._replace(rows=tuple(rows))))
-            elif inventory.failure.cause not in (Cause.FORBIDDEN, Cause.GONE) and container.reason == "DeletionBlocked":
+            elif (
+                inventory.failure.cause not in (Cause.FORBIDDEN, Cause.GONE)
+                and read_remembered(container.status).blocked
+            ):
                 found.append(inventory)  # the cause may be of a kind that only the inventory shows
         for kind in filter(_needs_listing, kinds):
             suffix = _path_in_project(kind) if container.kind.inventory else kind.collection.name

@@ -32,6 +32,7 @@ from hooks.aruba.engine.read.status import (
     origin_of,
     read_status,
 )
+from hooks.aruba.engine.read.tenancy import namespace_subject
 from hooks.aruba.engine.read.users import affected_users, cached_users
 from hooks.aruba.engine.read.validation import MUST_MATCH_FIELDS, Violation, check_create, check_expiry, validate
 from hooks.aruba.model.annotations import (
@@ -55,6 +56,7 @@ from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.replaced import Replaced
+from hooks.common.advice import Subject
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.requeue import USUAL_FIRST_POLL
@@ -268,6 +270,15 @@ class Context:
         meta = self.parent.metadata
         raw = {"metadata": meta.model_dump(mode="json"), "spec": self.parent.spec, "status": self.previous.raw}
         return OtherObject(self.kind, meta.namespace or "", meta.name, raw)
+
+    @property
+    def subject(self) -> Subject:
+        """This object as the subject of advice."""
+        return self.as_object.subject
+
+    @property
+    def namespace_subject(self) -> Subject:
+        return namespace_subject(*self.namespaces_used[0])
 
     @property
     def owner_tag(self) -> str:

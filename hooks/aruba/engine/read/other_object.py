@@ -7,8 +7,9 @@ from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
 from hooks.aruba.model.moves import parse_name
-from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
+from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import ObjectMeta, Raw
 from hooks.common.times import parse_time
@@ -34,6 +35,15 @@ class OtherObject:
 
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}"
+
+    @property
+    def object_name(self) -> ObjectName:
+        return ObjectName(str(self.kind), self.namespace, self.name, GROUP)
+
+    @property
+    def subject(self) -> Subject:
+        """The object as the subject of advice."""
+        return Subject.of(GROUP, str(self.kind), {**self.metadata, "namespace": self.namespace, "name": self.name})
 
     @property
     def spec(self) -> Raw:

@@ -5,7 +5,7 @@ An invalid value counts as the safest value, even if a valid one is set elsewher
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import timedelta
 from types import MappingProxyType
 from typing import Any, NamedTuple
@@ -99,14 +99,14 @@ class Policies(NamedTuple):
     suspended: bool = False
     protected: bool = False
     timeout: timedelta | None = None
-    invalid: tuple[str, ...] = ()
-    """One clause per invalid value."""
+    invalid: tuple[tuple[str, str], ...] = ()
+    """For each invalid value, its annotation and a clause that describes it."""
     restoring: bool = False
     """`adoption-policy: restore`: like `always`, and what an operator has created counts as created."""
 
     def invalid_remark(self, annotation: str) -> str:
         """Returns a remark in brackets for each invalid value of this annotation."""
-        return "".join(f" ({text})" for text in self.invalid if f" {annotation} has " in text)
+        return "".join(f" ({text})" for key, text in self.invalid if key == annotation)
 
 
 def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapping[str, str]) -> Policies:
@@ -147,18 +147,15 @@ def _first_value(key: str, *sources: Mapping[str, str]) -> str:
     return ""
 
 
-def _invalid_values(annotations: Mapping[str, str], prefix: str) -> list[str]:
-    errors = [
-        f"{prefix} {key} has the invalid value {annotations[key][:40]!r}, so {values[-1]} applies: "
-        f"set {' or '.join(values)}"
-        for key, values in ALLOWED_VALUES.items()
-        if key in annotations and annotations[key] not in values
-    ]
+def _invalid_values(annotations: Mapping[str, str], prefix: str) -> Iterator[tuple[str, str]]:
+    for key, values in ALLOWED_VALUES.items():
+        if key in annotations and annotations[key] not in values:
+            cause = f"{prefix} {key} has the invalid value {annotations[key][:40]!r}"
+            yield key, f"{cause}, so {values[-1]} applies: set {' or '.join(values)}"
     timeout = annotations.get(TIMEOUT)
     if timeout is not None and read_duration(timeout) is None:
         cause = f"{prefix} {TIMEOUT} has the invalid value {timeout[:40]!r}"
-        errors.append(f"{cause}, so the default applies: set a duration such as 30m")
-    return errors
+        yield TIMEOUT, f"{cause}, so the default applies: set a duration such as 30m"
 
 
 def namespace_annotations(raw: Mapping[str, Any] | None) -> Mapping[str, str]:

@@ -18,6 +18,7 @@ from hooks.aruba.model.long_form import MAX_LIST_LENGTH, ReferencedName, long_fo
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.needs import needs_of
+from hooks.common.advice import Message, ObjectName
 from hooks.common.kube_types.objects import Raw
 from hooks.common.webhook_api.requests import Parent, Related
 
@@ -35,7 +36,6 @@ FIELD_ERRORS = MappingProxyType(
     }
 )
 """Pydantic's error types in terms of YAML. Objects stored under an older schema can have such faults."""
-WAITING_UNTIL = "Waiting until "
 
 
 class ResolvedRefs(NamedTuple):
@@ -60,16 +60,20 @@ class ResolvedRefs(NamedTuple):
         """Whether a create waits for an object that has lost its resource. An earlier refusal is then ignored."""
         return any(reference.lost and reference.problem in self.waits for reference in self.objects)
 
-    def describe_wait(self, waits: tuple[str, ...]) -> str:
-        """Describes what the object waits for, and what a person can do about it."""
+    def describe_wait(self, waits: tuple[str, ...], reported: tuple[ObjectName, ...] = ()) -> Message:
+        """Describes what the object waits for, and what a person can do about it.
+
+        As long as all awaited objects are among the `reported` ones and make progress, the message names those.
+        """
         awaited = [reference for reference in self.objects if reference.problem in waits]
+        names = tuple(dict.fromkeys(reference.object_name for reference in awaited))
         missing = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.raw is None)
         deleting = dict.fromkeys(f"spec.{reference.field}" for reference in awaited if reference.deleting)
-        progressing = {reference.problem: str(reference) for reference in awaited if reference.progressing}
-        if len(progressing) == len(waits):
-            verb = "is" if len(progressing) == 1 else "are"
-            return f"{WAITING_UNTIL}{', '.join(progressing.values())} {verb} Active. No action is needed"
-        advice = "No action is needed"
+        if len({reference.problem for reference in awaited if reference.progressing}) == len(waits):
+            names = reported if set(names) <= set(reported) else names
+            text = f"Waiting until {', '.join(map(str, names))} {'is' if len(names) == 1 else 'are'} Active"
+            return Message(text, objects=names)
+        advice = "See the message of the awaited object"
         if missing:
             advice = f"Create the missing object, or correct {', '.join(missing)}"
         elif deleting:
@@ -78,7 +82,7 @@ class ResolvedRefs(NamedTuple):
             advice = "See the message of the failed object"
         elif any(reference.managed_by for reference in awaited):
             advice = "See that object's message for how to manage it from this installation"
-        return f"Waiting: {'; '.join(waits)}. {advice}"
+        return Message(f"Waiting: {'; '.join(waits)}. {advice}", objects=names)
 
     def for_field(self, field: str) -> tuple[OtherObject, ...]:
         return tuple([reference for reference in self.objects if reference.field == field])

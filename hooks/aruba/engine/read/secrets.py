@@ -5,10 +5,12 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.read.fingerprint import Fingerprint, short_digest
 from hooks.aruba.engine.read.status import read_status
+from hooks.aruba.model import remedies
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.marks import SECRETS_ROLE, USER_DATA, Confidential
+from hooks.aruba.model.marks import USER_DATA, Confidential
 from hooks.aruba.model.schema import SecretKey
+from hooks.common.advice import Advice, ObjectName, Subject
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -17,8 +19,6 @@ from hooks.common.webhook_api.requests import Parent
 
 CHART_ADVICE = "ask an administrator to add it to the chart's rbac.userDataSecrets"
 _SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)")
-CONFIRMED = "confirmed"
-"""The annotation of a Secret whose new value lets an adopted resource take the Secret's value."""
 
 
 class SecretRead(NamedTuple):
@@ -30,6 +30,7 @@ class SecretRead(NamedTuple):
     error: str = ""
     failure: KubeFailure | None = None
     """Set if a retry may succeed without a person's action."""
+    advice: tuple[Advice, ...] = ()
 
 
 async def read_secret(
@@ -40,22 +41,20 @@ async def read_secret(
     secret_type, prefix = field.confidential.secret_type, f"spec.{field.name} names the Secret {namespace}/{key.name}"
     found = await kube.secret_value(namespace, key.name, key.key, secret_type, deadline)
     if found is None:
-        return SecretRead(
-            error=(
-                f"{prefix}, but no such Secret has the type {secret_type} and the key {key.key!r}: create the Secret, "
-                "or add the key. If the Secret has another type, replace it with a copy, because the type cannot "
-                f"change: {retype_command(namespace, key.name, secret_type)}"
-            )
-        )
+        text = f"{prefix}, but no such Secret has the type {secret_type} and the key {key.key!r}"
+        retype = remedies.RETYPE_SECRET.advise(_secret_subject(namespace, key), patch=f'{{"type":"{secret_type}"}}')
+        return SecretRead(error=f"{text}: create the Secret, or add the key", advice=(retype,))
     if isinstance(found, KubeFailure):
         if not found.permanent:
             return SecretRead(error=f"{prefix}, which cannot be read: {found.text}", failure=found)
-        advice = CHART_ADVICE if secret_type == USER_DATA else role_binding_advice(namespace, found)
-        return SecretRead(error=f"{prefix}, which the operator has no permission to read: {advice}")
+        text = f"{prefix}, which the operator has no permission to read"
+        if secret_type == USER_DATA:
+            return SecretRead(error=f"{text}: {CHART_ADVICE}")
+        return SecretRead(error=text, advice=advise_role_binding(namespace, found))
     if not found.value.strip():  # a server would start without its user data, which cannot be added later
         return SecretRead(error=f"{prefix}, whose key is empty: set a value")
     version, problem = found.version and f"{found.version}/{key.key}", _validate_value(field.confidential, found.value)
-    fingerprint = Fingerprint(version, confirmation=short_digest(found.annotations.get(CONFIRMED, "")))
+    fingerprint = Fingerprint(version, confirmation=short_digest(found.annotations.get(remedies.CONFIRMED, "")))
     return SecretRead(found.value, fingerprint, problem and f"{prefix}, whose key {problem}")
 
 
@@ -68,23 +67,21 @@ def _validate_value(mark: Confidential, value: bytes) -> str:
     return ""
 
 
-def retype_command(namespace: str, name: str, secret_type: str) -> str:
-    """Returns a command that gives a Secret another type and keeps its values. It must be deleted for that."""
-    patch = f'{{"type":"{secret_type}"}}'
-    print_patched = f"kubectl -n {namespace} patch secret {name} --type=merge -p '{patch}' --dry-run=client -o yaml"
-    return f"{print_patched} | kubectl replace --force -f -"
+def _secret_subject(namespace: str, key: SecretKey) -> Subject:
+    return Subject(ObjectName("Secret", namespace, key.name))
 
 
-def confirm_command(namespace: str, key: SecretKey) -> str:
-    return f'kubectl -n {namespace} annotate secret {key.name} {CONFIRMED}="$(date)" --overwrite'
+def advise_confirmation(namespace: str, key: SecretKey, recorded: Fingerprint) -> Advice:
+    """Returns how to confirm a Secret. The value differs from the last confirmation, and is the same in each pass."""
+    value = short_digest(f"{recorded.version} {recorded.confirmation}")
+    return remedies.CONFIRM_SECRET.advise(_secret_subject(namespace, key), value=value)
 
 
-def role_binding_advice(namespace: str, refusal: KubeFailure) -> str:
-    """Returns the advice to bind the Secrets role. The ServiceAccount is taken from the API server's refusal."""
-    account = _SERVICE_ACCOUNT.search(refusal.text)
+def advise_role_binding(namespace: str, refusal: KubeFailure) -> tuple[Advice, ...]:
+    """Returns how to bind the Secrets role. Only the API server's message names the operator's ServiceAccount."""
+    account = _SERVICE_ACCOUNT.search(refusal.server_message)
     return (
-        f"ask an administrator to create the binding: kubectl -n {namespace} create rolebinding {SECRETS_ROLE} "
-        f"--clusterrole={SECRETS_ROLE} --serviceaccount={account[1] if account else 'NAMESPACE:ACCOUNT'}"
+        remedies.BIND_SECRETS_ROLE.advise(namespace=namespace, account=account[1] if account else "NAMESPACE:NAME"),
     )
 
 

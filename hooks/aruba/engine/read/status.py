@@ -9,6 +9,7 @@ from enum import Enum, auto
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.other_object import ids_in
+from hooks.aruba.engine.read.remembered import Remembered, read_remembered
 from hooks.aruba.engine.read.resize import OpenResize, read_resize
 from hooks.aruba.model.annotations import (
     INSTALLATION,
@@ -26,6 +27,8 @@ from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
+from hooks.common.advice import Message
+from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import ObjectMeta, Raw
 from hooks.common.reconcile.requeue import last_progress
@@ -148,6 +151,15 @@ class PreviousStatus(NamedTuple):
         """The changes that were sent before the last one and are not done, by digest."""
         entries = [text.split() for text in _strings(self.raw.get("waitingChanges"))]
         return {parts[0]: WaitingChange(parts[1] == ACCEPTED, parse_time(parts[2])) for parts in entries if parts[2:]}
+
+    @property
+    def remembered(self) -> Remembered:
+        return read_remembered(self.raw)
+
+    @property
+    def message(self) -> Message:
+        """The last report. Only the code that reports may use more of it than its objects."""
+        return read_message(self.raw, self.text_of("message"))
 
     def condition(self, name: str) -> Mapping[str, Any]:
         return self.conditions.get(name, {})

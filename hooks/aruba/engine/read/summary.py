@@ -7,16 +7,18 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.phases import GROUP
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import TOOL_KEYS
 from hooks.common.webhook_api.controller import finalizer_name
 
 MAX_ANNOTATION_LENGTH = 512
 """Maximum characters of an annotation. A longer value is invalid anyway, or only its presence matters."""
 MAX_NAME_LENGTH = 253
+_ANNOTATIONS = TOOL_KEYS.union(ALL_ANNOTATIONS)
 META_FIELDS = ("name", "namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp")
 
 
 def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
-    """Returns the object with its status, the operator's annotations and finalizers, and a few fields of its spec."""
+    """Returns the object with its status, the metadata that a pass reads, and a few fields of its spec."""
     kind = next(kind for kind in catalog if kind.names.plural == plural)
     meta, spec, status = raw["metadata"], raw.get("spec") or {}, raw.get("status") or {}
     annotations, finalizers = meta.get("annotations") or {}, meta.get("finalizers") or ()
@@ -29,14 +31,17 @@ def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
     return {
         "metadata": {
             **{name: meta[name] for name in META_FIELDS if name in meta},
-            "annotations": {
-                name: annotations[name][:MAX_ANNOTATION_LENGTH] for name in ALL_ANNOTATIONS if name in annotations
-            },
+            "annotations": _select(annotations, _ANNOTATIONS),
+            "labels": _select(meta.get("labels") or {}, TOOL_KEYS),
             "finalizers": [name for name in operator_finalizers if name in finalizers],
         },
         "spec": {name: _truncate(spec[name]) for name in fields if name in spec},
         "status": status | {name: _truncate(status[name]) for name in fields if name in status},
     }
+
+
+def _select(values: Raw, names: frozenset[str]) -> Raw:
+    return {name: value[:MAX_ANNOTATION_LENGTH] for name, value in values.items() if name in names}
 
 
 def _truncate(value: Any) -> Any:

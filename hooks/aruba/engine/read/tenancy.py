@@ -12,11 +12,13 @@ from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotatio
 from hooks.aruba.engine.read.references import ResolvedRefs, other_namespaces, spec_tenant
 from hooks.aruba.engine.read.status import is_reconcile_requested
 from hooks.aruba.engine.read.validation import Violation
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_TENANT
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references, omitted
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.tenant import is_valid_tenant
+from hooks.common.advice import Advice, Subject
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import ObjectMeta, Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -202,9 +204,21 @@ def _check_tenant_required(kind: Kind, tenant: str, settings: EngineSettings) ->
 
 def _not_allowed_violation(tenant: str, meta: ObjectMeta, grants: Grants) -> Violation:
     cause = f"the tenant {tenant!r} is not allowed" if tenant else "an object without a tenant is not allowed"
-    advice = f"a cluster administrator must add it to the annotation {ALLOWED_TENANTS} of the Namespace"
-    text = f"{cause} in Namespace {meta.namespace}{grants.remark}: {advice}"
-    return Violation("TenantMustBeAllowed", text, NOT_ALLOWED)
+    text = f"{cause} in Namespace {meta.namespace}{grants.remark}"
+    if not tenant:
+        return Violation("TenantMustBeAllowed", f"{text}: set spec.tenant of its Project", NOT_ALLOWED)
+    advice = advise_grant(meta.namespace or "", grants.raw, ALLOWED_TENANTS, tenant)
+    return Violation("TenantMustBeAllowed", text, NOT_ALLOWED, advice)
+
+
+def namespace_subject(name: str, raw: Raw | None) -> Subject:
+    return Subject.of("", "Namespace", {**(raw or {}).get("metadata", {}), "name": name})
+
+
+def advise_grant(namespace: str, raw: Raw | None, annotation: str, item: str) -> tuple[Advice, ...]:
+    """Returns how to add an item to a list of grants. Without the present list, a command would replace it."""
+    value = ",".join((*_split_annotation(raw, annotation), item))
+    return (remedies.GRANT.advise(namespace_subject(namespace, raw), key=annotation, value=value),) if raw else ()
 
 
 def denied_references(kind: Kind, parent: Parent, namespaces: Mapping[str, Grants]) -> Iterator[tuple[str, str, str]]:
@@ -222,9 +236,9 @@ def _check_grants(kind: Kind, parent: Parent, namespaces: Mapping[str, Grants]) 
     return [
         Violation(
             "ReferenceMustBeGranted",
-            f"the reference to {target} {namespace}/{name} is not permitted: Namespace {namespace} must list {own} in "
-            f"the annotation {REFERENCE_GRANTS}{namespaces[namespace].remark}",
+            f"the reference to {target} {namespace}/{name} is not permitted{namespaces[namespace].remark}",
             NOT_PERMITTED,
+            (remedies.GRANT_REFERENCES.advise(other=namespace, own=own, key=REFERENCE_GRANTS),),
         )
         for target, namespace, name in dict.fromkeys(denied_references(kind, parent, namespaces))
     ]

@@ -6,12 +6,15 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import ResolvedRefs
+from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import MOVED_FROM, is_owner_tag, resource_name
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind, rule
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.moves import moved_from
-from hooks.aruba.model.naming import NAME_PATTERN, NAME_RULE, TAG_PATTERN, TAG_RULE
+from hooks.aruba.model.naming import NAME_LIMITS, NAME_PATTERN, TAG_PATTERN, TAG_RULE, unused_name
+from hooks.aruba.model.phases import GROUP
+from hooks.common.advice import Advice, Message, Subject
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import MAX_LISTED
 from hooks.common.times import parse_time
@@ -28,11 +31,13 @@ class Violation(NamedTuple):
     text: str
     reason: str = "IntentionValidationFailed"
     """The reason of the condition Ready."""
+    advice: tuple[Advice, ...] = ()
 
 
-def validation_message(violations: tuple[Violation, ...]) -> str:
+def validation_message(violations: tuple[Violation, ...]) -> Message:
     """Returns the Go operator's format: `validation failed: [<Rule>] <text>; [<Rule>] <text>`."""
-    return "validation failed: " + "; ".join(f"[{v.rule}] {v.text}" for v in violations)
+    joined = Message.join(Message(f"[{item.rule}] {item.text}", item.advice) for item in violations)
+    return joined.with_cause(f"validation failed: {joined.cause}")
 
 
 def validate(
@@ -164,7 +169,7 @@ def check_create(kind: Kind, parent: Parent, references: ResolvedRefs) -> tuple[
     """Returns the rules that only a creation would break. They never make an existing resource fail."""
     if references.spec is None:
         return ()
-    name_errors = () if kind.collection.by_name or kind.invocation else _check_name(parent)
+    name_errors = () if kind.collection.by_name or kind.invocation else _check_name(kind, parent)
     return (*name_errors, *check_values(kind, references, [field.name for field in kind.fields]))
 
 
@@ -188,10 +193,12 @@ def check_values(kind: Kind, references: ResolvedRefs, fields: Collection[str]) 
     )
 
 
-def _check_name(parent: Parent) -> Iterator[Violation]:
+def _check_name(kind: Kind, parent: Parent) -> Iterator[Violation]:
     name = resource_name(parent.metadata)
     if not NAME_PATTERN.fullmatch(name):
-        yield Violation("NameFits", f"the name {name!r} {NAME_RULE}")
+        subject = Subject.of(GROUP, str(kind), parent.metadata.model_dump())
+        advice = remedies.NEW_RESOURCE.advise(subject, new_name=unused_name(parent.metadata))
+        yield Violation("NameFits", f"the name {name!r} {NAME_LIMITS}", advice=(advice,))
 
 
 def _check_tags(tags: Collection[str]) -> Iterator[tuple[str, Violation]]:

@@ -17,16 +17,16 @@ from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.users import user_conflicts
 from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
-from hooks.aruba.model.annotations import DELETE_POLICY, DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.sent import read_attachments
 from hooks.aruba.needs import missing_members
+from hooks.common.advice import Message
 from hooks.common.reconcile import requeue
 from hooks.common.text import capitalize, one_line
-
-ORPHAN_CLAUSE = f"you set {DELETE_POLICY}: orphan"
 
 
 def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
@@ -63,7 +63,7 @@ def with_replacement_note(assessment: Assessment, report: PassReport) -> PassRep
     if not (is_stuck and assessment.pending_replaced) or assessment.goal is not Goal.KEEP:
         return report
     old = assessment.pending_replaced[-1]
-    if old.id in report.message or assessment.observation.ready is not None:
+    if assessment.observation.ready is not None or old.id in report.message:
         return report
     note = f"The operator has not deleted the replaced resource {old.id}"
     if assessment.deleted_first is not None:
@@ -94,15 +94,17 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         reason = "DetachBlocked" if assessment.diff.protected else "Drifted"
         refused = bool(assessment.diff.immutable)
         stalled = refused or bool(assessment.diff.protected)
-        return _active_report(assessment, ". ".join(parts), "ChangeRefused" if refused else reason, "False", stalled)
+        return _active_report(
+            assessment, Message.join(parts, ". "), "ChangeRefused" if refused else reason, "False", stalled
+        )
     if error := secret_error(assessment):
-        text = f"The operator sends no new value, because {error}"
-        return _active_report(assessment, text, "SecretUnavailable", "False", True)
+        message = Message(f"The operator sends no new value, because {error}", assessment.secret.advice)
+        return _active_report(assessment, message, "SecretUnavailable", "False", True)
     if assessment.attach_blockers:
-        text = assessment.references.describe_wait(assessment.attach_blockers)
+        message = assessment.references.describe_wait(assessment.attach_blockers)
         if assessment.previous.was_active:
-            return _active_report(assessment, text, "WaitingForReferences", "False")
-        return PassReport(Phase.WAITING, Reason.SYNCHRONIZING, text, "WaitingForReferences")
+            return _active_report(assessment, message, "WaitingForReferences", "False")
+        return PassReport(Phase.WAITING, Reason.SYNCHRONIZING, "", "WaitingForReferences").with_message(message)
     notes = [
         *_kind_notes(assessment),
         *_recovery_notes(assessment),
@@ -110,41 +112,40 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         *_hidden_notes(assessment),
         *_unmanaged_notes(assessment),
         *_assumption_notes(assessment),
-        *_annotation_notes(assessment),
         *_rename_notes(assessment),
         *_name_conflict_notes(assessment),
     ]
-    return _active_report(assessment, capitalize("; ".join(notes)), "Available", "True")
+    message = Message.join((*map(Message, notes), *_annotation_notes(assessment)))
+    return _active_report(assessment, message.with_cause(capitalize(message.cause)), "Available", "True")
 
 
-def _describe_immutable(assessment: Assessment) -> str:
+def _describe_immutable(assessment: Assessment) -> Message:
     differences = ((field.field, _label_wanted(assessment, field), field.actual) for field in assessment.diff.immutable)
-    values = _format_differences(differences)
-    text, resize = f"The cloud cannot change this: {values}. {_immutable_advice(assessment)}", assessment.kind.resize
+    way, resize = assessment.diff.irreplaceable or _immutable_advice(assessment), assessment.kind.resize
+    text = f"The cloud cannot change this: {_format_differences(differences)}. {way.cause}"
     if resize is not None and resize.field in assessment.diff.unresolved_fields:
-        return f"{text}. Only a later edit resizes the server, and only with spec.{resize.policy}: Replace"
-    return text
+        text += f". Only a later edit resizes the server, and only with spec.{resize.policy}: Replace"
+    return way.with_cause(text)
 
 
-def _immutable_advice(assessment: Assessment) -> str:
+def _immutable_advice(assessment: Assessment) -> Message:
     """Returns advice that keeps the resource. The difference usually comes from the cloud, as the CRD refuses edits."""
     fields = [assessment.kind.by_name[field.field] for field in assessment.diff.immutable]
-    if assessment.diff.irreplaceable:
-        return f"{assessment.diff.irreplaceable}, or restore the old value"
     if all(field.to is not None for field in fields):
         removable = all(field.optional and not (field.inherited or field.supplies) for field in fields)
-        return (
+        return Message(
             f"This {assessment.kind} continues to use its current resource. Refer to the object that manages that "
             f"resource{', or remove the reference' if removable else ''}. To use the other resource, create another "
             f"{assessment.kind}"
         )
     text = "Set the spec to the cloud's value (this changes nothing in the cloud)"
     if assessment.origin is Origin.ADOPTED and not keeps_resource(assessment.policies, assessment.origin):
-        return f"{text}. Deleting this object deletes the resource, unless {ORPHAN_CLAUSE}"
+        keep = remedies.KEEP_WHEN_DELETED.advise(assessment.subject)
+        return Message(f"{text}. Deleting this object deletes the resource", (keep,))
     if all(field.name in assessment.kind.replace.fields for field in fields):
-        return f"{text}, or change it back in the console. Any other value in the spec replaces the resource"
+        return Message(f"{text}, or change it back in the console. Any other value in the spec replaces the resource")
     adopted = assessment.origin is Origin.ADOPTED
-    return text if adopted else f"{text}, or change it back in the console if that is possible"
+    return Message(text if adopted else f"{text}, or change it back in the console if that is possible")
 
 
 def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:
@@ -153,13 +154,14 @@ def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:
     return f"{format_value(field.wanted)} ({names})" if names else field.wanted
 
 
-def _describe_drift(assessment: Assessment) -> str:
+def _describe_drift(assessment: Assessment) -> Message:
     values = _describe_differences(assessment, [name for change in assessment.diff.drift for name in change.fields])
     if assessment.origin is Origin.GO_OPERATOR and not assessment.policies.drift:
         cause = "By default, the operator does not correct resources that it took over from the Go operator"
     else:
         cause = f"The operator does not correct this, because {DRIFT_POLICY} is report"
-    return f"Drift: {values}. {cause}. Change the spec, or set {DRIFT_POLICY}: correct"
+    text = f"Drift: {values}. {cause}. To keep the values of the cloud, change the spec"
+    return Message(text, (remedies.CORRECT_DRIFT.advise(assessment.subject),))
 
 
 def _describe_differences(assessment: Assessment, names: Iterable[str]) -> str:
@@ -194,8 +196,7 @@ def _recovery_notes(assessment: Assessment) -> Iterator[str]:
     if assessment.kind.collection.by_name and assessment.origin is Origin.ADOPTED and may_be_sent:
         yield (
             "the response to the create request was lost, and somebody else may have created this resource at the "
-            "same time. The resource is therefore kept if only this object is deleted, unless you set "
-            f"{DELETE_POLICY}: delete"
+            "same time. The resource is therefore kept if only this object is deleted, as an adopted one is"
         )
 
 
@@ -237,15 +238,15 @@ def _assumption_notes(assessment: Assessment) -> Iterator[str]:
         yield f"the cloud does not show {' and '.join(unproven)}: check in the console that the spec is correct"
 
 
-def _annotation_notes(assessment: Assessment) -> Iterator[str]:
+def _annotation_notes(assessment: Assessment) -> Iterator[Message]:
     """Reports annotations that name another resource, or another name, than the resource has."""
     meta, resource_id, live = assessment.parent.metadata, assessment.previous.resource_id, assessment.observation.live
     named_id, name = assessment.annotated_id, meta.annotations.get(RESOURCE_NAME, "")
     if named_id and named_id.lower() not in (resource_id.lower(), unstamped(resource_id).lower()):
         cause = f"the annotation {RESOURCE_ID} is {named_id[:64]}, but the resource is {resource_id}"
-        yield f"{cause}: correct or remove it"
+        yield Message(cause, (remedies.CORRECT_ID.advise(assessment.subject, id=resource_id),))
     if name and live is not None and live.name and name != live.name:
-        yield (
+        yield Message(
             f"the annotation {RESOURCE_NAME} is {name[:64]!r}, but a resource cannot be renamed: its name remains "
             f"{live.name!r}"
         )
@@ -267,10 +268,13 @@ def _name_conflict_notes(assessment: Assessment) -> Iterator[str]:
         yield f"the cloud also has {names} with the same name: delete the object that is not needed"
 
 
-def _active_report(assessment: Assessment, text: str, reason: str, ready: str, stalled: bool = False) -> PassReport:
+def _active_report(
+    assessment: Assessment, message: Message, reason: str, ready: str, stalled: bool = False
+) -> PassReport:
     now = assessment.now
     age, uid = assessment.settings.listing_age, assessment.parent.metadata.uid
     after = (requeue.resync_times(age, assessment.path or "", uid, now)[1] - now).total_seconds() + 0.1
     if assessment.diff.protected:
         after = min(after, requeue.MAX_WAIT)  # no event tells when the protection ends
-    return PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, text, reason, ready, stalled=stalled, requeue_after=after)
+    report = PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, "", reason, ready, stalled=stalled, requeue_after=after)
+    return report.with_message(message)

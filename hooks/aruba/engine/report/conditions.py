@@ -4,6 +4,15 @@ from datetime import datetime
 from typing import Any
 
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.deletion_guards import ObjectionEffect
+from hooks.aruba.engine.read.remembered import (
+    BLOCKED,
+    CONSENT_REQUIRED,
+    MAY_HAVE_RUN,
+    UNKNOWN_OUTCOME_REASONS,
+    WAITING_FOR_SOURCE,
+    Remembered,
+)
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.engine.report.progress import PassReport, condition_message
 from hooks.aruba.model.phases import TIMED, Phase, Reason
@@ -13,6 +22,7 @@ from hooks.common.times import format_time
 
 _PHASES = frozenset(Phase)
 CONDITION_ORDER = (*map(str, Phase), "Ready", "Stalled", "ChangeRefused", "Suspended")
+_REMEMBERED = (BLOCKED, WAITING_FOR_SOURCE, MAY_HAVE_RUN)
 
 
 def build_conditions(assessment: Assessment, report: PassReport, ended: datetime, observed: bool) -> list[Raw]:
@@ -22,17 +32,18 @@ def build_conditions(assessment: Assessment, report: PassReport, ended: datetime
     by_type = {name: _past_phase_condition(report, previous, name, observed) for name in past_phases}
     error = report.error if report.reason is Reason.FAILED and report.error else condition_message(report)
     by_type[report.phase] = Condition(report.phase, "True", report.reason, error, generation)
-    message = report.message or condition_message(report)
+    text = str(report.full_message)
+    message = text or condition_message(report)
     by_type["Ready"] = Condition("Ready", report.ready, report.ready_reason, message, generation)
     by_type["Stalled"] = (
-        Condition("Stalled", "True", report.ready_reason, report.message, generation)
+        Condition("Stalled", "True", report.ready_reason, text, generation)
         if report.stalled
         else Condition("Stalled", "False", "NotStalled", "", generation)
     )
     if report.ready_reason == "ChangeRefused" or "ChangeRefused" in previous.conditions:
         by_type["ChangeRefused"] = _change_refused_condition(report, generation)
     if report.ready_reason == "Suspended" or "Suspended" in previous.conditions:
-        suspension = report.message if report.ready_reason == "Suspended" else ""
+        suspension = text if report.ready_reason == "Suspended" else ""
         by_type["Suspended"] = _build_suspended(suspension, generation)
     others = [dict(item) for name, item in previous.conditions.items() if name not in by_type]
     now = format_time(ended)
@@ -54,7 +65,7 @@ def _past_phase_condition(report: PassReport, previous: PreviousStatus, name: st
 
 def _change_refused_condition(report: PassReport, generation: int) -> Condition:
     if report.ready_reason == "ChangeRefused":
-        return Condition("ChangeRefused", "True", "FieldsFixed", report.message, generation)
+        return Condition("ChangeRefused", "True", "FieldsFixed", str(report.full_message), generation)
     return Condition("ChangeRefused", "False", "NothingRefused", "", generation)
 
 
@@ -87,3 +98,36 @@ def resumed_status(assessment: Assessment, status: Raw, ended: datetime) -> Raw:
 def _carry_suspended(assessment: Assessment, message: str, ended: datetime) -> dict[str, Any]:
     condition = _build_suspended(message, assessment.parent.metadata.generation)
     return with_transition_time(condition, assessment.previous.conditions.get("Suspended"), format_time(ended))
+
+
+def with_remembered(assessment: Assessment, report: PassReport, status: Raw, ended: datetime) -> Raw:
+    """Adds the conditions that `read.remembered` reads. Every status passes through here, whatever it reports."""
+    facts, previous = _facts_after(assessment, report, status), assessment.previous
+    conditions = []
+    if facts.blocked:
+        reason = CONSENT_REQUIRED if facts.needs_consent else "Blocked"
+        conditions.append(Condition(BLOCKED, "True", reason, "The deletion has been blocked, and has not continued"))
+    elif BLOCKED in previous.conditions or (assessment.parent.metadata.deleting and report.unchanged_status is None):
+        conditions.append(Condition(BLOCKED, "False", "NotBlocked", ""))
+    if facts.awaits_source:
+        conditions.append(Condition(WAITING_FOR_SOURCE, "True", "DeletedTogether", "It was deleted with its source"))
+    if facts.may_have_run and assessment.kind.invocation:
+        conditions.append(Condition(MAY_HAVE_RUN, "True", "OutcomeUnknown", "A request may have reached the cloud"))
+    others = [item for item in status.get("conditions", ()) if item.get("type") not in _REMEMBERED]
+    own = [with_transition_time(item, previous.conditions.get(item.type), format_time(ended)) for item in conditions]
+    return {**status, "conditions": others + own} if others or own else status
+
+
+def _facts_after(assessment: Assessment, report: PassReport, status: Raw) -> Remembered:
+    """Adds what this pass has found. Only a pass in which no guard objects ends the facts of a deletion."""
+    before, objections = assessment.previous.remembered, assessment.all_objections
+    may_have_run = before.may_have_run or report.ready_reason in UNKNOWN_OUTCOME_REASONS
+    may_have_run = may_have_run and not status.get("resourceID")
+    if not assessment.parent.metadata.deleting or (assessment.deletion_facts is not None and not objections):
+        return Remembered(may_have_run=may_have_run)
+    return Remembered(
+        blocked=before.blocked or any(item.effect is ObjectionEffect.BLOCK for item in objections),
+        needs_consent=before.needs_consent or any(item.needs_consent for item in objections),
+        awaits_source=before.awaits_source or any(item.reason == WAITING_FOR_SOURCE for item in objections),
+        may_have_run=may_have_run,
+    )

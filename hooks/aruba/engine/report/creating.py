@@ -1,6 +1,5 @@
 """Reports on a resource that should exist but is not ready yet."""
 
-import re
 from datetime import datetime
 from math import ceil
 
@@ -9,13 +8,19 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.overwrite_consent import NO_RECORD
-from hooks.aruba.engine.read.references import WAITING_UNTIL
-from hooks.aruba.engine.report.messages import RESTORE_ADVICE, move_advice, objects_in_message, source_noun
-from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, next_poll, previous_message
-from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, RESOURCE_NAME, is_copy
+from hooks.aruba.engine.observe.shared_advice import (
+    advise_take_over,
+    with_other_name,
+)
+from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
+from hooks.aruba.engine.report.messages import source_noun
+from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, next_poll
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import RESOURCE_ID, is_copy
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import NO_STATE, States
+from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.reconcile import requeue
 from hooks.common.times import format_time, parse_time
 from hooks.common.webhook_api.replies import RetryLater
@@ -26,26 +31,17 @@ LOOKUP_NOTICE = "The operator looks for the resource. If there is none, it"
 
 def report_waiting_for_references(assessment: Assessment) -> PassReport:
     reason = "DependencyFailed" if assessment.references.failed else "WaitingForReferences"
-    text = assessment.references.describe_wait(assessment.references.waits)
+    since = parse_time(assessment.previous.condition(Phase.PENDING).get("lastTransitionTime"))
+    recent = since is not None and assessment.now - since < MESSAGE_HOLD_TIME and not assessment.edited
+    reported = assessment.previous.message.objects if recent else ()
+    message = assessment.references.describe_wait(assessment.references.waits, reported)
     field = assessment.kind.source
     source = next(iter(assessment.references.for_field(field.name)), None) if field else None
     if source is not None and source.deleting:
-        text = (
-            f"No copy is created, because {source} is being deleted. To keep the {source_noun(assessment)}, leave its "
-            f"protection on, and run: kubectl aruba undelete {source.kind.names.singular} {source.name} -n "
-            f"{source.namespace}"
-        )
-    since = parse_time(assessment.previous.condition(Phase.PENDING).get("lastTransitionTime"))
-    recent = since is not None and assessment.now - since < MESSAGE_HOLD_TIME
-    if recent and _covers_same_wait(previous_message(assessment), text):
-        text = previous_message(assessment)
-    return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, text, reason)
-
-
-def _covers_same_wait(earlier: str, text: str) -> bool:
-    """Whether both messages only wait for objects to become Active, and the earlier one names all of them."""
-    both_wait = earlier.startswith(WAITING_UNTIL) and text.startswith(WAITING_UNTIL)
-    return both_wait and objects_in_message(text) <= objects_in_message(earlier)
+        text = f"No copy is created, because {source} is being deleted"
+        text += f". To keep the {source_noun(assessment)}, leave its protection on"
+        message = Message(text, (remedies.advise_undelete(source.subject),), (source.object_name,))
+    return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", reason).with_message(message)
 
 
 def report_intent(assessment: Assessment, outcome: Outcome) -> PassReport:
@@ -94,9 +90,9 @@ def report_outcome_unknown(assessment: Assessment) -> PassReport | RetryLater:
 
 def previous_create_error(assessment: Assessment) -> str:
     """Returns why the result of the last create request is unknown, as the status has it; empty if it does not."""
-    before, *rest = re.split(rf"\. (?:{LOOKUP_NOTICE}|{NO_RECORD})", str(assessment.previous.raw.get("message") or ""))
-    _, prefix, cause = before.partition(CREATE_FAILED)
-    return f"{prefix}{cause}" if rest and prefix else ""
+    was_unknown = assessment.previous.condition("Ready").get("reason") in (*UNKNOWN_OUTCOME_REASONS, "Timeout")
+    error = assessment.previous.text_of("lastError")
+    return f"{CREATE_FAILED}{error}" if error and was_unknown else ""
 
 
 def describe_retry(assessment: Assessment, sent_at: datetime) -> str:
@@ -127,9 +123,11 @@ def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | Ret
         )
         return PassReport(phase, Reason.SYNCHRONIZED, text, "NameTaken", requeue_after=2.0)
     if isinstance(outcome, Done) and outcome.rival:
-        advice = _rival_advice(assessment, outcome)
-        text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed. {advice}"
-        return PassReport(Phase.FAILED, Reason.INTENTION_FAILED, text, "AlreadyExists", stalled=True, error=text)
+        text = f"The resource {live.id} belongs to {outcome.rival}, so nothing was changed"
+        report = PassReport(Phase.FAILED, Reason.INTENTION_FAILED, text, "AlreadyExists", stalled=True, error=text)
+        return report.with_message(
+            with_other_name(assessment, Message(text, _advise_on_rival(assessment, outcome, live)))
+        )
     if assessment.move.continues_replacement:
         return report_intent(assessment, outcome)
     text = f"Adopted {live.id}; comparing it with the spec"
@@ -137,19 +135,13 @@ def report_adopted(assessment: Assessment, outcome: Outcome) -> PassReport | Ret
     return PassReport(phase, reason, text, "Adopted", requeue_after=0.05, restart_clock=True)
 
 
-def _rival_advice(assessment: Assessment, outcome: Done) -> str:
-    """Returns advice about a rival, with the option that keeps the resource first."""
-    if outcome.rival_unknown and is_copy(assessment.parent.metadata):
-        return f"{RESTORE_ADVICE}. To create a new, empty resource instead, remove the annotation {RESOURCE_ID}"
-    if outcome.rival_unknown:
-        return f"If nobody manages it any more, set the annotation {ADOPTION_POLICY}: always"
-    prefix = f"{move_advice(assessment, outcome.rival)}To create a new, empty resource instead,"
-    if not assessment.annotated_id:
-        return f"{prefix} set the annotation {RESOURCE_NAME} to another name, or {ADOPTION_POLICY}: never"
-    advice = f"{prefix} remove the annotation {RESOURCE_ID} from one of the two objects"
-    if assessment.policies.adoption in ("if-unowned", "always"):  # it would be found by its name again
-        advice += f", and set another {RESOURCE_NAME} on that object"
-    return advice
+def _advise_on_rival(assessment: Assessment, outcome: Done, live: Live) -> tuple[Advice, ...]:
+    """Returns how the object can get the resource after all."""
+    if isinstance(outcome.rival, ObjectName):
+        return (advise_take_over(assessment.subject, outcome.rival),)
+    if is_copy(assessment.parent.metadata):  # its own adoption policy was copied too, and is ignored
+        return (remedies.RESTORE_NAMESPACE.advise(assessment.namespace_subject),)
+    return (remedies.ADOPT_ABANDONED.advise(assessment.subject, id=live.id),)
 
 
 def report_not_ready(assessment: Assessment) -> PassReport:

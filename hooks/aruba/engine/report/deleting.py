@@ -3,41 +3,42 @@
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.deletion_guards import BLOCKED, DELAYED, ObjectionEffect
+from hooks.aruba.engine.decide.deletion_guards import DELAYED, ObjectionEffect
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deleted_together import awaited_owner
 from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, WAITING_FOR_SOURCE, DependentState
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, DependentState
 from hooks.aruba.engine.observe.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.remembered import BLOCKED, WAITING_FOR_SOURCE
 from hooks.aruba.engine.read.status import History
-from hooks.aruba.engine.report.errors import describe_ambiguity, describe_lookup_failure, report_kubernetes_refusal
-from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, objects_in_message
+from hooks.aruba.engine.report.conflicts import describe_ambiguity
+from hooks.aruba.engine.report.errors import describe_lookup_failure, report_kubernetes_refusal
+from hooks.aruba.engine.report.messages import ORPHANED_PREFIX
 from hooks.aruba.engine.report.progress import (
     MESSAGE_HOLD_TIME,
     PassReport,
     next_poll,
-    previous_message,
     report_unchanged,
     retry_cloud,
     status_retry_delay,
 )
-from hooks.aruba.model.annotations import DELETE_POLICY
+from hooks.aruba.model import remedies
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
+from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import retry_kubernetes
-from hooks.common.text import list_first, one_line
+from hooks.common.text import MAX_LISTED, list_first
 from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import RetryLater
 
-ORPHAN_ADVICE = f". To remove the object and keep the resource, set the annotation {DELETE_POLICY}: orphan"
-"""The advice if the cloud is unreachable: orphaning needs neither credentials nor a response."""
 UNREACHABLE_CAUSES = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.NOT_VISIBLE})
+"""The failures for which orphaning helps, because it needs neither credentials nor a response."""
 DELETING_MESSAGE = "Waiting until the cloud has deleted the resource"
 ONE_USER_ADVICE = "it first, or remove the reference from its spec"
 COPIES_ADVICE = "these first, if you no longer need their data"
@@ -69,6 +70,11 @@ def report_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> Pas
     return _report_children(assessment) if step is Step.DELETE_CHILDREN else _report_waiting(assessment)
 
 
+def _or_keep(assessment: Assessment, report: PassReport) -> PassReport:
+    """Adds the way out of every deletion, after other advice that keeps the data."""
+    return report._replace(advice=(*report.advice, remedies.KEEP_RESOURCE.advise(assessment.subject)))
+
+
 def _report_children(assessment: Assessment) -> PassReport:
     children = assessment.dependents.children
     return _report_blocked(assessment, "Waiting until these are deleted: ", children, "ChildrenExist")
@@ -91,8 +97,8 @@ def _report_leftovers(assessment: Assessment, outcome: Outcome) -> PassReport:
     names = list_first([str(item) for item in assessment.deletion_facts.leftovers.removable])
     text = f"Waiting until the cloud has also deleted what it made for the resource: {names}"
     if isinstance(outcome, Failure):
-        advice = f"To remove the object and leave the rest, set the annotation {DELETE_POLICY}: orphan"
-        text = f"The resource is gone, but what the cloud made for it may be left: {outcome.text}. {advice}"
+        text = f"The resource is gone, but what the cloud made for it may be left: {outcome.text}"
+        return _or_keep(assessment, _report(assessment, Reason.SYNCHRONIZING, text, "Deleting"))
     return _report(assessment, Reason.SYNCHRONIZING, text, "Deleting")
 
 
@@ -115,20 +121,22 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
     if assessment.objections and (live is None or assessment.objections[0].effect <= ObjectionEffect.BLOCK):
         return _report_objections(assessment)
     if live is not None:
-        text = f"The deletion is blocked. {describe_ambiguity(assessment, live)}{ORPHAN_ADVICE}"
+        text = f"The deletion is blocked. {describe_ambiguity(assessment, live).cause}"
         ambiguous = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Ambiguous", after=requeue.MAX_WAIT)
-        return ambiguous._replace(stalled=True)
+        ids = assessment.observation.candidates[:MAX_LISTED] or (live.id,)
+        advice = tuple(remedies.DELETE_AMBIGUOUS.advise(assessment.subject, id=item) for item in ids)
+        return _or_keep(assessment, ambiguous._replace(stalled=True, advice=advice))
     if assessment.situation.dependents is DependentState.IN_USE:
         users = assessment.dependents.outside_users or assessment.dependents.users
         report = _report_blocked(assessment, "Still used by ", users, "InUse")
         if all(user.deleting for user in users):
             return report
-        advice = "them first, or remove the references from their specs" if len(users) > 1 else ONE_USER_ADVICE
+        step = "them first, or remove the references from their specs" if len(users) > 1 else ONE_USER_ADVICE
         if all(user.kind.source is not None for user in users):
-            advice = COPIES_ADVICE
+            step = COPIES_ADVICE
         elif all(user.kind.source or user.kind.invocation for user in users):
-            advice = RESTORES_ADVICE
-        return report._replace(message=f"{report.message}. Delete {advice}")
+            step = RESTORES_ADVICE
+        return report._replace(message=f"{report.message}. Delete {step}")
     if assessment.observation.failure is not None:
         return _report_unreachable(assessment, assessment.observation.failure)
     return _report_waiting_for_cloud(assessment)
@@ -164,9 +172,9 @@ def _report_cloud_failure(assessment: Assessment) -> PassReport:
     elapsed = (assessment.now - requested_at).total_seconds()
     backoff = requeue.backoff(elapsed, assessment.parent.metadata.uid, MAX_RESEND_BACKOFF)
     wait = max(requeue.CHANGE_VISIBLE_AFTER, backoff)
-    text = f"{_describe_cloud_failure(assessment)}. Repair the resource in the cloud{ORPHAN_ADVICE}"
+    text = f"{_describe_cloud_failure(assessment)}. Repair the resource in the cloud"
     report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "CloudFailed", after=requeue.MAX_WAIT)
-    return report._replace(stalled=True, backoff=wait, show_retry_time=True)
+    return _or_keep(assessment, report._replace(stalled=True, backoff=wait, show_retry_time=True))
 
 
 def _report_accepted(assessment: Assessment) -> PassReport:
@@ -175,9 +183,9 @@ def _report_accepted(assessment: Assessment) -> PassReport:
     if not _has_started(assessment) or assessment.previous.condition("Ready").get("reason") != "CloudFailed":
         return _report(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting", restart=True, after=after)
     cause = _describe_cloud_failure(assessment)
-    text = f"{cause}. The operator sent the deletion again. Repair the resource in the cloud{ORPHAN_ADVICE}"
+    text = f"{cause}. The operator sent the deletion again. Repair the resource in the cloud"
     report = _report(assessment, Reason.SYNCHRONIZING, text, "CloudFailed", restart=True, after=after)
-    return report._replace(stalled=True)
+    return _or_keep(assessment, report._replace(stalled=True))
 
 
 def _describe_cloud_failure(assessment: Assessment) -> str:
@@ -215,28 +223,28 @@ def _report(
 
 def _report_objections(assessment: Assessment) -> PassReport:
     """Reports why nothing is deleted. Changes of an owner start no pass, so the first requeues are short."""
-    first, causes = assessment.objections[0], "; ".join(objection.text for objection in assessment.objections)
+    first, causes = assessment.objections[0], Message.join(objection.message for objection in assessment.objections)
     if first.effect is ObjectionEffect.ORPHAN:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, f"{ORPHANED_PREFIX}{first.text}", "Deleting", after=0.05)
     if first.effect is ObjectionEffect.DELAY:
         until = max(objection.until or assessment.now for objection in assessment.objections)
-        text = f"The deletion is delayed until {format_time(until)}, because {causes}. No action is needed"
+        text = f"The deletion is delayed until {format_time(until)}, because {causes.cause}. No action is needed"
         delay = (until - assessment.now).total_seconds() + (OWNER_HEAD_START if awaited_owner(assessment) else 0.01)
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=delay)
     if first.effect is ObjectionEffect.WAIT:
         return _report_other_deletion(assessment, causes, first.reason)
-    advice = f"To remove this object and keep the resources, set {DELETE_POLICY}: orphan on it"
-    text = f"The deletion is blocked: {causes}. {advice}"
     # A chain of backups is deleted one by one, so the waits must not grow while it gets shorter.
-    facts = assessment.deletion_facts
-    reported = assessment.previous.text_of("message")
-    progressed = bool(facts and facts.holds) and not reported.startswith(one_line(text).removesuffix("…"))
+    facts, before = assessment.deletion_facts, assessment.previous.raw.get("remainingCopies")
+    remaining = facts.remaining_copies if facts else 0
+    is_new = assessment.previous.condition("Ready").get("reason") != first.reason
+    progressed = bool(remaining) and (is_new or (isinstance(before, int) and remaining < before))
     after = status_retry_delay(assessment)
-    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, restart=progressed, after=after)
-    return report._replace(stalled=True)
+    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, "", first.reason, restart=progressed, after=after)
+    report = report.with_message(causes.with_cause(f"The deletion is blocked: {causes.cause}"))
+    return _or_keep(assessment, report._replace(stalled=True))
 
 
-def _report_other_deletion(assessment: Assessment, text: str, reason: str) -> PassReport:
+def _report_other_deletion(assessment: Assessment, message: Message, reason: str) -> PassReport:
     """Reports that the deletion of an owner, a user or a source must begin first."""
     owner, source = awaited_owner(assessment), assessment.deletion_facts and assessment.deletion_facts.awaited_source
     other = owner.object if owner else source and (source.user or source.source)
@@ -244,16 +252,18 @@ def _report_other_deletion(assessment: Assessment, text: str, reason: str) -> Pa
     undecided = other is not None and other.reason in (DELAYED, "Available")
     if undecided and late < OWNER_PATIENCE:
         return report_unchanged(assessment, after=max(OWNER_HEAD_START, late / 2))
-    return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, reason, after=status_retry_delay(assessment))
+    report = _report(assessment, Reason.SHALL_SYNCHRONIZE, "", reason, after=status_retry_delay(assessment))
+    return report.with_message(message)
 
 
 def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherObject, ...], reason: str) -> PassReport:
     """Reports the objects that block the deletion. The timeout restarts when one of them is gone or makes progress."""
-    text = prefix + list_first([f"{obj} (Failed)" if obj.phase == Phase.FAILED else str(obj) for obj in blockers])
+    names = tuple(other.object_name for other in blockers[: MAX_LISTED + 1])
+    failed = {other.object_name for other in blockers if other.phase == Phase.FAILED}
     recent = _was_recently_reported(assessment, reason)
-    failed = "(Failed)" in previous_message(assessment) or any(other.phase == Phase.FAILED for other in blockers)
-    if recent and reason == "ChildrenExist" and not failed:
-        text = previous_message(assessment) or text
+    if recent and reason == "ChildrenExist" and not (failed or assessment.edited):
+        names = assessment.previous.message.objects or names
+    text = prefix + list_first([f"{name} (Failed)" if name in failed else str(name) for name in names])
     unwatched = any(other.kind.crd_may_be_missing for other in blockers)  # their deletion starts no pass
     return PassReport(
         Phase.DELETING,
@@ -266,6 +276,7 @@ def _report_blocked(assessment: Assessment, prefix: str, blockers: tuple[OtherOb
             and (_has_fewer_blockers(assessment, blockers) or _have_blockers_progressed(assessment, blockers))
         ),
         requeue_after=status_retry_delay(assessment) if unwatched else requeue.MAX_WAIT,
+        objects=names,
     )
 
 
@@ -277,9 +288,8 @@ def _was_recently_reported(assessment: Assessment, ready_reason: str) -> bool:
 
 
 def _has_fewer_blockers(assessment: Assessment, blockers: tuple[OtherObject, ...]) -> bool:
-    """Whether the previous message named an object that is gone."""
-    before = objects_in_message(str(assessment.previous.raw.get("message") or ""))
-    return bool(before - set(map(str, blockers)))
+    """Whether one of the objects that the status names is gone."""
+    return bool(set(assessment.previous.message.objects) - {other.object_name for other in blockers})
 
 
 def _have_blockers_progressed(assessment: Assessment, blockers: tuple[OtherObject, ...]) -> bool:
@@ -296,11 +306,10 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
     rule = failures.rule_for(failure, deleting=True)
     began = assessment.previous.phase_start if _has_started(assessment) else None
     wait, refused_since = failures.plan_retry(assessment, failure, rule, began)
-    return PassReport(
+    report = PassReport(
         Phase.DELETING,
         Reason.SYNCHRONIZING if failure.sent else Reason.SHALL_SYNCHRONIZE,
-        rule.append_advice(f"Delete failed: {failure.text}")
-        + (ORPHAN_ADVICE if failure.cause in UNREACHABLE_CAUSES else ""),
+        rule.append_advice(f"Delete failed: {failure.text}"),
         rule.reason,
         stalled=rule.stalled,
         failure=failure,
@@ -309,7 +318,9 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
         backoff=wait,
         refused_since=refused_since,
         show_retry_time=True,
+        advice=failure.remedies,
     )
+    return _or_keep(assessment, report) if failure.cause in UNREACHABLE_CAUSES else report
 
 
 def _report_unreachable(assessment: Assessment, failure: Failure) -> PassReport:
@@ -318,9 +329,10 @@ def _report_unreachable(assessment: Assessment, failure: Failure) -> PassReport:
     return PassReport(
         Phase.DELETING,
         Reason.SYNCHRONIZING if accepted else Reason.SHALL_SYNCHRONIZE,
-        f"{describe_lookup_failure(assessment, failure, rule)}{ORPHAN_ADVICE}",
+        describe_lookup_failure(assessment, failure, rule),
         rule.reason,
         failure=failure,
         restart_clock=not _has_started(assessment),
         requeue_after=min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL),
+        advice=(remedies.KEEP_RESOURCE.advise(assessment.subject),),
     )

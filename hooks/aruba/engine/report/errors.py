@@ -9,39 +9,30 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT_STATES
 from hooks.aruba.engine.observe.adoption import NOT_RESTORED
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.overwrite_consent import MAY_HAVE_RUN, NO_CONSENT, may_have_run_violation
-from hooks.aruba.engine.observe.ownership import has_other_source, missing_evidence
+from hooks.aruba.engine.observe.overwrite_consent import NO_CONSENT, may_have_run_violation
 from hooks.aruba.engine.observe.predecessor import CANNOT_MOVE
 from hooks.aruba.engine.observe.values import desired_values, spec_digest
+from hooks.aruba.engine.read.remembered import MAY_HAVE_RUN
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message
+from hooks.aruba.engine.report.conflicts import report_not_ours
 from hooks.aruba.engine.report.creating import CREATE_FAILED, describe_retry, previous_create_error, report_not_ready
 from hooks.aruba.engine.report.messages import (
     EXPIRED_NOTE,
-    RESTORE_ADVICE,
     format_value,
-    move_advice,
     seen_at_suffix,
-    source_noun,
 )
 from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
-from hooks.aruba.model import published
+from hooks.aruba.model import published, remedies
 from hooks.aruba.model.annotations import (
-    ADOPTION_POLICY,
-    DELETE_POLICY,
-    ON_EXTERNAL_DELETE,
-    RESOURCE_ID,
-    RESOURCE_NAME,
     CreateMark,
-    is_copy,
-    is_owner_tag,
 )
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
-from hooks.common.text import MAX_LISTED, capitalize
+from hooks.common.text import capitalize
 from hooks.common.webhook_api.replies import RetryLater
 
 _NON_SPEC_REASONS = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN, CANNOT_MOVE, NOT_RESTORED)
@@ -61,7 +52,8 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
     wait, refused_since = failures.plan_retry(assessment, failure, rule, began)
     creating = not assessment.previous.resource_id
     if creating and failure.cause is Cause.SEMANTIC and _TAGS_ERROR.search(failure.text):
-        rule = rule._replace(advice=_tag_advice(assessment))
+        failure = _explain_tags(assessment, failure)
+        rule = rule._replace(advice=failure.advice)
     if advice := advice or _assumption_advice(assessment, failure):
         rule = rule._replace(advice=advice)
     text = rule.append_advice(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
@@ -78,6 +70,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
             backoff=wait,
             refused_since=refused_since,
             show_retry_time=True,
+            advice=failure.remedies,
         )
     if unknown:
         text = f"{CREATE_FAILED}{failure.text}. {describe_retry(assessment, assessment.now)}"
@@ -93,6 +86,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
         backoff=None if unknown else wait,
         refused_since=refused_since,
         show_retry_time=True,
+        advice=failure.remedies,
     )
 
 
@@ -126,14 +120,13 @@ def _assumption_advice(assessment: Assessment, failure: Failure) -> str:
     return f"The cloud does not show spec.{name}, so the operator assumes {format_value(live.known[name])}: {advice}"
 
 
-def _tag_advice(assessment: Assessment) -> str:
+def _explain_tags(assessment: Assessment, failure: Failure) -> Failure:
     """Explains a refusal of tags: the request has one that the spec does not show."""
     if assessment.parent.spec.get("tags"):
-        return "Correct the spec: the operator adds its owner tag to spec.tags, which counts towards the cloud's limit"
-    return (
-        "The only tag is the owner tag, which the operator requires: create the resource in the cloud, and adopt it "
-        f"with a new object that has the annotation {RESOURCE_ID}"
-    )
+        text = "Correct the spec: the operator adds its owner tag to spec.tags, which counts towards the cloud's limit"
+        return failure._replace(advice=text)
+    text = "The only tag is the owner tag, which the operator requires"
+    return failure._replace(advice=text, remedies=(remedies.ADOPT_UNTAGGED.advise(),))
 
 
 def report_unreachable(assessment: Assessment, failure: Failure) -> PassReport | RetryLater:
@@ -217,18 +210,19 @@ def report_blocked(assessment: Assessment) -> PassReport:
     if violations := assessment.all_violations:
         return _report_invalid(assessment, validation_message(violations), violations[0].reason)
     if assessment.diff.wrong_parents:
-        error = validation_message(assessment.diff.wrong_parents)
+        error = validation_message(assessment.diff.wrong_parents).cause
         text = f"{error}. Nothing was sent to the cloud. Check the resource there, and the references in the spec"
         return PassReport(Phase.FAILED, Reason.POST_FAILED, text, "PostValidationFailed", stalled=True, error=error)
     if (obstacle := assessment.observation.violation) is not None and obstacle.reason in _NON_SPEC_REASONS:
         wait, text = requeue.MAX_WAIT, ". ".join(filter(None, (previous_create_error(assessment), obstacle.text)))
-        return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, obstacle.reason, stalled=True, requeue_after=wait)
+        report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, obstacle.reason, stalled=True, requeue_after=wait)
+        return report._replace(advice=obstacle.advice)
     if assessment.observation.violation is not None:
         violation = assessment.observation.violation
         return _report_invalid(assessment, validation_message((violation,)), violation.reason)
     conflict = assessment.situation.resource in (ResourceState.AMBIGUOUS, ResourceState.NOT_OURS)
     if conflict and assessment.observation.live is not None:
-        return _report_not_ours(assessment, assessment.observation.live)
+        return report_not_ours(assessment, assessment.observation.live)
     if assessment.situation.history is History.INVALID:
         if assessment.create_mark is CreateMark.RECENT:  # the refused request may have created something
             return report_unchanged(assessment, requeue.POLL_INTERVAL)
@@ -257,20 +251,23 @@ def _report_lost(assessment: Assessment) -> PassReport:
         else ("it would contain the current data instead of the original data")
     )
     cause = "it may still appear" if never_seen else loss
-    scope = " on this object" if assessment.kind.precious else ""
     text = (
         f"The resource {assessment.previous.resource_id} {event}. The operator does not create a new one, because "
-        f"{cause}: set the annotation {ON_EXTERNAL_DELETE}: recreate{scope}, or delete the object"
+        f"{cause}. If you no longer need it, delete the object"
     )
-    delay = requeue.MAX_WAIT
-    return PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, "ExternallyDeleted", stalled=True, requeue_after=delay)
+    report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, "ExternallyDeleted", stalled=True)
+    return report._replace(requeue_after=requeue.MAX_WAIT, advice=(remedies.RECREATE.advise(assessment.subject),))
 
 
-def _report_invalid(assessment: Assessment, error: str, reason: str = "IntentionValidationFailed") -> PassReport:
+def _report_invalid(assessment: Assessment, message: Message, reason: str) -> PassReport:
     """Reports an invalid spec. Only an object without a resource fails, so that users can still refer to the others."""
-    resource = assessment.situation.resource
-    if resource is ResourceState.FAILED:
+    if assessment.situation.resource is ResourceState.FAILED:
         return report_not_ready(assessment)
+    return _report_invalid_cause(assessment, message.cause, reason)._replace(advice=message.advice)
+
+
+def _report_invalid_cause(assessment: Assessment, error: str, reason: str) -> PassReport:
+    resource = assessment.situation.resource
     text = f"{error}. The cloud resource was not changed"
     if resource in PRESENT_STATES and resource is not ResourceState.READY:
         return report_not_ready(assessment)._replace(message=text, ready_reason=reason, ready="False", stalled=True)
@@ -288,77 +285,3 @@ def _phase_without_resource(assessment: Assessment) -> Phase:
     unknown = assessment.situation.resource in (ResourceState.NOT_CHECKED, ResourceState.UNREACHABLE)
     may_exist = assessment.previous.resource_id and (unknown or assessment.history is History.CREATED)
     return Phase(assessment.previous.phase) if may_exist and assessment.previous.phase in set(Phase) else Phase.FAILED
-
-
-def _report_not_ours(assessment: Assessment, live: Live) -> PassReport:
-    """Reports that the resource belongs to another object, or that its ownership is ambiguous."""
-    ambiguous = assessment.situation.resource is ResourceState.AMBIGUOUS
-    if ambiguous:
-        advice = "delete this object" if assessment.kind.collection.by_name else "rename it in the cloud"
-        if assessment.kind.collection.cloud_names:
-            advice = f"set {DELETE_POLICY}: orphan and create this object again"
-        text = f"{describe_ambiguity(assessment, live)}. If not, {advice}"
-    elif assessment.previous.resource_id:
-        owner = assessment.conflict_owner
-        ownership = f"belongs to {owner}" if owner else "has the tag of another object"
-        advice = "Delete this object; the resource is kept"
-        text = f"The recorded resource {live.id} {ownership}, so the operator does not change it. {advice}"
-    else:
-        text = _describe_name_conflict(assessment, live)
-    reason = "Ambiguous" if ambiguous else "AlreadyExists"
-    return PassReport(Phase.FAILED, Reason.INTENTION_FAILED, text, reason, stalled=True, error=text)
-
-
-def describe_ambiguity(assessment: Assessment, live: Live) -> str:
-    """Describes the resources that may be this object's, and the annotation that says which one is."""
-    ids = assessment.observation.candidates
-    if len(ids) > 1:
-        summary = f"Several cloud resources may belong to this object: {', '.join(ids[:MAX_LISTED])}"
-        choice = f"If one of them belongs to it, set the annotation {RESOURCE_ID} to that ID"
-        return f"{summary}. The operator neither uses nor deletes them. {choice}"
-    tagged = assessment.owner_tag in live.tags
-    cause = "has this object's tag, but may be a copy" if tagged else "has no owner tag"
-    if not (tagged or live.tags) and (missing := missing_evidence(assessment, live)):
-        cause += f" (the cloud does not show {', '.join(missing)})"
-    if assessment.kind.collection.by_name:
-        recorded = live.id == assessment.previous.resource_id  # the annotations that prove its creation are lost
-        cause = (
-            "is recorded only in the status"
-            if recorded
-            else ("was not created at the time of this object's create request")
-        )
-    return (
-        f"The resource {live.name!r} with ID {live.id} {cause}, so the operator neither uses nor deletes it. If it "
-        f"belongs to this object, set the annotation {RESOURCE_ID}: {live.id}"
-    )
-
-
-def _describe_name_conflict(assessment: Assessment, live: Live) -> str:
-    """Describes who has the name. Advice that keeps the resource comes first: another name gives an empty resource."""
-    intro = f"{live.name!r} already exists in the cloud with ID {live.id}"
-    rename = f"choose another metadata.name, or set the annotation {RESOURCE_NAME}"
-    rename = f"change spec.{by_name.field}" if (by_name := assessment.kind.collection.by_name) else rename
-    otherwise = f"To create a new, empty resource instead, {rename}"
-    if assessment.conflict_owner:
-        advice = move_advice(assessment, assessment.conflict_owner)
-        return f"{intro} and belongs to {assessment.conflict_owner}. Nothing was changed. {advice}{otherwise}"
-    if has_other_source(assessment, live):
-        return (
-            f"{intro}, but is not known to be a copy of this {source_noun(assessment)}. Nothing was changed. To keep "
-            f"that copy, refer to its {source_noun(assessment)}. For a new copy, {rename}"
-        )
-    if is_copy(assessment.parent.metadata):
-        return (
-            f"{intro}. Nothing was changed. This manifest was copied from another object. {RESTORE_ADVICE}. {otherwise}"
-        )
-    adopt, new = f"set {RESOURCE_ID}: {live.id}", f"To create a new, empty resource instead, {rename}"
-    if any(map(is_owner_tag, live.tags)):
-        return (
-            f"{intro} and has the tag of an object outside this cluster. Nothing was changed. {RESTORE_ADVICE}. To "
-            f"adopt only this resource, {adopt} and {ADOPTION_POLICY}: always. {new}"
-        )
-    if assessment.kind.collection.drops_tags:
-        cause = "and nothing shows who created it, because the cloud returns no tags for this kind"
-        adopt += f", and {DELETE_POLICY}: delete if it is to be deleted with this object"
-        return f"{intro}, {cause}. Nothing was changed. To adopt it, {adopt}. {new}"
-    return f"{intro} and was not created for this object. Nothing was changed. To adopt it, {adopt}. {new}"

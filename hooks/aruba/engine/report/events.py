@@ -8,6 +8,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, describe_change, without_times
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase
@@ -61,12 +62,9 @@ def build_events(step: Step, assessment: Assessment, outcome: Outcome, reply: Re
 
 def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iterator[PassEvent]:
     """Yields Events for what the pass did."""
-    previous = assessment.previous
     keeps = assessment.goal in (Goal.RELEASE, Goal.ORPHAN)
     if step is Step.RELEASE and (keeps or assessment.situation.resource is ResourceState.NOT_OURS):
-        resource = f"the resource {previous.resource_id}" if previous.resource_id else "any resource"
-        fate = "was already being deleted" if previous.delete_accepted else "is kept in the cloud"
-        yield PassEvent(False, "Released", f"Released this object; {resource} {fate}")
+        yield PassEvent(False, "Released", f"Released this object; {describe_release(assessment.previous)}")
     if not isinstance(outcome, Done):
         return
     if step is Step.CREATE:
@@ -84,6 +82,12 @@ def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iter
             yield PassEvent(False, "Changing", f"Sent the request to {action}")
     else:
         yield from _deletion_events(step, assessment, outcome)
+
+
+def describe_release(previous: PreviousStatus) -> str:
+    """Says what becomes of the resource of an object that is released."""
+    resource = f"the resource {previous.resource_id}" if previous.resource_id else "any resource"
+    return f"{resource} {'was already being deleted' if previous.delete_accepted else 'is kept in the cloud'}"
 
 
 def _adoption_event(assessment: Assessment, resource_id: str) -> PassEvent:

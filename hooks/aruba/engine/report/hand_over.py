@@ -3,10 +3,11 @@
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport, status_retry_delay
-from hooks.aruba.model.annotations import HANDED_OVER
+from hooks.aruba.model import remedies
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.schema import CommonStatus
+from hooks.common.advice import Advice
 from hooks.common.kube_types.objects import Raw
 
 _RESOURCE_FIELDS = ("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces")
@@ -17,14 +18,14 @@ def report_moved(assessment: Assessment) -> PassReport:
     """Reports that the object has handed its resource over."""
     successor, deleting = assessment.move.successor, assessment.parent.metadata.deleting
     resource = assessment.previous.resource_id or assessment.as_object.movable_id or "of this object"
-    advice = "No action is needed" if deleting else "Delete this object; nothing is deleted in the cloud"
+    advice: tuple[Advice, ...] = (
+        () if deleting else (remedies.advise_removal(assessment.subject, "To remove this object"),)
+    )
     if successor is None:
-        text = (
-            f"The resource {resource} was handed over to an object that no longer manages it. To manage it from here "
-            f"again, remove the annotation {HANDED_OVER}. Or delete this object; nothing is deleted in the cloud"
-        )
+        text = f"The resource {resource} was handed over to an object that no longer manages it"
+        advice = advice and (remedies.TAKE_BACK.advise(assessment.subject), *advice)
     else:
-        text = f"{successor} {'has taken' if successor.id else 'is taking'} over the resource {resource}. {advice}"
+        text = f"{successor} {'has taken' if successor.id else 'is taking'} over the resource {resource}"
     under_way = deleting or (successor is not None and successor.phase != Phase.ACTIVE)
     phase = Phase.DELETING if deleting else current_phase(assessment)
     return PassReport(
@@ -34,6 +35,7 @@ def report_moved(assessment: Assessment) -> PassReport:
         MOVED,
         restart_clock=deleting and assessment.previous.phase != Phase.DELETING,
         requeue_after=status_retry_delay(assessment) if under_way else None,
+        advice=advice,
     )
 
 

@@ -2,30 +2,22 @@
 
 import re
 from collections.abc import Iterator
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.diff import PendingChange, compared_values
-from hooks.aruba.engine.observe.values import value_pairs
-from hooks.aruba.model.annotations import ADOPTION_POLICY, MOVED_FROM
+from hooks.aruba.engine.observe.values import digest, value_pairs
 from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.live import Live
 from hooks.common.text import one_line
-from hooks.common.times import format_time, parse_time
+from hooks.common.times import format_time
 
-FAILURE_MESSAGE_TTL = timedelta(minutes=2)
-"""How long the message of a failed lookup is kept although the response differs. Each new status starts a pass."""
 EXPIRED_NOTE = (
     "its scheduled time has passed, so it no longer runs: set a later time in the spec, or delete this object"
 )
-SETS_SECRET = "set the current value of spec."  # noqa: S105 - the start of a message
 ORPHANED_PREFIX = "The resource is kept in the cloud, because "
-RESTORE_ADVICE = (
-    f"If that object no longer exists, for example after the loss of a cluster, set {ADOPTION_POLICY}: restore on the "
-    "Namespace until all objects are Ready"
-)
-_SEEN_AT = re.compile(r" \(seen at (\S+Z)\)")
+_SEEN_AT = re.compile(r" \(seen at \S+Z\)")
 _TIME = re.compile(r" at \d{4}-\d\d-\d\dT[\d:.]+Z")
 _VOLATILE = re.compile(r"\S*\d\S*")
 """Trace IDs, times, durations, ports and counts."""
@@ -36,13 +28,9 @@ def seen_at_suffix(now: datetime) -> str:
     return f" (seen at {format_time(now)})"
 
 
-def is_same_failure(text: str, before: str, now: datetime) -> bool:
-    """Whether to keep the message of a failed lookup: the cause is the same, or the message is too new to change."""
-    if _VOLATILE.sub("", text) == _VOLATILE.sub("", before):
-        return True
-    match = _SEEN_AT.search(before)
-    since = parse_time(match[1]) if match is not None else None
-    return since is not None and now - since < FAILURE_MESSAGE_TTL
+def failure_digest(text: str) -> str:
+    """Returns a digest that is the same for all failures with one cause."""
+    return digest(_VOLATILE.sub("", text))[:12]
 
 
 def without_times(text: str) -> str:
@@ -63,13 +51,15 @@ def describe_change(assessment: Assessment, change: PendingChange, live: Live) -
         return " and ".join(_describe_attachments(assessment, change))
     rotations = [pending.change for pending in assessment.diff.changes if isinstance(pending.change, Rotate)]
     if isinstance(change.change, Rotate):
-        return f"{SETS_SECRET}{change.change.field}"
+        return f"set the current value of spec.{change.change.field}"
     desired, actual = compared_values(assessment, live)
     fields = assessment.kind.by_name
     pairs = (pair for name in change.fields for pair in value_pairs(fields[name], actual[name], desired[name]))
     sent = (pair for pair in pairs if pair[0] not in change.postponed)
     values = (f"spec.{name} {format_value(old)} → {format_value(new)}" for name, old, new in sent)
-    suffix = "".join(f" and {SETS_SECRET}{rotation.field}" for rotation in rotations if not rotation.name)
+    suffix = "".join(
+        f" and set the current value of spec.{rotation.field}" for rotation in rotations if not rotation.name
+    )
     return f"change {', '.join(values)}{suffix}"
 
 
@@ -82,18 +72,6 @@ def _describe_attachments(assessment: Assessment, change: PendingChange) -> Iter
             yield f"{verb} {', '.join(sorted(names.get(item, kind + item) for item in ids))}"
 
 
-def objects_in_message(message: str) -> set[str]:
-    """Returns the objects that a message names, such as `VPC default/net`."""
-    return set(re.findall(r"[A-Z]\w+ [a-z0-9.-]+/[a-z0-9.-]*[a-z0-9]", message))
-
-
 def source_noun(assessment: Assessment) -> str:
     """Returns what a copy is made of: `volumeReference` -> `volume`."""
     return assessment.kind.source.stem if assessment.kind.source else ""
-
-
-def move_advice(assessment: Assessment, owner: str) -> str:
-    """Returns the sentence on how to take over the resource of another object; empty if that object is unknown."""
-    names = (text.partition(" ")[2] for text in objects_in_message(owner))
-    old = next((name.removeprefix(f"{assessment.parent.metadata.namespace}/") for name in names), "")
-    return f"If this is the new name of that object, set the annotation {MOVED_FROM}: {old}. " if old else ""

@@ -2,13 +2,14 @@
 
 from datetime import datetime, timedelta
 from math import ceil
-from typing import NamedTuple
+from typing import NamedTuple, Self
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.freshness import poll_times
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, classify_state
+from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import seconds_in_phase
@@ -25,7 +26,7 @@ class PassReport(NamedTuple):
     phase: Phase
     reason: Reason
     message: str
-    """The text of `status.message`."""
+    """The text of `status.message`, without the advice."""
     ready_reason: str
     ready: str = "False"
     stalled: bool = False
@@ -45,6 +46,16 @@ class PassReport(NamedTuple):
     """Whether to append the time of the retry to the message."""
     unchanged_status: Raw | None = None
     """The status to return as it is, because nothing new is known."""
+    advice: tuple[Advice, ...] = ()
+    objects: tuple[ObjectName, ...] = ()
+    """The objects that it waits for."""
+
+    @property
+    def full_message(self) -> Message:
+        return Message(self.message, self.advice, self.objects)
+
+    def with_message(self, message: Message) -> Self:
+        return self._replace(message=message.cause, advice=message.advice, objects=message.objects)
 
 
 def next_attempt(report: PassReport, ended: datetime) -> str | None:
@@ -84,12 +95,6 @@ def report_unchanged(assessment: Assessment, after: float | None = None) -> Pass
     due = next_poll(assessment) if after is None else after
     status = assessment.previous.raw
     return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", "", requeue_after=due, unchanged_status=status)
-
-
-def previous_message(assessment: Assessment) -> str:
-    """Returns the message in the status, unless it is about an earlier spec or has further clauses."""
-    message = str(assessment.previous.condition("Ready").get("message") or "")
-    return "" if assessment.edited or "; " in message else message
 
 
 def retry_cloud(failure: Failure, default: int) -> RetryLater:

@@ -19,7 +19,7 @@ from hooks.aruba.engine.report.changes import (
     report_updating,
     with_replacement_note,
 )
-from hooks.aruba.engine.report.conditions import resumed_status, suspended_status
+from hooks.aruba.engine.report.conditions import resumed_status, suspended_status, with_remembered
 from hooks.aruba.engine.report.creating import (
     report_adopted,
     report_created,
@@ -44,6 +44,8 @@ from hooks.aruba.engine.report.suspended import report_dry_run, report_suspended
 from hooks.aruba.model.annotations import CreateMark, reconcile_at
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.common.advice import Message
+from hooks.common.advice.message import MAX_MESSAGE_LENGTH
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.requeue import MAX_WAIT, USUAL_FIRST_POLL, retry_kubernetes
@@ -51,7 +53,6 @@ from hooks.common.text import capitalize, one_line
 from hooks.common.times import format_duration
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 
-MAX_MESSAGE_LENGTH = 4096
 SECRET_POLL_INTERVAL = 20.0
 """Seconds between two reads of a password or a connection Secret. Secrets are not watched."""
 METADATA_PATCHED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
@@ -76,8 +77,10 @@ def build_reply(
     result = _apply_timeout(step, assessment, _with_retry_time(with_secret_readiness(result, secret), ended))
     result = _sanitize_messages(_with_invalid_policies(assessment, result))
     status = with_connection_status(_build_status(step, assessment, outcome, result, ended), secret)
+    status = with_remembered(assessment, result, status, ended)
     if assessment.observation.failure is not None:
-        status = keep_failure_message(status, assessment.previous.raw, assessment.now)
+        if result.unchanged_status is None:
+            status = keep_failure_message(status, assessment.previous.raw, assessment.now)
     elif assessment.reconcile_requested and step is not Step.SUSPEND and not assessment.listing_wait:
         secret_version = assessment.secret.fingerprint.version
         handled = {"lastHandledReconcileAt": reconcile_at(assessment.parent.metadata), "seenSecret": secret_version}
@@ -189,7 +192,7 @@ def _with_invalid_policies(assessment: Assessment, report: PassReport) -> PassRe
     """Adds the policies that have an invalid value to the message."""
     if not assessment.policies.invalid:
         return report
-    text = "; ".join(assessment.policies.invalid)
+    text = "; ".join(text for _, text in assessment.policies.invalid)
     return report._replace(message=f"{report.message}; {text}" if report.message else capitalize(text))
 
 
@@ -197,8 +200,7 @@ def _sanitize_messages(report: PassReport) -> PassReport:
     """Reduces messages to one line, because texts of the cloud and of users may have line breaks or escapes."""
     if not (report.message or report.error):
         return report
-    message, error = (one_line(text, MAX_MESSAGE_LENGTH) for text in (report.message, report.error))
-    return report._replace(message=message, error=error)
+    return report.with_message(report.full_message.fitted())._replace(error=one_line(report.error, MAX_MESSAGE_LENGTH))
 
 
 def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> PassReport:
@@ -217,12 +219,12 @@ def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> Pa
     if assessment.now - start <= assessment.timeout:
         return report
     timeout = format_duration(assessment.timeout)
-    detail = report.message or str(assessment.previous.raw.get("message") or "")
+    report = report if report.message else report.with_message(assessment.previous.message)
     was_stalled = assessment.previous.condition("Stalled").get("status") == "True"
     return report._replace(
         phase=Phase.FAILED,
         reason=Reason.FAILED,
-        message=f"{phase} took longer than {timeout} without progress. {detail}".strip(),
+        message=f"{phase} took longer than {timeout} without progress. {report.message}".strip(),
         ready_reason="Timeout",
         ready="False",
         stalled=report.stalled if report.unchanged_status is None else was_stalled,
@@ -237,9 +239,11 @@ def with_secret_readiness(report: PassReport, secret: SecretState | None) -> Pas
     if secret is None or not secret.text or report.ready != "True":
         return report
     if not secret.reason:
-        return report._replace(message=capitalize("; ".join(filter(None, (report.message, secret.text)))))
+        text = capitalize("; ".join(filter(None, (report.message, secret.text))))
+        return report._replace(message=text, advice=(*report.advice, *secret.advice))
     stalled = secret.reason != WAITING
-    return report._replace(message=capitalize(secret.text), ready_reason=secret.reason, ready="False", stalled=stalled)
+    report = report.with_message(Message(capitalize(secret.text), secret.advice))
+    return report._replace(ready_reason=secret.reason, ready="False", stalled=stalled)
 
 
 def with_connection_status(status: Raw, secret: SecretState | None) -> Raw:

@@ -12,6 +12,7 @@ from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unc
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile import requeue
 from hooks.common.webhook_api.replies import RetryLater
@@ -40,7 +41,7 @@ def _report_request(
     step: Step, assessment: Assessment, request: ResizeRequest, outcome: Outcome
 ) -> PassReport | RetryLater:
     if request.obstacles:
-        return _report_blocked(assessment, request, "; ".join(request.obstacles))
+        return _report_blocked(assessment, request, Message.join(request.obstacles))
     if isinstance(outcome, Failure):
         return _report_failure(assessment, request, outcome)
     if step is Step.WAIT:
@@ -69,12 +70,13 @@ def _report_delete_not_shown(assessment: Assessment) -> PassReport:
     return _progress(assessment, text, next_poll(assessment))
 
 
-def _report_blocked(assessment: Assessment, request: ResizeRequest, cause: str) -> PassReport:
+def _report_blocked(assessment: Assessment, request: ResizeRequest, cause: Message) -> PassReport:
     assert assessment.kind.resize is not None
     undo = f"To cancel the resize, set spec.{assessment.kind.resize.field} to {request.current}"
-    text = f"The server is not resized to {request.wanted}: {cause}. {undo}"
+    text = f"The server is not resized to {request.wanted}: {cause.cause}. {undo}"
     phase = Phase.FAILED if assessment.situation.resource is ResourceState.FAILED else Phase.ACTIVE
-    return PassReport(phase, Reason.SYNCHRONIZED, text, RESIZE_BLOCKED, stalled=True, requeue_after=requeue.MAX_WAIT)
+    report = PassReport(phase, Reason.SYNCHRONIZED, "", RESIZE_BLOCKED, stalled=True, requeue_after=requeue.MAX_WAIT)
+    return report.with_message(cause.with_cause(text))
 
 
 def _report_failure(assessment: Assessment, request: ResizeRequest, failure: Failure) -> PassReport | RetryLater:
@@ -85,7 +87,7 @@ def _report_failure(assessment: Assessment, request: ResizeRequest, failure: Fai
     if failure.sent:
         text = f"The resize continues when the result of a request is known: {failure.text}"
         return _progress(assessment, text, requeue.USUAL_FIRST_POLL)
-    report = _report_blocked(assessment, request, failure.text)
+    report = _report_blocked(assessment, request, Message(failure.text, failure.remedies))
     stalled = failure.reason == RESIZE_BLOCKED or failures.rule_for(failure, deleting=False).stalled
     return report._replace(stalled=stalled, backoff=wait, show_retry_time=True, requeue_after=requeue.POLL_INTERVAL)
 
@@ -102,7 +104,7 @@ def with_resize_note(assessment: Assessment, report: PassReport) -> PassReport:
     can_go_back = not assessment.previous.resource_id or assessment.situation.resource is ResourceState.FAILED
     if report.stalled and can_go_back and assessment.parent.spec.get(declared.field) != record.previous:
         note += f". To get it back as it was, set spec.{declared.field} to {record.previous}"
-    return report if note in report.message else report._replace(message=f"{report.message}. {note}")
+    return report._replace(message=f"{report.message}. {note}")
 
 
 def resize_fields(step: Step, assessment: Assessment, outcome: Outcome) -> Raw:

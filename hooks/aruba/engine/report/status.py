@@ -12,16 +12,18 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import CLOUD_CHANGING_STEPS, PRESENT_STATES, Step
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
 from hooks.aruba.engine.observe.owned_items import item_records
+from hooks.aruba.engine.observe.ownership import conflict_record
 from hooks.aruba.engine.observe.rotation import secret_status
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.bindings import next_bindings, redirected_references
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.relatives import is_attached
+from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
 from hooks.aruba.engine.report.conditions import build_conditions
 from hooks.aruba.engine.report.hand_over import inherited_status
-from hooks.aruba.engine.report.messages import is_same_failure
+from hooks.aruba.engine.report.messages import failure_digest
 from hooks.aruba.engine.report.progress import PassReport, has_progressed, next_attempt
 from hooks.aruba.engine.report.resizing import resize_fields
 from hooks.aruba.model.annotations import NOTHING_PENDING
@@ -31,13 +33,16 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.marks import At, Of, Seen, UsedBy
 from hooks.aruba.model.phases import TIMED, Phase, Reason
+from hooks.common.advice.details import details_of
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first, one_line
-from hooks.common.times import format_precise
+from hooks.common.times import format_precise, format_time, parse_time
 
 TICK = timedelta(milliseconds=1)
 """Times in the status are cut to milliseconds."""
+FAILURE_MESSAGE_TTL = timedelta(minutes=2)
+"""How long the message of a failed lookup is kept although the response differs."""
 _CHANGING_PHASES = (Phase.UPDATING, Phase.WAITING, Phase.FAILED)
 
 
@@ -66,24 +71,45 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status.update(resize_fields(step, assessment, outcome))
     status.update(_time_fields(assessment, report, ended, changed=change is not None))
     status["phase"] = str(report.phase)
-    status["message"] = report.message
+    status |= {"message": str(report.full_message), "details": details_of(report.full_message), "readFailure": None}
+    status |= _cause_fields(step, assessment, outcome, report)
     status["observedGeneration"] = assessment.parent.metadata.generation
     status["conditions"] = build_conditions(assessment, report, ended, observed=live is not None)
     return {key: value for key, value in status.items() if value not in (None, [], "")}
 
 
 def keep_failure_message(status: Raw, before: Raw, now: datetime) -> Raw:
-    """Keeps the message of a failed lookup while the cause is the same.
+    """Keeps the message of a failed lookup while the cause is the same, or while the message is new.
 
     Each response has a new trace ID and often another text. If the status changed with it, every pass would start the
     next one.
     """
-    text, earlier = str(status.get("message") or ""), str(before.get("message") or "")
-    if status_outline(before) != status_outline(status) or not is_same_failure(text, earlier, now):
+    cause = failure_digest(str(status.get("message") or ""))
+    time, _, earlier = str(before.get("readFailure") or "").partition(" ")
+    is_new = (since := parse_time(time)) is not None and now - since < FAILURE_MESSAGE_TTL
+    is_same = cause == (earlier or failure_digest(str(before.get("message") or "")))  # an older CRD drops the field
+    status = {**status, "readFailure": f"{format_time(now)} {cause}"}
+    if status_outline(before) != status_outline(status) or not (is_same or is_new):
         return status
     pairs = zip(status["conditions"], before["conditions"], strict=True)
     conditions = [{**new, "message": old.get("message", "")} for new, old in pairs]
-    return {**status, "message": before.get("message", ""), "conditions": conditions}
+    kept = {name: before.get(name) for name in ("message", "details", *(("readFailure",) if earlier else ()))}
+    return {name: value for name, value in {**status, **kept, "conditions": conditions}.items() if value is not None}
+
+
+def _cause_fields(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport) -> Raw:
+    """Returns what later passes and `plan` must know about the reported problem."""
+    previous, live, facts = assessment.previous, assessment.observation.live, assessment.deletion_facts
+    reasons = {report.ready_reason, previous.condition("Ready").get("reason")} - {"Timeout"}
+    error = previous.text_of("lastError") if len(reasons) < 2 or reasons <= set(UNKNOWN_OUTCOME_REASONS) else ""
+    if step in (Step.CREATE, Step.UPDATE):
+        error = one_line(outcome.text) if isinstance(outcome, Failure) else ""
+    owner = outcome.rival if isinstance(outcome, Done) and outcome.rival else assessment.conflict_owner
+    return {
+        "lastError": error,
+        "conflict": conflict_record(live, owner) if live and report.ready_reason == "AlreadyExists" else None,
+        "remainingCopies": (facts and facts.remaining_copies) or None,
+    }
 
 
 def status_outline(status: Raw) -> tuple[Any, ...]:

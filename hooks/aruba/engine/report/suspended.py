@@ -2,13 +2,15 @@
 
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.deletion_guards import advise_resumption
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport
-from hooks.aruba.model.annotations import DELETE_POLICY, INSTALLATION, MODE, SUSPEND
-from hooks.aruba.model.installation import THIS
-from hooks.aruba.model.phases import GROUP, Phase, Reason
+from hooks.aruba.model import remedies
+from hooks.aruba.model.annotations import MODE, SUSPEND
+from hooks.aruba.model.phases import Phase, Reason
+from hooks.common.advice import Advice
 from hooks.common.reconcile import requeue
 from hooks.common.text import MAX_LISTED
 
@@ -21,25 +23,23 @@ def report_suspended(assessment: Assessment) -> PassReport:
     if assessment.goal is Goal.KEEP:
         phase = current_phase(assessment)
         return PassReport(phase, Reason.SYNCHRONIZED, SUSPENDED, "Suspended", requeue_after=requeue.MAX_WAIT)
-    text = f"{SUSPENDED}. The deletion is blocked; {DELETE_POLICY}: orphan removes the object and keeps the resource"
-    return _report_deletion_waits(assessment, text, "Suspended")
+    advice = advise_resumption(assessment.subject, SUSPEND)
+    return _report_deletion_waits(assessment, f"{SUSPENDED}. The deletion is blocked", "Suspended", advice)
 
 
 def report_managed_elsewhere(assessment: Assessment) -> PassReport:
     """Reports that another installation manages the object, such as the cluster that a backup was taken from."""
-    names, meta = assessment.kind.names, assessment.parent.metadata
     other, own = assessment.managed_by.removeprefix("- "), str(assessment.installation).removeprefix("- ")
-    arguments = f"{names.plural}.{GROUP} -n {meta.namespace} {meta.name}"
-    command = f"kubectl annotate --overwrite {arguments} {INSTALLATION}={THIS}"
     text = (
         f"The installation {other!r} manages this object. This installation is {own!r}, so the operator changes "
-        f"and deletes nothing. To manage the object from here, stop the other installation and run: {command}"
+        "and deletes nothing"
     )
     if assessment.goal is not Goal.KEEP:
-        return _report_deletion_waits(assessment, text, "ManagedElsewhere")._replace(stalled=True)
+        delete = remedies.DELETE_FROM_HERE.advise(assessment.subject)
+        return _report_deletion_waits(assessment, text, "ManagedElsewhere", delete)._replace(stalled=True)
     phase = current_phase(assessment)
-    reason = current_reason(assessment, phase)
-    return PassReport(phase, reason, text, "ManagedElsewhere", stalled=True, requeue_after=requeue.MAX_WAIT)
+    report = PassReport(phase, current_reason(assessment, phase), text, "ManagedElsewhere", stalled=True)
+    return report._replace(requeue_after=requeue.MAX_WAIT, advice=(remedies.MANAGE_HERE.advise(assessment.subject),))
 
 
 def report_dry_run(assessment: Assessment) -> PassReport:
@@ -58,10 +58,11 @@ def report_dry_run(assessment: Assessment) -> PassReport:
     return PassReport(phase, Reason.SYNCHRONIZED, text, "Observing", requeue_after=requeue.MAX_WAIT)
 
 
-def _report_deletion_waits(assessment: Assessment, text: str, reason: str) -> PassReport:
+def _report_deletion_waits(assessment: Assessment, text: str, reason: str, *destructive: Advice) -> PassReport:
     first = Phase.DELETING not in assessment.previous.conditions
-    delay = requeue.MAX_WAIT
-    return PassReport(Phase.DELETING, Reason.SHALL_SYNCHRONIZE, text, reason, restart_clock=first, requeue_after=delay)
+    report = PassReport(Phase.DELETING, Reason.SHALL_SYNCHRONIZE, text, reason, restart_clock=first)
+    advice = (remedies.KEEP_RESOURCE.advise(assessment.subject), *destructive) if destructive else ()
+    return report._replace(requeue_after=requeue.MAX_WAIT, advice=advice)
 
 
 def describe_step(assessment: Assessment) -> str:

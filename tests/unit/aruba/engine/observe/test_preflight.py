@@ -131,7 +131,8 @@ async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing()
 async def test_case_31_a_snapshot_in_any_state_blocks_the_deletion(state: str) -> None:
     text = "it still has snapshots: 'snap-a' (snap-a-id)"
     expected = Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason="SnapshotsExist")
-    assert await check_with(snapshot("snap-x", of="disk-x"), snapshot("snap-a", of="DISK-A/", state=state)) == expected
+    found = await check_with(snapshot("snap-x", of="disk-x"), snapshot("snap-a", of="DISK-A/", state=state))
+    assert found._replace(remedies=()) == expected
 
 
 async def test_the_message_names_up_to_five_snapshots() -> None:

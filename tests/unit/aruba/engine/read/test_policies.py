@@ -75,10 +75,10 @@ def test_an_invalid_value_counts_as_the_safest_one_and_is_reported(annotation: s
     rest = f"{annotation} has the invalid value {value!r}, so {words[-1]} applies: set {' or '.join(words)}"
     here = read({annotation: value}, {annotation: words[0]})
     assert value_of(annotation, here) == parsed(annotation, words[-1])
-    assert here.invalid == (f"the annotation {rest}",)
+    assert here.invalid == ((annotation, f"the annotation {rest}"),)
     space = read({}, {annotation: value}, {annotation: words[0]})
     assert value_of(annotation, space) == parsed(annotation, words[-1])
-    assert space.invalid == (f"the annotation of the Namespace, {rest}",)
+    assert space.invalid == ((annotation, f"the annotation of the Namespace, {rest}"),)
 
 
 def test_a_value_of_another_policy_is_invalid() -> None:
@@ -97,7 +97,7 @@ def test_an_invalid_timeout_is_replaced_by_the_default_and_reported(value: str, 
         "duration such as 30m"
     )
     assert found.timeout == expected
-    assert found.invalid == ((text,) if expected is None else ())
+    assert found.invalid == ((("arubacloud.com/timeout", text),) if expected is None else ())
     assert read({}, {TIMEOUT: "5m"}).timeout == timedelta(minutes=5)
 
 

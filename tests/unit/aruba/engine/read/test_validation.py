@@ -32,7 +32,7 @@ def test_valid_names(name: str) -> None:
 def test_invalid_names(name: str) -> None:
     text = (
         f"[NameFits] the name {name!r} is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, "
-        "with no hyphen at the start or end: set another name in the annotation arubacloud.com/resource-name"
+        "with no hyphen at the start or end"
     )
     assert before_creation(scene("VPC", name=name)) == [text]
     assert before_creation(scene("VPC", noted={"resource_name": name})) == [text]

@@ -1,0 +1,35 @@
+"""Builds the advice that several checks and reports give."""
+
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.model import remedies
+from hooks.aruba.model.naming import unused_name
+from hooks.common.advice import Advice, Message, ObjectName, Subject
+
+
+def advise_deletion(ctx: Context, target: OtherObject) -> Advice:
+    """Returns how to allow a deletion, with all that it destroys besides the resource."""
+    kind = target.kind
+    consequence = ", together with the objects below it" if ctx.catalog.children(kind) else ""
+    has_backups = any(holder.risk and not holder.increments for holder in kind.held_by)
+    if has_backups or any(user.source for user in ctx.catalog.users(kind)):
+        consequence += ", at the risk of losing its backups"
+    return remedies.DELETE_ON_PURPOSE.advise(target.subject, consequence=consequence)
+
+
+def advise_take_over(new: Subject, old: ObjectName) -> Advice:
+    old_name = old.name if old.namespace == new.key.namespace else f"{old.namespace}/{old.name}"
+    return remedies.TAKE_OVER.advise(new, old=old, old_name=old_name)
+
+
+def advise_new_resource(ctx: Context, *, name_is_taken: bool) -> Advice:
+    """Returns how to get a new resource instead of the existing one that the annotations or the name lead to."""
+    renames = name_is_taken and not ctx.kind.collection.by_name
+    return remedies.NEW_RESOURCE.advise(ctx.subject, new_name=unused_name(ctx.parent.metadata) if renames else "")
+
+
+def with_other_name(ctx: Context, message: Message) -> Message:
+    """Adds how to create a resource beside the one that has the name."""
+    if by_name := ctx.kind.collection.by_name:
+        return message.with_cause(f"{message.cause}. To create a new, empty resource, change spec.{by_name.field}")
+    return message.with_advice(advise_new_resource(ctx, name_is_taken=True))

@@ -1,0 +1,61 @@
+"""The facts that protect data across passes. Each is a condition of its own, so that no other status erases it.
+
+`report.conditions` writes them. This module also is the only reader of what earlier releases left in messages.
+"""
+
+import re
+from typing import NamedTuple
+
+from hooks.aruba.model.phases import GROUP, Phase
+from hooks.common.advice import ObjectName
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw
+
+BLOCKED, WAITING_FOR_SOURCE, MAY_HAVE_RUN = "DeletionBlocked", "WaitingForSource", "MayHaveRun"
+"""The types of the conditions. They also are reasons of the condition Ready."""
+CONSENT_REQUIRED = "ConsentRequired"
+"""The reason of the condition DeletionBlocked if the annotation allow-delete would end the block."""
+UNKNOWN_OUTCOME_REASONS = ("CreateOutcomeUnknown", MAY_HAVE_RUN)
+
+_OLD_CONSENT_COMMAND = re.compile(r"--overwrite \S+ \S+ -n \S+ arubacloud\.com/allow-delete=")
+_OLD_OBJECT = re.compile(r"([A-Z]\w+) ([a-z0-9.-]+)/([a-z0-9.-]*[a-z0-9])")
+_CONCEALING_REASONS = ("Suspended", "Observing", "KubernetesRefused", "ManagedElsewhere")
+"""With these reasons, the status of an earlier release does not show whether the deletion was blocked before."""
+
+
+class Remembered(NamedTuple):
+    blocked: bool = False
+    """The deletion was blocked, and no pass has since found that it may continue."""
+    needs_consent: bool = False
+    """That block asked for the annotation allow-delete."""
+    awaits_source: bool = False
+    """This copy was deleted together with its source, and no pass has since found that it may be deleted."""
+    may_have_run: bool = False
+    """The result of a request that must be sent only once is unknown."""
+
+
+def read_remembered(status: Raw) -> Remembered:
+    """Reads the facts from their conditions, and from the condition Ready, which is all that earlier releases have."""
+    conditions = conditions_by_type(status.get("conditions"))
+    true = {name: item for name, item in conditions.items() if item.get("status") == "True"}
+    ready = conditions.get("Ready", {})
+    reason = ready.get("reason")
+    concealed = reason in _CONCEALING_REASONS and Phase.DELETING in conditions and BLOCKED not in conditions
+    old_consent = concealed or (reason == BLOCKED and bool(_OLD_CONSENT_COMMAND.search(str(ready.get("message")))))
+    return Remembered(
+        blocked=BLOCKED in true or reason == BLOCKED or old_consent,
+        needs_consent=true.get(BLOCKED, {}).get("reason") == CONSENT_REQUIRED or old_consent,
+        awaits_source=WAITING_FOR_SOURCE in true,
+        may_have_run=MAY_HAVE_RUN in true or reason in UNKNOWN_OUTCOME_REASONS,
+    )
+
+
+def objects_in_old_message(status: Raw) -> tuple[ObjectName, ...]:
+    """Returns the objects that the message names, if the status has no `details`."""
+    found = () if "details" in status else _OLD_OBJECT.findall(str(status.get("message") or ""))
+    return tuple(ObjectName(kind, namespace, name, GROUP) for kind, namespace, name in found)
+
+
+def last_error(status: Raw) -> str:
+    """Returns the cloud's response to the last failed write. An earlier release has it only in the message."""
+    return str(status.get("lastError") or status.get("message") or "")

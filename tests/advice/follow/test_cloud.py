@@ -1,0 +1,501 @@
+"""Follows the advice in the status of cloud objects."""
+
+from __future__ import annotations
+
+import asyncio
+from copy import deepcopy
+
+import pytest
+
+from hooks.aruba.model import remedies
+from hooks.common.advice import ObjectName
+from hooks.fakes.aruba_cloud.compute import flavors
+from tests.advice.cloud import CloudCase, CloudProblem, as_cases
+from tests.advice.harness import follow, parameters
+from tests.docs import situations_active as active
+from tests.docs import situations_adopting_and_policies as adopting
+from tests.docs import situations_creating as creating
+from tests.docs import situations_deleting as deleting
+from tests.support import databases, kinds, resizing, schedules, shop
+from tests.support.adoption import adopted_subject, foreign_resource, orphaned_resources
+from tests.support.checks import condition
+from tests.support.kubernetes_faults import FaultyKubernetes, refused
+from tests.support.manifests import make, ref
+from tests.support.shop import PROTECTED, annotate, renamed
+
+SOON = creating.SOON["environ"]
+BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}
+RESTORES, DATABASES, BACKUPS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
+
+UNLISTED_FLAVOR = "CSO4A9"
+
+
+@pytest.fixture(autouse=True)
+def _cloud_with_unlisted_flavor(monkeypatch):
+    monkeypatch.setattr(flavors, "FLAVORS", flavors.FLAVORS | {UNLISTED_FLAVOR})
+
+
+# When a problem is solved
+
+
+async def is_ready(problem: CloudProblem, key: ObjectName | None = None) -> bool:
+    live = await problem.live(key) or {"metadata": {}}
+    ready = condition(live, "Ready")
+    return (ready.get("status"), ready.get("observedGeneration")) == ("True", live["metadata"].get("generation"))
+
+
+async def is_gone(problem: CloudProblem) -> bool:
+    return await problem.live() is None
+
+
+def has_resources(kind: str, count: int, then=is_ready):
+    async def solved(problem: CloudProblem) -> bool:
+        return await then(problem) and len(await problem.system.resources(kind)) == count
+
+    return solved
+
+
+def is_deleted(kind: str):
+    return has_resources(kind, 0, is_gone)
+
+
+async def has_no_message(problem: CloudProblem) -> bool:
+    return await is_ready(problem) and not await problem.message()
+
+
+async def files_have_the_volume(problem: CloudProblem) -> bool:
+    volumes = await problem.system.resources("BlockStorage")
+    owner = await problem.system.status("BlockStorage", "files")
+    return [(row["name"], row["id"]) for row in volumes] == [("shop", owner.get("resourceID"))]
+
+
+async def is_resized(problem: CloudProblem) -> bool:
+    return await is_ready(problem) and (await problem.live())["status"]["flavorName"] != resizing.OLD
+
+
+async def is_closed_with_its_object(problem: CloudProblem) -> bool:
+    live = await problem.live()
+    return await is_ready(problem) and live["metadata"]["annotations"].get("arubacloud.com/delete-policy") == "delete"
+
+
+async def can_log_in(problem: CloudProblem) -> bool:
+    return await is_ready(problem) and await shop.can_log_in(problem.system)
+
+
+# Steps that are no command
+
+
+async def remove_manifest(problem: CloudProblem) -> None:
+    problem.manifests.pop(problem.key, None)
+    await problem.system.delete(problem.key.kind, problem.key.name)
+
+
+def annotates(**annotations: str):
+    """`{id}` is that of the only resource of the kind."""
+
+    async def step(problem: CloudProblem) -> None:
+        row, *_ = await problem.system.resources(problem.key.kind)
+        values = {key: value.format(id=row["id"]) for key, value in annotations.items()}
+        await annotate(problem.system, problem.key.kind, problem.key.name, **values)
+
+    return step
+
+
+async def will_keep_resource(problem: CloudProblem) -> bool:
+    """Deletes the object as soon as it has the policy. The harness checks that no resource is lost."""
+    live = await problem.live()
+    if live and live["metadata"].get("annotations", {}).get("arubacloud.com/delete-policy") == "orphan":
+        await remove_manifest(problem)
+    return live is None
+
+
+async def has_volume_when_applied_again(problem: CloudProblem) -> bool:
+    if await problem.system.get("BlockStorage", "files") is None:
+        await problem.system.apply(renamed(kinds.subject("BlockStorage"), "files", moved_from="shop"))
+    return await is_gone(problem) and await files_have_the_volume(problem)
+
+
+async def volume_is_back(problem: CloudProblem) -> bool:
+    return await is_ready(problem) and await is_ready(problem, ObjectName("BlockStorage", "default", "shop"))
+
+
+# Problems
+
+
+async def database_of_protected_server(system):
+    await shop.start(system, *shop.network(), *shop.server(**PROTECTED))
+    await system.delete("DBaaSDatabase", "shop")
+    return "DBaaSDatabase"
+
+
+async def protected_by_namespace(system):
+    await kinds.active(system, "BlockStorage")
+    await annotate(system, "Namespace", "default", **PROTECTED)
+    await system.delete("BlockStorage", "shop")
+    return "BlockStorage"
+
+
+async def database_without_object(system):
+    await shop.start(system, *shop.network(), shop.server()[0])
+    await databases.by_hand(system, "DBaaSDatabase", "legacy")
+    await system.delete("DBaaS", "shop")
+    return "DBaaS"
+
+
+async def suspended_by_namespace(system):
+    await kinds.active(system, "BlockStorage")
+    await annotate(system, "Namespace", "default", suspend="true")
+    await system.delete("BlockStorage", "shop")
+    return "BlockStorage"
+
+
+async def deleted_elsewhere(system):
+    await adopting.stays(installation="prod other-cluster {uid}")(system)
+    await databases.until_reason(system, "VPC", "ManagedElsewhere")
+    await system.delete("VPC", "shop")
+    return "VPC"
+
+
+async def ambiguous_deletion(system):
+    await adopting.tags_and_answer_lost(system)
+    await databases.until_reason(system, "VPC", "Ambiguous")
+    await system.delete("VPC", "shop")
+    return "VPC"
+
+
+async def copy_of_deleted_volume(system):
+    await kinds.active(system, "BlockStorage")
+    await annotate(system, "BlockStorage", "shop", **PROTECTED)
+    await system.delete("BlockStorage", "shop")
+    await system.apply(shop.volume()[1])
+    return "Backup", "shop"
+
+
+async def rule_without_tags(system):
+    rule = await kinds.prepared(system, "SecurityRule")
+    await foreign_resource(system, "SecurityRule", [])
+    await system.apply(rule)
+    return "SecurityRule"
+
+
+async def late_move(system):
+    await kinds.active(system, "BlockStorage")
+    await system.apply(renamed(kinds.subject("BlockStorage"), "files"))
+    await shop.until_ready(system)
+    await annotate(system, "BlockStorage", "files", moved_from="shop")
+    await system.delete("BlockStorage", "shop")
+    return "BlockStorage"
+
+
+async def misspelt_move(system):
+    await adopting.moves("shpo", "files")(system)
+    await system.delete("BlockStorage", "shop")
+    return "BlockStorage"
+
+
+async def move_to_other_namespace(system):
+    await kinds.active(system, "BlockStorage")
+    await system.apply(renamed(kinds.subject("BlockStorage"), "files", "other", moved_from="default/shop"))
+    return "BlockStorage", "files", "other"
+
+
+async def successor_is_gone(system):
+    await adopting.moves("shop", "shop")(system)
+    await databases.until_reason(system, "BlockStorage", "Available", "files")
+    await annotate(system, "BlockStorage", "files", delete_policy="orphan")
+    await system.delete("BlockStorage", "files")
+    await shop.until_gone(system, "BlockStorage", "files")
+    return "BlockStorage"
+
+
+async def renamed_subnet(system):
+    await kinds.active(system, "Subnet")
+    await system.apply(renamed(kinds.subject("Subnet"), "front"))
+    return "Subnet", "front"
+
+
+async def restored_under_other_name(system):
+    await orphaned_resources(system, *kinds.needs("BlockStorage"), kinds.subject("BlockStorage"))
+    await system.apply(renamed(kinds.subject("Project"), "shop", adoption_policy="restore"))
+    await system.apply(renamed(kinds.subject("BlockStorage"), "files", adoption_policy="restore"))
+    return "BlockStorage", "files"
+
+
+async def tags_are_refused(system):
+    vpc = await kinds.prepared(system, "VPC")
+    refusal = {"status": 400, "body": {"title": "Bad", "errors": [{"field": "Tag", "message": "not allowed"}]}}
+    await system.faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": None, "then": refusal})
+    await system.apply(vpc | {"spec": {name: value for name, value in vpc["spec"].items() if name != "tags"}})
+    return "VPC"
+
+
+async def create_by_hand(problem: CloudProblem) -> None:
+    await creating.somebody_elses(problem.system, tags=[])
+    await annotates(resource_id="{id}")(problem)
+
+
+async def invalid_name(system):
+    await system.apply(renamed(await kinds.prepared(system, "VPC"), "net.a"))
+    return "VPC", "net.a"
+
+
+def server_with(flavor: str = resizing.NEW, **annotations: str):
+    async def produce(system):
+        await shop.start(system, *resizing.stack())
+        await annotate(system, *resizing.SERVER, **annotations)
+        await resizing.resize(system, flavor)
+        return resizing.SERVER
+
+    return produce
+
+
+async def server_name_is_taken(system):
+    await shop.start(system, *resizing.stack())
+    await foreign_resource(system, "CloudServer", [])
+    await resizing.resize(system)
+    return resizing.SERVER
+
+
+async def edited_adopted_rule(system):
+    await adopted_subject(system, "SecurityRule")
+    await system.patch("SecurityRule", kinds.name("SecurityRule"), {"spec": {"port": "8443"}})
+    return "SecurityRule"
+
+
+async def replaced_without_proof(system):
+    """Somebody has written the path of another rule into the annotation."""
+    await kinds.active(system, "SecurityRule")
+    other = await foreign_resource(system, "SecurityRule", [])
+    await system.admin("POST", f"resources/{other}", {"metadata": {"name": "of-somebody"}})
+    meta = (await kinds.shown(system, "SecurityRule"))["metadata"]
+    path = meta["annotations"]["arubacloud.com/resource-path"].split()[0]
+    await annotate(system, "SecurityRule", meta["name"], replaced=f"{path}/{other} {meta['uid']}")
+    return "SecurityRule"
+
+
+async def failed_copy(system):
+    await schedules.start(system)
+    await annotate(system, schedules.SCHEDULE, "nightly", run_at="1")
+    await system.until(lambda: system.resources("Backup"))
+    [row] = await system.resources("Backup")
+    await system.admin("POST", f"resources/{row['id']}", {"state": "Failed"})
+    return schedules.SCHEDULE, "nightly"
+
+
+async def has_complete_copy(problem: CloudProblem) -> bool:
+    return await is_ready(problem) and (await problem.live())["status"].get("copies") == 1
+
+
+async def tenant_is_not_listed(system):
+    await annotate(system, "Namespace", "default", tenants="ARU-000002")
+    await system.apply(make("Project", "shop", {"tenant": "ARU-000001"}))
+    return "Project"
+
+
+async def keeps_other_tenant(problem: CloudProblem) -> bool:
+    namespace = await problem.live(ObjectName("Namespace", "", "default"))
+    return await is_ready(problem) and "ARU-000002" in namespace["metadata"]["annotations"]["arubacloud.com/tenants"]
+
+
+async def may_not_adopt(system):
+    return await adopting.there([], by_id=True)(system)
+
+
+async def reference_is_not_granted(system):
+    await system.apply(
+        make("Project", "shop", {}, "team-blue"), make("VPC", "shop", {"projectReference": ref("shop", "team-blue")})
+    )
+    return "VPC"
+
+
+async def grant_references(problem: CloudProblem) -> None:
+    await annotate(problem.system, "Namespace", "team-blue", allow_references_from="default")
+
+
+async def secret_of_other_type(system):
+    await system.namespace("default")
+    await databases.set_password(system, databases.word(), kind="Opaque")
+    await system.apply(*shop.network(), *shop.server())
+    return "DBaaSUser"
+
+
+async def secrets_are_forbidden(system):
+    """The operator may read Secrets once the RoleBinding for its ServiceAccount exists."""
+    await shop.start(system, *shop.network(), shop.server()[0])
+    binding = f"/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings/{remedies.SECRETS_ROLE}"
+    text = 'secrets "password" is forbidden: User "system:serviceaccount:aruba-system:hooks" cannot get resource'
+
+    async def authorize(app, scope, receive, send):
+        subjects = (await system.kube.get(binding)).json().get("subjects", []) if "/secrets" in scope["path"] else None
+        allowed = (
+            subjects is None or {"kind": "ServiceAccount", "name": "hooks", "namespace": "aruba-system"} in subjects
+        )
+        await (
+            app(scope, receive, send) if allowed else refused(403, "Forbidden", said=text)(app, scope, receive, send)
+        )
+
+    FaultyKubernetes(system).begin(authorize)
+    await system.apply(databases.user())
+    return "DBaaSUser"
+
+
+async def adopted_user(system):
+    await shop.start(system, *shop.network(), *shop.server()[:2])
+    await databases.allow_adoption(system)
+    await databases.by_hand(system, "DBaaSUser")
+    user, grant = deepcopy(shop.server()[2:])
+    await system.apply(renamed(user, "shop", adoption_policy="if-unowned"), grant)
+    await asyncio.sleep(30)
+    return "DBaaSGrant"
+
+
+VPC, VOLUME = ("VPC",), ("BlockStorage",)
+NETWORK = ("VPC", "Subnet")
+SERVER = ("DBaaS", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
+KEEP, ON_PURPOSE = remedies.KEEP_RESOURCE, remedies.DELETE_ON_PURPOSE
+ROWS = [
+    CloudCase(KEEP, "protected", adopting.deleted(**PROTECTED), is_gone),
+    CloudCase(KEEP, "protected child", adopting.child_says(**PROTECTED), is_gone),
+    CloudCase(KEEP, "protected owner", adopting.owner_is_protected, is_gone),
+    CloudCase(KEEP, "suspended", adopting.deleted(suspend="true"), is_gone),
+    CloudCase(KEEP, "managed elsewhere", deleted_elsewhere, is_gone),
+    CloudCase(KEEP, "unreachable", deleting.cut_off, is_gone),
+    CloudCase(KEEP, "snapshots", deleting.has_snapshots, is_gone),
+    CloudCase(KEEP, "waits for its owner", deleting.is_deleted_with_its_owner, is_gone),
+    CloudCase(KEEP, "waits for its source", deleting.is_deleted_with_its_source, is_gone, kinds=BACKUPS),
+    CloudCase(KEEP, "ambiguous", ambiguous_deletion, is_gone),
+    CloudCase(KEEP, "database without object", database_without_object, is_gone, kinds=DATABASES),
+    CloudCase(remedies.KEEP_WHEN_DELETED, "tag of another", creating.tag_is_anothers, will_keep_resource, environ=SOON),
+    CloudCase(ON_PURPOSE, "protected owner", adopting.owner_is_protected, is_deleted("Subnet"), loses=("Subnet",)),
+    CloudCase(
+        ON_PURPOSE, "waits for its owner", deleting.is_deleted_with_its_owner, is_deleted("Subnet"), loses=("Subnet",)
+    ),
+    CloudCase(
+        ON_PURPOSE,
+        "waits for its source",
+        deleting.is_deleted_with_its_source,
+        is_deleted("Backup"),
+        loses=BACKUPS,
+        kinds=BACKUPS,
+    ),
+    CloudCase(
+        ON_PURPOSE,
+        "database",
+        database_of_protected_server,
+        is_deleted("DBaaSDatabase"),
+        loses=("DBaaSDatabase", "DBaaSGrant"),
+        kinds=DATABASES,
+    ),
+    CloudCase(remedies.DELETE_PROTECTED, "child", adopting.child_says(**PROTECTED), is_deleted("VPC"), loses=NETWORK),
+    CloudCase(remedies.DELETE_PROTECTED, "object", adopting.deleted(**PROTECTED), is_deleted("VPC"), loses=VPC),
+    CloudCase(remedies.DELETE_PROTECTED, "Namespace", protected_by_namespace, is_deleted("BlockStorage"), loses=VOLUME),
+    CloudCase(
+        remedies.DELETE_KEPT,
+        "orphaned child",
+        adopting.child_says(delete_policy="orphan"),
+        is_deleted("VPC"),
+        loses=NETWORK,
+    ),
+    CloudCase(remedies.DELETE_KEPT, "adopted child", adopting.child_was_adopted, is_deleted("VPC"), loses=NETWORK),
+    CloudCase(
+        remedies.DELETE_KEPT,
+        "database without object",
+        database_without_object,
+        is_deleted("DBaaS"),
+        loses=SERVER,
+        kinds=DATABASES,
+    ),
+    CloudCase(remedies.DELETE_AMBIGUOUS, "lost tags", ambiguous_deletion, is_deleted("VPC"), loses=VPC),
+    CloudCase(
+        remedies.RESUME_DELETION,
+        "suspended child",
+        adopting.child_says(suspend="true"),
+        is_deleted("VPC"),
+        loses=NETWORK,
+    ),
+    CloudCase(
+        remedies.RESUME_DELETION,
+        "observed child",
+        adopting.child_says(mode="observe"),
+        is_deleted("VPC"),
+        loses=NETWORK,
+    ),
+    CloudCase(remedies.RESUME_DELETION, "Namespace", suspended_by_namespace, is_deleted("BlockStorage"), loses=VOLUME),
+    CloudCase(remedies.DELETE_FROM_HERE, "deleted", deleted_elsewhere, is_deleted("VPC"), loses=VPC),
+    CloudCase(remedies.UNDELETE, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUPS),
+    CloudCase(remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUPS),
+    CloudCase(remedies.DELETE_OBJECT, "moved", adopting.moves("shop", "shop"), is_gone),
+    CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORES),
+    CloudCase(remedies.REMOVE_MANIFEST, "moved", adopting.moves("shop", "shop"), is_gone, remove_manifest),
+    CloudCase(remedies.ADOPT, "same name", creating.exists, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT, "several", adopting.there([], 2, adoption_policy="always"), has_resources("VPC", 2)),
+    CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_answer_lost, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT_AS_OWN, "rule", rule_without_tags, is_closed_with_its_object),
+    CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.STRANGERS_NAME, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.STRANGER, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
+    CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored, has_resources("VPC", 1)),
+    CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.STRANGERS_NAME, has_resources("VPC", 1)),
+    CloudCase(
+        remedies.NAME_RESOURCE,
+        "other name",
+        restored_under_other_name,
+        has_resources("BlockStorage", 1),
+        annotates(resource_name="shop"),
+    ),
+    CloudCase(remedies.NEW_RESOURCE, "ID of another object", adopting.another_has_it, has_resources("VPC", 2)),
+    CloudCase(remedies.NEW_RESOURCE, "same name", creating.exists, has_resources("VPC", 2)),
+    CloudCase(remedies.NEW_RESOURCE, "name of another object", adopting.another_has_its_name, has_resources("VPC", 2)),
+    CloudCase(remedies.NEW_RESOURCE, "backup", adopting.restored, has_resources("VPC", 2)),
+    CloudCase(remedies.NEW_RESOURCE, "unknown ID", adopting.not_there, has_resources("VPC", 1)),
+    CloudCase(remedies.NEW_RESOURCE, "invalid name", invalid_name, is_ready),
+    CloudCase(
+        remedies.NEW_RESOURCE, "misspelt move", adopting.moves("shpo", "files"), has_resources("BlockStorage", 2)
+    ),
+    CloudCase(remedies.NEW_RESOURCE, "may not adopt", may_not_adopt, has_resources("VPC", 2), environ=BY_NAMESPACE),
+    CloudCase(remedies.CORRECT_ID, "other resource", adopting.another_is_named, has_no_message),
+    CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.asked_for, files_have_the_volume),
+    CloudCase(remedies.TAKE_OVER, "misspelt move", misspelt_move, files_have_the_volume),
+    CloudCase(remedies.TAKE_OVER, "same ID", adopting.another_has_it, has_resources("VPC", 1)),
+    CloudCase(
+        remedies.NAME_OLD_OBJECT, "same range", renamed_subnet, has_resources("Subnet", 1), annotates(moved_from="shop")
+    ),
+    CloudCase(remedies.ALLOW_MOVE, "other Namespace", move_to_other_namespace, has_resources("BlockStorage", 1)),
+    CloudCase(remedies.REPEAT_MOVE, "late", late_move, has_volume_when_applied_again, loses=VOLUME),
+    CloudCase(remedies.TAKE_BACK, "successor is gone", successor_is_gone, has_resources("BlockStorage", 1)),
+    CloudCase(remedies.MANAGE_HERE, "other cluster", adopting.stays(installation="prod other-cluster {uid}"), is_ready),
+    CloudCase(
+        remedies.RECREATE, "volume", active.vanished("BlockStorage"), has_resources("BlockStorage", 1), environ=SOON
+    ),
+    CloudCase(remedies.CORRECT_DRIFT, "size", active.drifted("report"), has_no_message, environ=SOON),
+    CloudCase(remedies.ALLOW_REPLACEMENT, "rule", edited_adopted_rule, has_resources("SecurityRule", 1)),
+    CloudCase(remedies.ALLOW_REPLACEMENT, "resize", server_with(delete_policy="orphan"), is_resized),
+    CloudCase(remedies.UNPROTECT, "address", adopting.protected_address, is_ready),
+    CloudCase(remedies.UNPROTECT, "resize", server_with(**PROTECTED), is_resized),
+    CloudCase(remedies.ALLOW_FLAVOR, "new flavor", server_with(UNLISTED_FLAVOR), is_resized),
+    CloudCase(remedies.RENAME_SERVER, "same name", server_name_is_taken, is_resized),
+    CloudCase(remedies.FORGET_REPLACED, "forged", replaced_without_proof, has_resources("SecurityRule", 2)),
+    CloudCase(remedies.ALLOW_RESTORE, "volume", creating.no_consent, is_ready, kinds=RESTORES),
+    CloudCase(remedies.RUN_NOW, "failed copy", failed_copy, has_complete_copy, kinds=schedules.KINDS),
+    CloudCase(
+        remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
+    ),
+    CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", 1), environ=BY_NAMESPACE),
+    CloudCase(
+        remedies.GRANT_REFERENCES,
+        "Project",
+        reference_is_not_granted,
+        is_ready,
+        grant_references,
+        environ={"ARUBA_REFERENCE_POLICY": "granted"},
+    ),
+    CloudCase(remedies.BIND_SECRETS_ROLE, "password", secrets_are_forbidden, is_ready, kinds=DATABASES),
+    CloudCase(remedies.RETYPE_SECRET, "password", secret_of_other_type, is_ready, kinds=DATABASES),
+    CloudCase(remedies.CONFIRM_SECRET, "adopted user", adopted_user, can_log_in, kinds=DATABASES),
+]
+CASES = as_cases(ROWS)
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(CASES))
+async def test_the_advice_ends_the_problem(case, tool):
+    await follow(case, tool)

@@ -1,0 +1,108 @@
+"""A fact that protects data survives every other status, and an upgrade."""
+
+import asyncio
+
+import pytest
+
+from hooks.aruba.engine.read.remembered import read_remembered
+from tests.support.databases import until_reason
+from tests.support.kubernetes_faults import FaultyKubernetes, refused
+from tests.support.running_system import running_system
+from tests.support.shop import KINDS, PROTECTED, annotate, network, prune, start, until_gone, volume
+from tests.support.system import CLOUD
+
+pytestmark = pytest.mark.kinds(*KINDS)
+
+
+def annotated(**annotations):
+    async def interrupt(system, kind):
+        await annotate(system, kind, "shop", **annotations)
+        await asyncio.sleep(120)
+        await annotate(system, kind, "shop", **dict.fromkeys(annotations))
+
+    return interrupt
+
+
+async def forbidden(system, kind):
+    api, deny = FaultyKubernetes(system), refused(403, "Forbidden")
+
+    async def deny_projects(app, scope, receive, send):
+        await (deny(app, scope, receive, send) if "/projects/shop" in scope["path"] else app(scope, receive, send))
+
+    api.begin(deny_projects)
+    await until_reason(system, kind, "KubernetesRefused")
+    await asyncio.sleep(900)  # longer than the timeout
+    api.end()
+
+
+async def cloud_outage(system, kind):
+    cloud = system.net.hosts[CLOUD]
+    system.net.cut(CLOUD)
+    await asyncio.sleep(900)
+    system.net.hosts[CLOUD] = cloud
+
+
+INTERRUPTIONS = {
+    "suspension": annotated(suspend="true"),
+    "observe": annotated(mode="observe"),
+    "own protection": annotated(**PROTECTED),
+    "Kubernetes refuses": forbidden,
+    "cloud outage": cloud_outage,
+}
+
+
+@pytest.mark.parametrize("name", [pytest.param("suspension", marks=pytest.mark.quick), *list(INTERRUPTIONS)[1:]])
+async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(name):
+    async with running_system() as system:
+        items = [network()[0], volume()[0]]
+        await start(system, *items)
+        await annotate(system, "Project", "shop", **PROTECTED)
+        await prune(system, items)
+        await until_reason(system, "BlockStorage", "DeletionBlocked")
+        await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
+        await INTERRUPTIONS[name](system, "BlockStorage")
+        await asyncio.sleep(600)
+        assert "has no object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
+        assert await system.calls(method="DELETE") == []
+
+        await annotate(system, "BlockStorage", "shop", allow_delete="shop")
+        await until_gone(system, "BlockStorage")
+        assert await system.resources("BlockStorage") == []
+
+
+@pytest.mark.parametrize("name", INTERRUPTIONS)
+async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
+    async with running_system() as system:
+        await start(system, network()[0], *volume())
+        await annotate(system, "BlockStorage", "shop", **PROTECTED)
+        await prune(system, volume())
+        await until_reason(system, "Backup", "WaitingForSource")
+        await annotate(system, "BlockStorage", "shop", delete_policy="orphan")
+        await until_gone(system, "BlockStorage")
+        await INTERRUPTIONS[name](system, "Backup")
+        await asyncio.sleep(600)
+        assert await system.calls(method="DELETE") == []
+
+
+OLD_BLOCK = (
+    "The deletion is blocked: it is inside Project default/shop, which is protected. To delete BlockStorage "
+    "default/shop and its data on purpose, run: kubectl annotate --overwrite arubs shop -n default "
+    "arubacloud.com/allow-delete=shop. To remove this object and keep the resources, set "
+    "arubacloud.com/delete-policy: orphan on it"
+)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("reason", "message", "needs_consent"),
+    [
+        ("DeletionBlocked", OLD_BLOCK, True),
+        ("DeletionBlocked", "The deletion is blocked: this object is protected", False),
+        ("Suspended", "Suspended: the operator does nothing", True),
+        ("KubernetesRefused", "Kubernetes refused a request of the operator", True),
+        ("Deleting", "Starting the deletion", False),
+    ],
+)
+def test_the_status_of_an_earlier_release_keeps_its_meaning(reason, message, needs_consent):
+    conditions = [{"type": "Deleting", "status": "True"}, {"type": "Ready", "reason": reason, "message": message}]
+    assert read_remembered({"conditions": conditions}).needs_consent is needs_consent
