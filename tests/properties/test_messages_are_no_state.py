@@ -9,6 +9,7 @@ from hooks.aruba.engine.read import remembered
 from tests.properties.campaign.run import run_with_nonsense
 
 SEEDS = {"aruba": range(1, 9), "data": range(1, 9), "schedules": range(1, 2)}
+SEEDS["component"] = (1, 2, 7, 21)  # the inventory, kept data, rollbacks, and transitions
 
 
 @pytest.mark.parametrize(("operator", "seed"), [(name, seed) for name, seeds in SEEDS.items() for seed in seeds])
@@ -22,3 +23,11 @@ def test_a_decision_from_a_message_is_noticed(monkeypatch):
 
     monkeypatch.setattr("hooks.aruba.engine.read.status.read_remembered", read_from_prose)
     assert any("with nonsense" in text for seed in range(1, 40) for text in run_with_nonsense("data", seed).problems)
+
+
+def test_a_decision_from_the_message_of_a_component_is_noticed(monkeypatch):
+    def has_failed(component, _now):
+        return any("Not finished" in condition.message for condition in component.status.conditions)
+
+    monkeypatch.setattr("hooks.component.controllers.rollback.remediation.keeps_failing", has_failed)
+    assert any("with nonsense" in text for seed in (3, 7, 11) for text in run_with_nonsense("component", seed).problems)
