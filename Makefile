@@ -92,6 +92,7 @@ generate: $(VENV)/.test ## regenerate crds/, metacontroller/, component-operator
 	$(RUN) -m hooks generate
 	$(RUN) -m tools.overlays --write
 	$(RUN) -m tools.docs.derived
+	$(RUN) -m tests.advice.catalog --write
 
 .PHONY: ci-setup
 ci-setup: ## prepare the Debian container of the CI workflow for .ci/run (as root)

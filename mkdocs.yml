@@ -144,6 +144,7 @@ nav:
           - operate/performance.md
       - Reference:
           - Commands: reference/commands.md
+          - reference/advice.md
           - reference/installation.md
           - reference/security.md
           - reference/outages.md

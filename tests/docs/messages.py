@@ -1,4 +1,4 @@
-"""Writes docs/reference/messages.md: the status messages of the operator, with the situations that show them.
+"""Writes docs/reference/messages.md: the status messages of the operator, as real situations produce them.
 
 Run `python -m tests.docs.messages --write` after a change of a message; `test_messages` compares the page.
 """
@@ -61,7 +61,11 @@ class Chapter(NamedTuple):
 
 CHAPTERS = [
     Chapter("Waiting for references", "The operator sends nothing until all referenced objects are Active.", WAITING),
-    Chapter("Validation", "The operator sends nothing until the spec is corrected.", VALIDATION),
+    Chapter(
+        "Validation",
+        "Nothing is sent until the spec is corrected. The message names each rule and field, as here.",
+        VALIDATION,
+    ),
     Chapter("Tenants, references and credentials", "What the settings, the Namespace and Vault allow.", TENANCY),
     Chapter("Creation", "From the first request until the resource is Active for the first time.", CREATING),
     Chapter("Adoption", "The object takes over an existing resource.", ADOPTION),
@@ -83,7 +87,6 @@ class Entry(NamedTuple):
     """What one situation contributes to the page."""
 
     chapter: str
-    title: str
     report: Report
 
     @property
@@ -104,7 +107,6 @@ class Entry(NamedTuple):
 class Row(NamedTuple):
     """A row of a table. Situations with the same reason and message share a row."""
 
-    titles: list[str]
     phases: list[str]
     reason: str
     stalled: bool
@@ -113,8 +115,7 @@ class Row(NamedTuple):
     def shows(self, entry: Entry) -> bool:
         report = entry.report
         same = (self.reason, self.stalled) == (report.reason, report.stalled)
-        listed = entry.title in self.titles and report.phase in self.phases
-        return same and listed and self.message in (entry.message, entry.shared_message)
+        return same and report.phase in self.phases and self.message in (entry.message, entry.shared_message)
 
 
 def group_rows(entries: Iterable[Entry]) -> dict[str, list[Row]]:
@@ -124,17 +125,16 @@ def group_rows(entries: Iterable[Entry]) -> dict[str, list[Row]]:
         groups.setdefault((entry.report.reason, entry.report.stalled, entry.shared_message), []).append(entry)
     sections: dict[str, list[Row]] = {}
     for (reason, stalled, shared_message), group in groups.items():
-        titles = [*dict.fromkeys(entry.title for entry in group)]
         phases = [*dict.fromkeys(entry.report.phase for entry in group)]
         is_shared = len({entry.chapter for entry in group}) > 1
         section, message = (SHARED, shared_message) if is_shared else (group[0].chapter, group[0].message)
-        sections.setdefault(section, []).append(Row(titles, phases, reason, stalled, message))
+        sections.setdefault(section, []).append(Row(phases, reason, stalled, message))
     return sections
 
 
 def page(sections: dict[str, list[Row]]) -> str:
     abouts = {chapter.title: chapter.about for chapter in CHAPTERS} | {SHARED: SHARED_ABOUT}
-    head = "| Situation | Status | Message |\n|---|---|---|\n"
+    head = "| Status | Message |\n|---|---|\n"
     return HEAD + "".join(
         f"\n## {title}\n\n{about}\n\n{head}{''.join(map(_line, sections[title]))}" for title, about in abouts.items()
     )
@@ -142,16 +142,16 @@ def page(sections: dict[str, list[Row]]) -> str:
 
 def _line(row: Row) -> str:
     status = f"{', '.join(row.phases)}: `{row.reason}`{' **Stalled**' if row.stalled else ''}"
-    return f"| {'. '.join(row.titles)} | {status} | `{row.message}` |\n"
+    return f"| {status} | `{row.message}` |\n"
 
 
 def read_rows(text: str) -> dict[str, list[Row]]:
     """Reads the rows of each section of a page."""
-    pattern = re.compile(r"^\| (.+?) \| ([\w, ]+): `(\w+)`( \*\*Stalled\*\*)? \| `(.*)` \|$", re.MULTILINE)
+    pattern = re.compile(r"^\| ([\w, ]+): `(\w+)`( \*\*Stalled\*\*)? \| `(.*)` \|$", re.MULTILINE)
     return {
         part.partition("\n")[0]: [
-            Row(titles.split(". "), phases.split(", "), reason, bool(stalled), message)
-            for titles, phases, reason, stalled, message in pattern.findall(part)
+            Row(phases.split(", "), reason, bool(stalled), message)
+            for phases, reason, stalled, message in pattern.findall(part)
         ]
         for part in text.split("\n## ")[1:]
     }
@@ -159,7 +159,12 @@ def read_rows(text: str) -> dict[str, list[Row]]:
 
 def play_all() -> list[Entry]:
     """Plays every situation in its own installation, in virtual time and on all processors."""
-    places = [(chapter, at) for chapter, found in enumerate(CHAPTERS) for at in range(len(found.situations))]
+    places = [
+        (chapter, at)
+        for chapter, found in enumerate(CHAPTERS)
+        for at, situation in enumerate(found.situations)
+        if situation.listed
+    ]
     with ProcessPoolExecutor() as pool:
         return list(pool.map(_play, places))
 
@@ -168,7 +173,7 @@ def _play(place: tuple[int, int]) -> Entry:
     chapter = CHAPTERS[place[0]]
     situation = chapter.situations[place[1]]
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        return Entry(chapter.title, situation.title, runner.run(play(situation)))
+        return Entry(chapter.title, runner.run(play(situation)))
 
 
 def main() -> None:

@@ -38,7 +38,7 @@ Play = Callable[[System], Awaitable[str | Subject]]
 
 
 class Situation(NamedTuple):
-    """A situation with its title on the page."""
+    """A situation that leads to a message."""
 
     title: str
     reason: str
@@ -50,6 +50,8 @@ class Situation(NamedTuple):
     """A part of the message, to wait for if the reason alone does not identify the situation."""
     within: float = 60.0
     options: Mapping[str, Any] = MappingProxyType({})
+    listed: bool = True
+    """False if the page has a similar message."""
 
 
 class Report(NamedTuple):

@@ -223,4 +223,5 @@ def _reason(title: str) -> str:
     return "TenantMismatch" if title in MISMATCHES else INVALID
 
 
-VALIDATION = [Situation(title, _reason(title), play, names) for title, names, play in RULES]
+EXAMPLES = ("The name is invalid in the cloud", "The CIDR is invalid", "The tenant differs from the Project's")
+VALIDATION = [Situation(title, _reason(title), play, names, listed=title in EXAMPLES) for title, names, play in RULES]

@@ -39,17 +39,16 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 async def test_the_page_shows_the_message(chapter: str, situation: Situation) -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
     report = await play(situation)
-    sections, entry = read_rows(PAGE.read_text()), Entry(chapter, situation.title, report)
-    assert any(row.shows(entry) for row in (*sections[chapter], *sections[SHARED])), report
+    sections, entry = read_rows(PAGE.read_text()), Entry(chapter, report)
+    assert not situation.listed or any(row.shows(entry) for row in (*sections[chapter], *sections[SHARED])), report
     assert situation.names in report.message
     assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
 
 
-def test_the_page_has_every_situation_and_no_others() -> None:
+def test_the_page_has_the_reasons_of_the_situations_and_no_others() -> None:
     text = PAGE.read_text()
     sections = read_rows(text)
-    titles = {title for rows in sections.values() for row in rows for title in row.titles}
-    assert titles == {situation.title for _, situation in ALL}
+    assert {row.reason for rows in sections.values() for row in rows} == {situation.reason for _, situation in ALL}
     assert page(sections) == text
 
 

@@ -40,7 +40,8 @@ def _index_page(banner: str, kinds: Sequence[ServedKind]) -> str:
 def _page_of(banner: str, kind: ServedKind) -> str:
     sections = {"Spec": _describe_fields("spec", kind.spec)}
     if kind.status is not None:
-        sections["Status"] = _describe_fields("status", kind.status)
+        explain = f"For the deeper levels, run `kubectl explain {kind.names['singular']}.status`."
+        sections["Status"] = f"{explain}\n\n{_describe_fields('status', kind.status)}"
     if shared_types := _describe_shared_types(kind.spec):
         sections["Shared types"] = shared_types
     sections["Columns"] = markdown_table(COLUMN_TITLES, column_rows(kind))
@@ -66,7 +67,7 @@ def _list_fields(node: Schema, part: str, indent: str = "") -> Iterator[str]:
         return
     for name, field in schema.get("properties", {}).items():
         yield indent + _list_item(schema, name, part)
-        yield from _list_fields(field, part, indent + "    ")
+        yield from _list_fields(field, part, indent + "    ") if part == "spec" else ()
 
 
 def _list_item(parent: Schema, name: str, part: str) -> str:
