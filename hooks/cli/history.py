@@ -4,10 +4,12 @@ import json
 from argparse import ArgumentParser, Namespace
 
 from hooks.cli.shared.arguments import add_output, add_scope, run_with_objects
+from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, find_component
 from hooks.cli.shared.formatting import MAX_CELL_LENGTH, format_table, print_message
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, require_history
+from hooks.cli.shared.views import message_of
 from hooks.common.text import one_line
 from hooks.common.times import format_time
 
@@ -44,5 +46,6 @@ async def print_history(objects: ObjectClient, namespace: str, args: Namespace) 
     for condition in component.status.conditions:
         if condition.status != "True":
             print()
-            print_message(f"{condition.reason}: {condition.message}")
+            message = for_cluster(message_of(component.raw), args)
+            print_message(message.with_cause(f"{condition.reason}: {message.cause}"))
     return 0

@@ -6,10 +6,12 @@ from collections.abc import Iterator
 from hooks.cli.shared import operator_requests
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.live_edits import LiveEdit, LiveEditFinder
 from hooks.cli.shared.object_client import ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectView
+from hooks.common.advice import Message
 from hooks.component.engine.decide.edits import describe_edits
 
 EXAMPLES = """
@@ -26,13 +28,13 @@ def run(args: Namespace) -> int:
 
 async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     selected = await operator_requests.select_objects(objects, namespace, args)
-    suspended = [obj.key for obj in selected if _is_suspended(obj)]
-    for key in suspended:
-        print_message(f"{key} is suspended, so it is skipped. Run: {key.command('resume')}")
+    suspended = [obj for obj in selected if _is_suspended(obj)]
+    for obj in suspended:
+        print_message(for_cluster(Message(f"{obj.key} is suspended, so it is skipped", obj.advise_resume()), args))
     active = [obj for obj in selected if not _is_suspended(obj)]
     finder, components = LiveEditFinder(objects.cluster), [obj for obj in active if obj.key.is_component]
     edits = {} if args.no_wait else {obj.key: (await finder.find(obj.raw)).edits for obj in components}
-    await operator_requests.patch_and_wait(objects, active, None if args.no_wait else is_reconciled)
+    await operator_requests.patch_and_wait(objects, active, is_reconciled, args)
     finder = LiveEditFinder(objects.cluster)
     for key, before in edits.items():
         if before and (live := await objects.get(key)):

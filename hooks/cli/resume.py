@@ -20,5 +20,4 @@ def run(args: Namespace) -> int:
 
 async def resume_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     selected = await operator_requests.select_objects(objects, namespace, args)
-    is_done = None if args.no_wait else is_reconciled
-    return await operator_requests.patch_and_wait(objects, selected, is_done, suspend=False)
+    return await operator_requests.patch_and_wait(objects, selected, is_reconciled, args, suspend=False)

@@ -21,8 +21,7 @@ def run(args: Namespace) -> int:
 
 async def suspend_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     selected = await operator_requests.select_objects(objects, namespace, args)
-    is_done = None if args.no_wait else _is_stopped
-    return await operator_requests.patch_and_wait(objects, selected, is_done, suspend=True)
+    return await operator_requests.patch_and_wait(objects, selected, _is_stopped, args, suspend=True)
 
 
 def _is_stopped(obj: ObjectView) -> bool:

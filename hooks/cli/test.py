@@ -2,13 +2,16 @@
 
 from argparse import ArgumentParser, Namespace
 
+from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import add_scope, add_timeout, run_with_objects
 from hooks.cli.shared.cluster import ApiClient, dig, meta
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
-from hooks.cli.shared.formatting import print_message
+from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.operator_requests import FIELD_MANAGER
-from hooks.cli.shared.views import component_key
+from hooks.cli.shared.setup.remedies import READ_LOG
+from hooks.cli.shared.views import component_key, message_of
+from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.times import format_precise
@@ -55,9 +58,8 @@ async def run_tests(objects: ObjectClient, namespace: str, args: Namespace) -> i
     finally:
         await _withdraw(cluster, component, request)
     if tests is None:
-        raise CommandError(
-            f"the operator did not start the tests within {args.timeout:g} s. Run: kubectl component doctor"
-        )
+        cause = f"the operator did not start the tests within {args.timeout:g} s"
+        raise CommandError(cause, remedies.CHECK_OPERATOR.advise(plugin="component"))
     if tests.result is None:
         raise CommandError(f"the tests did not finish within {args.timeout:g} s: pass a longer --timeout")
     if tests.result is HookResult.FAILED:
@@ -70,7 +72,7 @@ def _require_ready(raw: Raw) -> Component:
     component, key = read_component(raw), component_key(meta(raw)["namespace"], meta(raw)["name"])
     is_current = dig(raw, "status", "observedGeneration") == meta(raw).get("generation")
     if not isinstance(component, Component) or component.status.state is not State.READY or not is_current:
-        raise CommandError(f"{key} is not Ready, so its tests cannot run. For the cause, run: {key.command('why')}")
+        raise CommandError(f"{key} is not Ready, so its tests cannot run", key.advise(remedies.EXPLAIN))
     if component.spec and component.spec.skipHooks:
         raise CommandError(f"{key} has spec.skipHooks, which also skips its tests: remove that field")
     return component
@@ -102,7 +104,7 @@ def _check_progress(live: Component, first: Component, request: str) -> None:
             "message returns, upgrade the operator"
         )
     if live.status.state is State.ERROR:
-        raise CommandError(" ".join(condition.message or "" for condition in live.status.conditions))
+        raise CommandError(message_of(live.raw))
 
 
 def _has_accepted(component: Component, request: str) -> bool:
@@ -117,8 +119,8 @@ def _describe_run(item: Item) -> str:
 
 async def _print_logs(cluster: ApiClient, component: Component, item: Item, tail: int) -> None:
     if component.spec and component.spec.kubeConfig:
-        command = f"kubectl logs -n {item.namespace} {item.kind.lower()}/{item.name}"
-        print_message(f"  For its log, run this in the target cluster: {command}")
+        subject = Subject(item.key.object_name, cluster="the target cluster")
+        print(*wrap_message(Message("", (READ_LOG.advise(subject, flags=()),))), sep="\n")
         return
     pods = await _find_pods(cluster, item)
     if isinstance(pods, KubeFailure):

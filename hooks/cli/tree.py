@@ -5,6 +5,7 @@ from argparse import ArgumentParser, Namespace
 from collections import Counter
 from collections.abc import Iterator
 
+from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import (
     NAME_FORMS,
     add_output,
@@ -14,6 +15,7 @@ from hooks.cli.shared.arguments import (
     run_with_objects,
 )
 from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import format_table, print_message, print_stderr
 from hooks.cli.shared.inventory import inventory_of
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
@@ -21,6 +23,7 @@ from hooks.cli.shared.lookup import find_named_objects, list_installed
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.object_tree import ObjectTree, TreeNode
 from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
@@ -69,8 +72,8 @@ async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> 
         print(json.dumps(report, indent=2))
     elif nodes:
         print(*_format_rows(_mark_edited(nodes, edits), namespace), "", sep="\n")
-        for line in (*_summarize(nodes, elsewhere), *_describe_edits(edits)):
-            print_message(line)
+        for message in (*_summarize(nodes, elsewhere), *_describe_edits(edits)):
+            print_message(for_cluster(message, args))
     elif not (problems and listing.incomplete):
         noun = "Components" if is_component_plugin(args) else "readable objects" if problems else "objects"
         print(f"No {noun} {describe_scope(namespace)}.")
@@ -139,18 +142,18 @@ def _mark_edited(nodes: list[TreeNode], edits: dict[ObjectKey, LiveEdits]) -> li
     ]
 
 
-def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[str]:
+def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:
     for key, found in edits.items():
         if found.edits:
-            yield f"Live edits of {key}:"
-            yield from (f"  {paragraph}" for paragraph in found.describe())
+            *first, last = (Message(f"  {paragraph}") for paragraph in found.describe())
+            yield from (Message(f"Live edits of {key}:"), *first, last.with_advice(*found.advice))
     if unread := [f"{key.namespace}/{key.name}" for key, found in edits.items() if found.unread]:
-        yield f"Live edits are unknown for objects of these Components: {list_first(unread)}."
+        yield Message(f"Live edits are unknown for objects of these Components: {list_first(unread)}.")
 
 
 def _node_as_json(node: TreeNode, edits: LiveEdits | None) -> Raw:
     obj = node.item
-    state = {"phase": obj.phase, "ready": obj.ready, "reason": obj.reason, "message": obj.message}
+    state = {"phase": obj.phase, "ready": obj.ready, "reason": obj.reason, "message": str(obj.message)}
     state |= {"liveEdits": edits.as_json()} if edits else {}
     return obj.key.as_json() | state | {"parent": node.parent and node.parent.as_json(), "depth": node.depth}
 
@@ -162,21 +165,21 @@ def _format_rows(nodes: list[TreeNode], namespace: str) -> Iterator[str]:
     return format_table([row[1:] if in_one_namespace else row for row in rows], gap=2, movable=2, brief=ready, cut=True)
 
 
-def _summarize(nodes: list[TreeNode], elsewhere: dict[str, int] | None) -> Iterator[str]:
+def _summarize(nodes: list[TreeNode], elsewhere: dict[str, int] | None) -> Iterator[Message]:
     waiting = [node.item for node in nodes if not node.item.ready]
-    hints = (f" For the cause, run: {obj.key.command('why')}" for obj in waiting if isinstance(obj, ObjectView))
-    yield f"{len(nodes) - len(waiting)} of {len(nodes)} Ready.{next(hints, '')}"
+    advice = [obj.key.advise(remedies.EXPLAIN) for obj in waiting if isinstance(obj, ObjectView)]
+    yield Message(f"{len(nodes) - len(waiting)} of {len(nodes)} Ready.", tuple(advice[:1]))
     if elsewhere is None:
-        yield "Other Namespaces cannot be listed, and may have more dependents."
+        yield Message("Other Namespaces cannot be listed, and may have more dependents.")
     elif elsewhere:
         counts = list_first([f"{count} more in {other}" for other, count in elsewhere.items()])
-        yield f"Dependents in other Namespaces: {counts}. To see them, add -A."
+        yield Message(f"Dependents in other Namespaces: {counts}. To see them, add -A.")
 
 
 def _format_row(node: TreeNode) -> tuple[str, ...]:
     obj, key = node.item, node.item.key
     trunks = ["   " if last else "│  " for last in node.is_last[:-1]]
     lines = "".join([*trunks, *("└─ " if last else "├─ " for last in node.is_last[-1:])])
-    message = obj.message or (f"in the cluster {key.cluster}" if key.cluster else "")
+    message = obj.message.cause or (f"in the cluster {key.cluster}" if key.cluster else "")
     name = lines + one_line(f"{key.kind}/{key.name}")
     return one_line(key.namespace), name, one_line(obj.phase), str(obj.ready), one_line(obj.reason), message

@@ -31,23 +31,12 @@ MENTIONS = {
     "hooks/cli/install/manifests.py": ("create secret generic",),
     "hooks/cli/local/running.py": ("aruba-hooks finds this cluster", "For a live page"),
     "hooks/cli/new_kind.py": ("$kind: what it is",),
+    "hooks/cli/shared/arguments.py": ("kubectl component",),
+    "hooks/cli/shared/operator_requests.py": ("select all cloud objects", "--all does not include Components"),
     "hooks/cli/shared/inputs.py": ("kubectl needs a lowercase",),
     "hooks/cli/shared/operators.py": ("kubectl apply -f {folder}", "kubectl wait", "aruba tree", "kubectl delete"),
 }
 """Texts that name a command or an annotation, but are no advice for a problem: the beginnings or parts, by file."""
-PENDING_COMMANDS = (
-    "deploy/",
-    "plan/",
-    "remove/",
-    "shared/arguments.py",
-    "shared/components.py",
-    "shared/object_client.py",
-    "shared/operator_requests.py",
-    "shared/views.py",
-    "test.py",
-    "undelete/",
-    "why/",
-)
 _COMMAND = re.compile(r"\b(kubectl|aruba-hooks|helm|flux) (-|\{|(?!and |or |does |is |has |would |can)[a-z]+\b)")
 _ANNOTATION = re.compile(
     r"\b(set|remove|add|give|change|annotate|patch|with the annotation)\b[^.:;]*<annotation>", re.IGNORECASE
@@ -81,8 +70,7 @@ def test_the_reference_is_fresh():
 
 @pytest.mark.parametrize("package", sorted(path.parent.name for path in TOP.glob("hooks/*/__init__.py")))
 def test_no_advice_is_written_outside_of_the_remedies(package):
-    pending = tuple(str(TOP / "hooks" / "cli" / name) for name in PENDING_COMMANDS)
-    paths = [path for path in sorted(TOP.glob(f"hooks/{package}/**/*.py")) if not str(path).startswith(pending)]
+    paths = sorted(TOP.glob(f"hooks/{package}/**/*.py"))
     assert [found for path in paths for found in undeclared_advice(path)] == []
 
 

@@ -10,6 +10,7 @@ import yaml
 
 from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import run_in_background
+from hooks.cli.shared.components import component_path
 from hooks.cli.shared.object_client import CommandError
 from tests.component.test_environment import both
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
@@ -20,8 +21,10 @@ from tests.support.component.commands import Commands
 from tests.support.component.running import HOOKS, running_components, running_user
 from tests.support.component.runs import counted, hook_job
 from tests.support.component.user import blueprint, component, config_map, secret
+from tests.support.daily import annotate
 from tests.support.manifests import project, vpc
 from tests.support.rendering import chart
+from tests.support.shop import MERGE
 
 CLOUD = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]
 
@@ -81,13 +84,13 @@ async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again() 
         status = pod_states.placed("Failed", pod_states.container(pod_states.ended(3)))
         path, headers = "/api/v1/namespaces/default/pods/run/status", {"Content-Type": "application/merge-patch+json"}
         (await user.client.patch(path, json={"status": status}, headers=headers)).raise_for_status()
-        assert (await kubectl("component why app")).endswith(
+        assert (
             "  because Job default/migrate is Failed (BackoffLimitExceeded)\n"
             "    because Pod default/run is Failed (Error)\n"
             "      The container main terminated with exit code 3\n"
-            "      For its log, run:\n"
-            "        kubectl logs run -n default -c main\n"
-        )
+            "      For the log of Pod default/run, run:\n"
+            "        kubectl logs pod/run -n default -c main\n"
+        ) in await kubectl("component why app")
         kubectl.forbidden = ("/pods",)
         assert "further causes" in (await kubectl.root_causes("component why app"))["Job/migrate"]["message"]
         runs.taken()
@@ -111,7 +114,7 @@ async def test_a_suspension_lasts_although_another_component_has_the_object() ->
         await kubectl("component resume components inner")
         assert await text_of(user, "a") == "hello"
         cluster.net.cut(HOOKS)
-        with pytest.raises(CommandError, match=r"within 5s\. Run: kubectl component doctor"):
+        with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl component doctor"):
             await kubectl("component reconcile app --timeout 5s")
 
 
@@ -226,3 +229,40 @@ async def test_more_objects_need_no_more_requests() -> None:
             assert len(await kubectl.root_causes("component why app")) == size
             counts.append(len(kubectl.requests))
         assert counts[0] == counts[1]
+
+
+async def test_a_deleting_component_shows_its_cause_and_gets_no_undelete() -> None:
+    async with both() as (user, system):
+        kubectl = Commands(user)
+        await user.apply(blueprint("app", yaml.safe_dump(project()), yaml.safe_dump(vpc())), component("app"))
+        await user.until_state("Ready", "app")
+        await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await user.delete("Component", "app")
+        await asyncio.sleep(20)
+        text = await kubectl("component why app")
+        assert ("undelete" in text, text.count("deletion-protection=false")) == (False, 1)
+        assert text.endswith("deletion-protection=false\n")
+        with pytest.raises(CommandError, match="Component default/app is being deleted, and would delete VPC"):
+            await kubectl("aruba undelete vpc/net-a")
+        async with run_in_background((board := Board(user.client, user.clock)).run()):
+            await asyncio.sleep(1)
+            top, *_, blocked = board.build_state()["objects"]
+        assert ("is protected" in top["message"], "finalizers" in top["message"]) == (True, False), top
+        assert blocked["advice"][-1]["command"] == text.splitlines()[-1].strip()
+
+
+async def test_why_needs_no_details_from_an_older_operator() -> None:
+    async with running_components() as cluster:
+        user, kubectl = cluster.user(), Commands(cluster.user())
+        await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed")))
+        await user.apply(component("user", dependencies=[{"name": "base"}], sourceRef={"blueprint": {"name": "app"}}))
+        await user.apply(component("base", sourceRef={"blueprint": {"name": "app"}}, suspend=True), component("lost"))
+        await asyncio.sleep(5)
+        await user.delete("Component", "base")
+        await asyncio.sleep(5)
+        cluster.net.cut(HOOKS)
+        for name, cause in (("app", "Job/migrate"), ("base", "Component/user"), ("lost", "Blueprint/lost")):
+            path = f"{component_path('default', name)}/status"
+            await user.client.patch(path, json={"status": {"details": None, "waits": None}}, headers=MERGE)
+            assert list(await kubectl.root_causes(f"component why {name}")) == [cause]
+        assert await user.message() in " ".join((await kubectl("component why app")).split())

@@ -27,7 +27,8 @@ async def deploy(user, *manifests, values=None, literal=False, chosen=False, tim
     made = build_bundle("app", PackedFiles("files", files, literal=literal), values or {}, more)
     cluster = ApiClient(user.client, user.clock)
     sent = await apply_bundle(made, "default", cluster, chosen, print)
-    return await wait_for_component(sent, cluster, timeout or default_timeout(sent))
+    code, message = await wait_for_component(sent, cluster, timeout or default_timeout(sent))
+    return code, str(message)
 
 
 async def text(user, name):
@@ -107,7 +108,11 @@ async def test_the_exit_code_is_about_this_run(capsys):
         assert (code, "default/absent" in said) == (3, True)
         assert capsys.readouterr().out.count("default/absent") == 1, "it says early, and once, what it waits for"
         await user.patch("Component", "app", {"spec": {"suspend": True}})
-        assert await deploy(user, config_map("a")) == (1, "Pending: Nothing is applied while spec.suspend is true")
+        resume = "To continue, run `kubectl component resume app -n default`"
+        assert await deploy(user, config_map("a")) == (
+            1,
+            f"Pending: Nothing is applied while spec.suspend is true. {resume}",
+        )
 
 
 @pytest.mark.quick

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import shlex
 import zlib
 from base64 import b64decode
 
@@ -24,7 +23,7 @@ from tests.support.component.runs import hook_job
 from tests.support.component.user import Object, component, config_map, secret
 from tests.support.rendering import chart
 
-MERGE, JSON_PATCH = ({"Content-Type": f"application/{name}-patch+json"} for name in ("merge", "json"))
+MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
 def versioned(number: str, **templates: str) -> Object:
@@ -116,28 +115,6 @@ async def test_why_ends_with_the_way_out_of_a_stuck_rollout(history: Object, way
         assert unwrapped(await Commands(user)("component why app")).endswith(way_out)
 
 
-@pytest.mark.parametrize(
-    ("kind", "name", "path"),
-    [
-        ("ConfigMap", "a", "/api/v1/namespaces/default/configmaps/a"),
-        ("Component", "app", "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app"),
-    ],
-)
-async def test_the_printed_patch_ends_a_deletion_that_waits_for_a_finalizer(kind: str, name: str, path: str) -> None:
-    async with running_user() as user:
-        await user.deploy(config_map("a"))
-        await user.until_ready()
-        finalizers = (await user.live(kind, name))["metadata"].get("finalizers", [])
-        await user.patch(kind, name, {"metadata": {"finalizers": [*finalizers, "example.com/backup"]}})
-        await user.delete("Component", "app")
-        await user.until_shown("Deleting", "example.com/backup")
-        command = shlex.split((await Commands(user)("component why app")).splitlines()[-1])
-        assert (command[:2], command[2].endswith(f"/{name}")) == (["kubectl", "patch"], True)
-        (await user.client.patch(path, content=command[-1], headers=JSON_PATCH)).raise_for_status()
-        await user.until_gone("Component", "app")
-        assert await user.get("ConfigMap", "a") is None
-
-
 async def test_why_names_the_finished_pod_that_holds_a_pvc() -> None:
     async with running_user() as user:
         kubectl = Commands(user)
@@ -151,7 +128,7 @@ async def test_why_names_the_finished_pod_that_holds_a_pvc() -> None:
         await user.delete("Component", "app")
         await user.until_shown("Deleting", "pvc-protection")
         cause = (await kubectl.root_causes("component why app"))["Pod/pod-0"]
-        assert cause["advice"].endswith("with its data, run: kubectl delete job.batch/seed -n default")
+        assert cause["advice"].endswith("with its data, run `kubectl delete job.batch/seed -n default`")
         await user.delete("Pod", "pod-0")
         assert "kubectl patch" not in await kubectl("component why app")
 

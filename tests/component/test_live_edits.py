@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import re
 from base64 import b64encode
 
 import pytest
@@ -60,7 +61,7 @@ async def test_every_command_shows_the_edits_and_no_value() -> None:
         kubectl, login = Commands(user), yaml.safe_dump(secret("login", password="first-password", user="someone"))
         await user.deploy(deployment("web", ready_after="1s"), login, **HISTORY)
         await user.until_ready()
-        assert await found(kubectl) == {"edits": [], "unknown": [], "advice": []}
+        assert await found(kubectl) == {"edits": [], "unknown": [], "advice": [], "remedies": []}
         await set_image(user)
         typed = b64encode(b"typed-password").decode()
         await as_manager(user, "kubectl-edit").patch("Secret", "login", {"data": {"password": typed, "user": None}})
@@ -72,7 +73,7 @@ async def test_every_command_shows_the_edits_and_no_value() -> None:
                 f"Deployment default/web was edited: kubectl-set changed {IMAGE}. It will be reverted in 60 m" in text
             )
             assert "kubectl-edit changed data.password; somebody removed data.user." in text
-            assert "To revert now, run: kubectl component reconcile app -n default" in text
+            assert re.search("To revert now, run:? `?kubectl component reconcile app -n default", text)
             assert "No action is needed" not in text
         assert "Deployment/web Ready True Edited" in unwrapped(outputs[2])
         outputs += [planned.json, await kubectl("component reconcile app"), *await repairs(user)]

@@ -63,7 +63,7 @@ async def test_the_details_have_the_history_and_the_live_edits_without_values() 
         await user.until_ready(2)
         details = await read("details", "default/app")
         assert [(item["revision"], item["inUse"]) for item in details["history"]["items"]] == [(2, True), (1, False)]
-        assert details["edits"] == {"items": [], "note": "Nobody has edited the objects."}
+        assert details["edits"] == {"items": [], "note": "Nobody has edited the objects.", "advice": []}
 
         person = User(user.client, user.clock, manager="kubectl-edit")
         await person.patch("Secret", "login", {"data": {"password": b64encode(b"example-2").decode()}})

@@ -65,7 +65,7 @@ async def test_why_reaches_each_root_cause(cluster: Cluster, tmp_path: Path) -> 
     )
     wanted = {
         "Pod/image": (states.NO_IMAGE, "2 more Pods are in this state"),
-        "Pod/crash": ("exit code 137 (OOMKilled)", "kubectl logs crash-0 -n why -c main --previous"),
+        "Pod/crash": ("exit code 137 (OOMKilled)", "kubectl logs pod/crash-0 -n why -c main --previous"),
         "Secret/absent": ("NotFound",),
         "PersistentVolumeClaim/data": ("No volume is bound",),
         "ReplicaSet/refused": ('serviceaccount "absent" not found',),

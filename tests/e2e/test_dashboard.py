@@ -128,6 +128,7 @@ async def test_a_component_has_its_own_view_with_an_address(newcomer, tmp_path):
 
         newcomer.run(EDIT)
         await page.shows("#edits", "^Secret default/hello <img src=x .* changed data.password It will be reverted")
+        await page.shows("#edits-advice code", "^kubectl component suspend hello -n default")
         assert await page.value("document.querySelectorAll('main img').length") == 0
         assert not re.search("example-[12]|ZXhhbXBsZS0", await page.value("document.body.innerHTML"))
         for name, *look in (("one-phone", 390, 1400), ("one", 1400, 900, "dark")):

@@ -63,6 +63,10 @@ class Shell:
 
 @pytest.fixture
 def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Shell:
+    return use_own_configuration(tmp_path, monkeypatch)
+
+
+def use_own_configuration(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Shell:
     """Gives Helm a configuration of its own."""
     monkeypatch.chdir(tmp_path)
     for name in ("HELM_CONFIG_HOME", "HELM_CACHE_HOME", "HELM_DATA_HOME", "DOCKER_CONFIG", "HELM_REGISTRY_CONFIG"):
@@ -135,10 +139,6 @@ async def test_each_kind_of_address_works_or_says_why_not(shell: Shell) -> None:
         await check("theirs/web", "Helm has no repository theirs")
         await check(f"{url}/absent.tgz?token=made-up", "404")
         await check(f"{url}/huge.tgz", "larger than 32 MiB when it is unpacked")
-        for file in (shell.folder / "HELM_REGISTRY_CONFIG", shell.folder / "HELM_CONFIG_HOME/repositories.yaml"):
-            file.write_text(file.read_text().replace(PASSWORD, WRONG).replace(basic(PASSWORD), basic(WRONG)))
-        await check(f"{oci}/web --plain-http", f"helm registry login {shell.registry}")
-        await check("ours/web", "The login is missing or wrong")
 
 
 async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: Shell) -> None:

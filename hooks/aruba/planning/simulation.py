@@ -25,6 +25,8 @@ from hooks.aruba.model.wire import Call
 from hooks.aruba.planning.shadow_cloud import ShadowCloud
 from hooks.aruba.planning.shadow_cluster import ObjectKey, ShadowObjects
 from hooks.aruba.planning.values import FieldChange, changed_values, created_values, disruptions, removed_items
+from hooks.common.advice import Message
+from hooks.common.advice.details import read_message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw
@@ -92,7 +94,7 @@ class FinalStatus(NamedTuple):
     path: str
     phase: str
     done: bool
-    message: str
+    message: Message
     goal: str = "Ready"
 
 
@@ -280,6 +282,6 @@ def _is_ready(status: Raw) -> bool:
 def _final_status(kind: str, key: ObjectKey, objects: ShadowObjects) -> FinalStatus:
     item = objects.get(key) or {}
     status = item.get("status") or {}
-    message = str(status.get("message") or "")
+    message = read_message(status, str(status.get("message") or ""))
     done, goal = (not item, "gone") if key in objects.deleted else (_is_ready(status), "Ready")
     return FinalStatus(kind, f"{key[1]}/{key[2]}", str(status.get("phase") or ""), done, message, goal)

@@ -18,6 +18,7 @@ from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, meta
 from hooks.cli.shared.inventory import InventoryEntry, inventory_of
 from hooks.cli.shared.object_tree import ObjectTree
 from hooks.cli.shared.views import ObjectView, parse_cloud_object, parse_component, parse_schedule
+from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
@@ -126,9 +127,13 @@ class Board:
 
     def _objects_view(self, terms: list[str], component: str) -> Raw:
         rows = select_component(self.rows(), component) if component else self.rows()
-        found = [row for row in rows if _matches(terms, (*row[1:], row.readiness_note))] if terms else rows
+        found = (
+            [row for row in rows if _matches(terms, (*row[1:6], row.text, row.component, row.readiness_note))]
+            if terms
+            else rows
+        )
         return {
-            "objects": [row._asdict() | {"tone": row.style, "words": row.readiness_note} for row in found[:MAX_ROWS]],
+            "objects": [row.as_json() for row in found[:MAX_ROWS]],
             "found": len(found),
             "tones": Counter(row.style for row in rows),
             "namespaces": len({row.namespace for row in rows} - {""}),
@@ -159,12 +164,12 @@ def _matches(terms: list[str], values: Iterable[object]) -> bool:
 
 def _to_schedule_entry(raw: Raw) -> ObjectView:
     obj, next_run = parse_schedule(raw), dig(raw, "status", "nextScheduleTime")
-    return _strip_object(obj._replace(message=obj.message or (f"Next run: {next_run}" if next_run else "")))
+    return _strip_object(obj._replace(message=obj.message or Message(f"Next run: {next_run}" if next_run else "")))
 
 
 def _to_cloud_entry(kind: Kind, raw: Raw) -> ObjectView:
     obj = parse_cloud_object(kind, raw)
-    return _strip_object(obj._replace(message=obj.message or dig(raw, "status", "address") or ""))
+    return _strip_object(obj._replace(message=obj.message or Message(dig(raw, "status", "address") or "")))
 
 
 def _to_component_entry(raw: Raw) -> tuple[ObjectView, list[InventoryEntry]]:
@@ -173,9 +178,9 @@ def _to_component_entry(raw: Raw) -> tuple[ObjectView, list[InventoryEntry]]:
 
 
 def _strip_object(obj: ObjectView) -> ObjectView:
-    """Keeps only what an `ObjectTree` reads."""
-    annotations = {OWNER_ID: obj.annotations.get(OWNER_ID, "")}
-    return obj._replace(references=(), raw={"metadata": {"annotations": annotations}})
+    """Keeps only what an `ObjectTree` and `build_rows` read."""
+    metadata = {"annotations": {OWNER_ID: obj.annotations.get(OWNER_ID, "")}, "deletionTimestamp": obj.deleting}
+    return obj._replace(references=(), raw={"metadata": metadata, "status": {"waits": dig(obj.raw, "status", "waits")}})
 
 
 def _to_event_entry(event: Raw) -> tuple[str, Raw]:

@@ -1,6 +1,7 @@
 """Reads the history and the live edits of one Component, while the page shows it. Neither has the value of a field."""
 
 from hooks.cli.dashboard.board import Board
+from hooks.cli.dashboard.rows import advice_for_page
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.live_edits import LiveEdits, find_live_edits
 from hooks.cli.shared.object_client import CommandError
@@ -27,8 +28,8 @@ def _edits_section(found: LiveEdits) -> Raw:
         {"object": str(edit.key), "change": edit.summary or "deleted", "fate": edit.fate.text, "drift": edit.is_drift}
         for edit in found.edits
     ]
-    notes = [*found.unknown, *found.advice]
-    return _section(items, *(notes if items or notes else ["Nobody has edited the objects."]))
+    notes = found.unknown if items or found.unknown else ["Nobody has edited the objects."]
+    return _section(items, *notes) | {"advice": advice_for_page(found.advice)}
 
 
 def _history_section(raw: Raw) -> Raw:

@@ -43,6 +43,12 @@ function fill(id, items, make) {
   });
 }
 
+function adviceElement(tag, advice) {
+  const made = element(tag, advice.destroysData ? "advice destructive" : "advice", advice.text);
+  if (advice.command) made.append(element("code", "", advice.command));
+  return made;
+}
+
 function objectRow(object) {
   const made = row(
     object.tone,
@@ -52,6 +58,7 @@ function objectRow(object) {
     ["phase", [object.phase, object.words].filter(Boolean).join(", ")],
     ["message", object.message],
   );
+  made.append(...object.advice.map((advice) => adviceElement("p", advice)));
   if (object.link) {
     made.children[1].replaceWith(Object.assign(element("a", "name", object.name), { href: object.link }));
   }
@@ -148,6 +155,7 @@ function draw() {
     fill(part, details[part].items, make);
     write(`${part}-note`, details[part].note);
   }
+  fill("edits-advice", details.edits.advice ?? [], (advice) => adviceElement("li", advice));
   fill("bar", ["good", "busy", "leaving", "warn", "bad", "idle"].map((name) => [name, count(name)]), share);
   fill("problems", state.problems, (text) => element("li", "", text));
   fill("objects", state.objects.map(placed).map(linked), objectRow);

@@ -1,12 +1,19 @@
 """The rows of the dashboard: a tree of objects as a flat list, in which each row follows its owner. No I/O."""
 
-from collections.abc import Iterable
-from itertools import dropwhile, takewhile
+from collections.abc import Iterable, Sequence
+from itertools import dropwhile, islice, takewhile
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.formatting import introduce
+from hooks.cli.shared.inventory import InventoryEntry, summary_of
 from hooks.cli.shared.object_tree import TreeNode
 from hooks.cli.shared.views import ObjectView
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
+from hooks.component.model.status import Phase
 
 STYLE_BY_PHASE = MappingProxyType(
     {"Failed": "bad", "Error": "bad", "Pending": "idle", "Active": "warn"}
@@ -29,20 +36,40 @@ class BoardRow(NamedTuple):
     message: str
     component: str = ""
     """`NAMESPACE/NAME` if the object is a Component that has its own view."""
+    advice: tuple[Advice, ...] = ()
+    failing: bool = False
 
     @property
     def style(self) -> str:
-        return "good" if self.ready else STYLE_BY_PHASE.get(self.phase, "busy")
+        return "good" if self.ready else STYLE_BY_PHASE.get(self.phase, "warn" if self.failing else "busy")
 
     @property
     def readiness_note(self) -> str:
-        """A note for an object that is Active but not ready, which the phase alone does not show."""
-        return "not ready" if self.style == "warn" else ""
+        """A note for a problem that the phase alone does not show, such as a create that the cloud refuses."""
+        return "" if self.style != "warn" else "not ready" if self.phase == "Active" else "failing"
+
+    @property
+    def text(self) -> str:
+        return str(Message(self.message, self.advice))
+
+    def as_json(self) -> Raw:
+        return self._asdict() | {
+            "advice": advice_for_page(self.advice),
+            "tone": self.style,
+            "words": self.readiness_note,
+        }
 
 
-def build_rows(nodes: Iterable[TreeNode]) -> list[BoardRow]:
+def advice_for_page(advice: Iterable[Advice]) -> list[Raw]:
+    return [
+        {"text": introduce(item), "command": item.command_line, "destroysData": item.destroys_data} for item in advice
+    ]
+
+
+def build_rows(tree: Iterable[TreeNode]) -> list[BoardRow]:
     """Returns the rows of a tree. Among siblings, those that have failed or contain a failure come first."""
-    rows = list(map(_to_row, nodes))
+    nodes = list(tree)
+    rows = [_to_row(nodes, index) for index in range(len(nodes))]
     paths: list[tuple[int, ...]] = []  # for each row, the indexes of its owners and its own index
     ranks = [len(_RANK_BY_STYLE)] * len(rows)
     for index, row in enumerate(rows):
@@ -62,7 +89,24 @@ def select_component(rows: list[BoardRow], component: str) -> list[BoardRow]:
     return [row._replace(depth=row.depth - root.depth) for row in (root, *below)]
 
 
-def _to_row(node: TreeNode) -> BoardRow:
-    obj, key = node.item, node.item.key
-    component = f"{key.namespace}/{key.name}" if isinstance(obj, ObjectView) and key.is_component else ""
-    return BoardRow(node.depth, *key[:3], obj.phase, obj.ready, obj.message, component)
+def _to_row(nodes: Sequence[TreeNode], index: int) -> BoardRow:
+    obj, depth = nodes[index].item, nodes[index].depth
+    row = BoardRow(depth, *obj.key[:3], obj.phase, obj.ready, obj.message.cause, advice=obj.message.advice)
+    if not isinstance(obj, ObjectView):
+        return row
+    if not obj.key.is_component:
+        return row._replace(failing=obj.failing)
+    if obj.deleting and dig(obj.raw, "status", "waits"):
+        below = takewhile(lambda node: node.depth > depth, islice(nodes, index + 1, None))
+        row = row._replace(message=_describe_deletion(obj, [node.item for node in below]) or row.message)
+    return row._replace(component=f"{obj.key.namespace}/{obj.key.name}")
+
+
+def _describe_deletion(component: ObjectView, below: Sequence[ObjectView | InventoryEntry]) -> str:
+    """Says what a deletion waits for. The status lists finalizers, but the objects below have the cause."""
+    blocked = [f"{obj.key}: {obj.message.cause}" for obj in below if isinstance(obj, ObjectView) and obj.failing]
+    deleting = [str(obj.key) for obj in below if obj.phase == Phase.DELETING]
+    if not (blocked or deleting):
+        return ""
+    cause = f"The deletion waits for {blocked[0] if blocked else list_first(deleting)}"
+    return ". ".join(filter(None, (cause.removesuffix("."), summary_of(component))))

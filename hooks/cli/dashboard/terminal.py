@@ -31,7 +31,7 @@ def _changed_rows(before: list[BoardRow], after: list[BoardRow]) -> list[BoardRo
     old, new = (
         {(row.kind, row.namespace, row.name): row._replace(depth=0) for row in rows} for rows in (before, after)
     )
-    deleted = [row._replace(phase=GONE, message="") for key, row in old.items() if key not in new]
+    deleted = [row._replace(phase=GONE, message="", advice=()) for key, row in old.items() if key not in new]
     return deleted + [row for key, row in new.items() if row != old.get(key)]
 
 
@@ -41,6 +41,6 @@ def _format_tree(rows: list[BoardRow]) -> Text:
 
 
 def _format_line(name: str, row: BoardRow) -> Text:
-    message = "".join(letter if letter.isprintable() else " " for letter in row.message)
+    message = "".join(letter if letter.isprintable() else " " for letter in row.text)
     phase = (f"{row.phase:<17}", COLOURS.get(row.phase, "cyan"))
     return Text.assemble(f"  {name:<{NAME_WIDTH}} ", phase, (message, "dim"))

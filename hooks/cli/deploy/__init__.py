@@ -13,7 +13,6 @@ from collections.abc import Callable, Mapping
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
-from shlex import quote
 from typing import NamedTuple
 
 from hooks.cli.deploy import history
@@ -29,9 +28,14 @@ from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.deploy.writes import DeployError
 from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, with_cluster
+from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.formatting import print_message, print_stderr
+from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import check_installed
+from hooks.cli.shared.remedies import EXPLAIN, RUN_TESTS
+from hooks.cli.shared.views import component_key
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.times import format_duration, parse_duration
@@ -104,6 +108,9 @@ def run(args: Namespace) -> int:
     except (BadInput, InvalidFileError) as error:
         _print_stderr(*error.args)
         return 2
+    except CommandError as error:
+        _print_stderr(error.message)
+        return 2
     except KeyboardInterrupt:
         _print_stderr("interrupted. Nothing was applied")
         return 130
@@ -118,7 +125,7 @@ def run(args: Namespace) -> int:
 
 
 def _read_inputs(args: Namespace) -> DeployInputs:
-    """Reads or downloads the files, and builds the objects. Raises `BadInput` or `InvalidFileError`."""
+    """Reads or downloads the files. Raises `BadInput`, `InvalidFileError` or `CommandError`."""
     from hooks.cli.deploy.packing import pack_chart_archive, pack_files  # noqa: PLC0415 - it needs the extra
 
     values, fields = merge_values(args.values, args.set, args.set_string, args.set_file), _spec_fields(args)
@@ -164,7 +171,7 @@ async def deploy_inputs(inputs: DeployInputs, args: Namespace, cluster: ApiClien
             return await _print_plan(await preview_bundle(bundle, namespace, cluster, args.templates is not None), args)
         component = await apply_bundle(bundle, namespace, cluster, args.templates is not None, _print_stderr)
     except DeployError as error:
-        _print_stderr(str(error))
+        _print_stderr(for_cluster(error.message, args))
         return 1
     except BadInput as error:
         _print_stderr(*error.args)
@@ -182,7 +189,11 @@ async def _print_plan(objects: list[Raw], args: Namespace) -> int:
     except manifests.CannotPlan as error:
         _print_stderr(*error.args)
         return 1
-    print(output.as_text(report, colour=sys.stdout.isatty() and not os.environ.get("NO_COLOR")))
+    print(
+        output.as_text(
+            output.with_cluster_flags(report, args), colour=sys.stdout.isatty() and not os.environ.get("NO_COLOR")
+        )
+    )
     print_message("Nothing was applied. To apply it, run the command without --diff")
     return output.exit_code([report], detailed=False)
 
@@ -191,17 +202,19 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
     """Waits for the result, and prints it with the next steps."""
     namespace = component["metadata"]["namespace"]
     read_source = partial(read_fetched, cluster, namespace, bundle.name) if bundle.git else None
-    code, text = await wait_for_component(component, cluster, args.timeout or default_timeout(component), read_source)
-    target = f"{bundle.name} -n {namespace}{_connection_flags(args)}"
+    code, message = await wait_for_component(
+        component, cluster, args.timeout or default_timeout(component), read_source
+    )
+    key = component_key(namespace, bundle.name)
     if code:
-        _print_stderr(text, f"for details, run: {args.program} why component/{target}")
+        _print_stderr(for_cluster(message.with_advice(key.advise(EXPLAIN)), args))
         return code
-    print_message(text)
+    print_message(for_cluster(message, args))
     live = await cluster.get(component_path(namespace, bundle.name))
     if isinstance(live, dict) and (note := history.describe_unstored(live)):
         _print_stderr(f"note: {note}")
     if has_tests(bundle.files):
-        _print_stderr(f"note: the chart has tests. To run them: {args.program} test {target}")
+        _print_stderr(for_cluster(Message("note: the chart has tests", (key.advise(RUN_TESTS),)), args))
     return 0
 
 
@@ -224,14 +237,7 @@ def _spec_fields(args: Namespace) -> Raw:
     return {"serviceAccountName": args.service_account, "rollback": rollback, "timeout": timeout}
 
 
-def _connection_flags(args: Namespace) -> str:
-    """Returns the options with which another command reaches the same cluster."""
-    options = {"--kubeconfig": args.kubeconfig, "--context": args.context}
-    flags = "".join(f" {flag} {quote(str(value))}" for flag, value in options.items() if value)
-    return " --local" * bool(args.local) + flags
-
-
-def _print_stderr(*lines: str) -> None:
+def _print_stderr(*lines: Message | str) -> None:
     print_stderr("deploy", *lines)
 
 

@@ -139,7 +139,7 @@ async def _write_with_blueprint(
         try:
             await send_write(cluster, undo.with_metadata(stored, "labels", history.DEFAULT_LABEL, label))
         except DeployError:
-            raise DeployError(f"{error}. The Component now waits for these files: run the command again") from None
+            raise error.followed_by("The Component now waits for these files: run the command again") from None
         raise
     await secret_writer.update(owner, blueprint, notify)
     return stored
@@ -168,7 +168,7 @@ class _FilesSecretWriter:
             try:
                 await send_write(self._cluster, await self._build_write(self._desired, [owner]))
             except DeployError as error:
-                raise DeployError(f"{error}. The Blueprint now waits for this Secret: run the command again") from None
+                raise error.followed_by("The Blueprint now waits for this Secret: run the command again") from None
         elif dig(previous, "spec", "secretFilesDigest") and not await self._delete():
             notify(f"note: the Secret {self._name} is no longer needed, but could not be deleted: delete it yourself")
 

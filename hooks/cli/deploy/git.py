@@ -4,12 +4,14 @@ import re
 from argparse import ArgumentParser, Namespace
 from urllib.parse import urlsplit
 
+from hooks.cli.deploy import remedies
 from hooks.cli.deploy.apply import FETCH_REQUEST
 from hooks.cli.deploy.bundle import Bundle
 from hooks.cli.deploy.waiting import SourceState
 from hooks.cli.deploy.writes import collection_path
 from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.deployed import GIT_REPOSITORY
+from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -83,14 +85,18 @@ async def read_fetched(cluster: ApiClient, namespace: str, name: str) -> SourceS
     live = await cluster.get(f"{collection_path(GIT_REPOSITORY, namespace)}/{name}")
     source = f"GitRepository {namespace}/{name}"
     if isinstance(live, KubeFailure):
-        return SourceState(message=live.text)
-    if live is None or dig(live, "spec", "suspend"):
-        advice = f"is suspended. Run: flux resume source git {name} -n {namespace}" if live else "was deleted"
-        return SourceState(message=f"{source} {advice}", failed=True)
+        return SourceState(message=Message(live.text))
+    if live is None:
+        return SourceState(message=Message(f"{source} was deleted"), failed=True)
+    if dig(live, "spec", "suspend"):
+        resume = remedies.RESUME_SOURCE.advise(Subject.of(GIT_REPOSITORY.group, GIT_REPOSITORY.kind, live["metadata"]))
+        return SourceState(message=Message(f"{source} is suspended", (resume,)), failed=True)
     request = dig(live, "metadata", "annotations", FETCH_REQUEST)
     ready = conditions_by_type(dig(live, "status", "conditions")).get("Ready", {})
     if dig(live, "status", "lastHandledReconcileAt") != request or ready.get("status") not in ("True", "False"):
-        return SourceState(message=f"Flux's source controller has not fetched {source} yet")
+        return SourceState(message=Message(f"Flux's source controller has not fetched {source} yet"))
     if ready["status"] == "False":
-        return SourceState(message=f"Flux cannot fetch {source}, and keeps trying: {ready.get('message')}", failed=True)
+        return SourceState(
+            message=Message(f"Flux cannot fetch {source}, and keeps trying: {ready.get('message')}"), failed=True
+        )
     return SourceState(dig(live, "status", "artifact", "digest"))

@@ -147,8 +147,8 @@ def _pack_with_bases(folder: Path, names: Sequence[str], templates: Mapping[str,
             return PackedFiles("templates", _add_includes(reader, path, names, templates), path=path)
         except OutsideSourceError as error:
             errors.append(error)
-    cause = str(errors[min(git_level, len(errors) - 1) if git_level < len(parents) else 0]).partition(" is outside")[0]
-    raise BadInput(f"{cause} is an absolute path, or outside the git repository: use a relative path inside it")
+    entry = errors[min(git_level, len(errors) - 1) if git_level < len(parents) else 0].entry
+    raise BadInput(f"{entry} is an absolute path, or outside the git repository: use a relative path inside it")
 
 
 def _read_kustomization(

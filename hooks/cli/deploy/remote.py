@@ -11,7 +11,10 @@ from subprocess import TimeoutExpired, run
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from hooks.cli.deploy import remedies
 from hooks.cli.deploy.repositories import HelmRepository, find_by_url, read_repositories
+from hooks.cli.shared.object_client import CommandError
+from hooks.common.advice import Advice, Message
 from hooks.common.text import one_line
 from hooks.component.archive import MAX_PACKED_BYTES
 from hooks.component.render.fault import BadInput
@@ -41,6 +44,23 @@ class RemoteChart(NamedTuple):
         text = f"{self.chart_ref} {self.version or ''}".strip() + (f" from {self.repo_url}" if self.repo_url else "")
         return _without_secrets(text)
 
+    def advise_pull(self) -> Advice:
+        options = (("--repo", self.repo_url), ("--version", self.version))
+        words = (self.chart_ref, *(word for option in options if option[1] for word in option))
+        flags = ("--plain-http",) * self.plain_http
+        return remedies.PULL_CHART.advise(chart=(*(_without_secrets(word or "") for word in words), *flags))
+
+    def advise_login(self, known: HelmRepository | None = None) -> Advice:
+        """Helm asks for the password. `known` is the repository that Helm already has for this chart."""
+        url = _without_secrets(self.repo_url or self.chart_ref.rpartition("/")[0])
+        scheme, _, rest = url.partition("://")
+        host = rest.partition("/")[0]
+        if scheme == "oci":
+            return remedies.LOG_IN_TO_REGISTRY.advise(host=host, flags=("--plain-http",) * self.plain_http)
+        known = known or HelmRepository()
+        name, user = known.name or host.partition(":")[0], known.username or "USER"
+        return remedies.LOG_IN_TO_REPOSITORY.advise(name=name, url=_without_secrets(known.url) or url, user=user)
+
 
 def add_remote_options(parser: ArgumentParser) -> None:
     group = parser.add_argument_group("published charts (they use Helm's logins)")
@@ -50,12 +70,12 @@ def add_remote_options(parser: ArgumentParser) -> None:
 
 
 def find_remote_chart(args: Namespace) -> RemoteChart | None:
-    """Returns the chart to download, or None for a local path. Raises `BadInput`."""
+    """Returns the chart to download, or None for a local path. Raises `BadInput` or `CommandError`."""
     source, repo = args.source, args.repo
     if any(_LOGIN_IN_URL.search(url) for url in (source, repo or "")):
-        raise BadInput(
-            "a URL must not contain a login, because other users can see the arguments of a command. Store the login "
-            "with `helm registry login` or `helm repo add`, and remove it from the URL"
+        raise CommandError(
+            "a URL must not contain a login, because other users can see the arguments of a command: remove it",
+            RemoteChart(source, repo, plain_http=args.plain_http).advise_login(),
         )
     if repo and (not _URL.match(repo) or _URL.match(source)):
         raise BadInput("--repo needs a URL that begins with https://, http:// or oci://, and a chart's name as SOURCE")
@@ -76,9 +96,13 @@ def find_remote_chart(args: Namespace) -> RemoteChart | None:
 
 
 def pull_chart(chart: RemoteChart) -> bytes:
-    """Returns the archive of the chart; of a larger one, just enough for `unpack` to refuse it. Raises `BadInput`."""
+    """Returns the archive of the chart; of a larger one, just enough for `unpack` to refuse it."""
     command = [sys.executable, "-P", "-X", "utf8", str(Path(__file__).with_name("pull_process.py"))]
+    pull = chart.advise_pull()
     chart, repository = _find_repository(chart)
+    if repository.certFile:
+        cause = f"the repository {repository.name} needs a client certificate, which deploy does not support"
+        raise CommandError(cause, pull)
     access = repository.model_dump(include={"username", "password", "pass_credentials_all", "insecure_skip_tls_verify"})
     environ = {**os.environ, **({"SSL_CERT_FILE": repository.caFile} if repository.caFile else {})}
     start = partial(run, command, capture_output=True, encoding="utf-8", env=environ, timeout=PULL_TIMEOUT, check=False)
@@ -86,13 +110,11 @@ def pull_chart(chart: RemoteChart) -> bytes:
         try:
             done = start(input=json.dumps(chart._asdict() | access | {"destination": folder}))
         except TimeoutExpired:
-            raise BadInput(
-                f"cannot download {chart} within {PULL_TIMEOUT} s: try again, or use `helm pull` and deploy the file"
-            ) from None
+            raise CommandError(f"cannot download {chart} within {PULL_TIMEOUT} s", pull) from None
         archive = next(Path(folder).iterdir(), None)
         if done.returncode or archive is None:
             cause = done.stdout.strip() or done.stderr.strip().rpartition("\n")[2] or f"exit code {done.returncode}"
-            raise BadInput(_explain(chart, one_line(_without_secrets(cause), 600)))
+            raise CommandError(_explain(chart, repository, one_line(_without_secrets(cause), 600)))
         with archive.open("rb") as file:
             return file.read(MAX_PACKED_BYTES + 1)
 
@@ -110,32 +132,24 @@ def _find_repository(chart: RemoteChart) -> tuple[RemoteChart, HelmRepository]:
         if not named:
             raise BadInput(
                 f"{chart.chart_ref} is not a local path, and Helm has no repository {name}: correct the path, add the "
-                "repository with `helm repo add`, or use CHART --repo URL"
+                "repository to Helm, or use CHART --repo URL"
             )
         chart, found = chart._replace(chart_ref=chart_name, repo_url=named[0].url), named[0]
-    if found.certFile:
-        raise BadInput(
-            f"the repository {found.name} needs a client certificate, which deploy does not support: download the "
-            "chart with `helm pull`, and deploy the file"
-        )
     return chart, found
 
 
-def _explain(chart: RemoteChart, cause: str) -> str:
+def _explain(chart: RemoteChart, repository: HelmRepository, cause: str) -> Message:
     """Adds the next step to Helm's error."""
-    reference = chart.chart_ref
-    is_oci = reference.startswith("oci://")
-    if _REFUSED_LOGIN.search(cause) and is_oci:
-        advice = f"The login is missing or wrong, or has no access. Run: helm registry login {reference.split('/')[2]}"
-    elif _REFUSED_LOGIN.search(cause):
-        advice = "The login is missing or wrong. Store it with `helm repo add NAME URL --force-update --username USER`"
-    elif "HTTP response to HTTPS client" in cause:
+    text, is_oci = f"cannot download {chart}: {cause.rstrip('.')}", chart.chart_ref.startswith("oci://")
+    if _REFUSED_LOGIN.search(cause):
+        return Message(f"{text}. The login is missing or wrong, or has no access", (chart.advise_login(repository),))
+    if "HTTP response to HTTPS client" in cause:
         advice = "The server has no TLS: " + ("add --plain-http" if is_oci else "use http://")
     elif _MISSING.search(cause):
         advice = "Check the chart's name and version"
     else:
         advice = "Check the address, and try again"
-    return f"cannot download {chart}: {cause.rstrip('.')}. {advice}"
+    return Message(f"{text}. {advice}")
 
 
 def _without_secrets(text: str) -> str:

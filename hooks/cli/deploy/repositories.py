@@ -32,7 +32,7 @@ def read_repositories(environ: Mapping[str, str]) -> list[HelmRepository]:
         entries = read_map(str(file), read_file(file)).get("repositories") if file.exists() else None
         return TypeAdapter(list[HelmRepository]).validate_python(entries or [])
     except (InvalidFileError, ValidationError, OSError):
-        raise BadInput(f"cannot read Helm's repositories from {file}: check the file with `helm repo list`") from None
+        raise BadInput(f"cannot read Helm's repositories from {file}: correct that file, or move it away") from None
 
 
 def find_by_url(repositories: Sequence[HelmRepository], url: str) -> HelmRepository | None:

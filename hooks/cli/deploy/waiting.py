@@ -5,9 +5,12 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from hooks.cli.deploy.verdict import has_failed, ready_condition, rollback_is_next
+from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.components import component_path
-from hooks.cli.shared.formatting import print_line
+from hooks.cli.shared.formatting import print_line, print_message
+from hooks.cli.shared.views import message_of, parse_component
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
@@ -29,7 +32,7 @@ class SourceState(NamedTuple):
     """The digest of the files that another controller has fetched, or else a message about the wait or the failure."""
 
     digest: str | None = None
-    message: str = ""
+    message: Message = Message()
     failed: bool = False
 
 
@@ -57,14 +60,14 @@ class _ProgressPrinter:
             self._print_error(live, now)
         self._rows, self._remediation, self._in_error = rows, remediation, in_error
 
-    def print_waiting(self, reason: str, now: float) -> None:
-        if reason != self._last_message and now >= self._printed_at + SILENCE_LIMIT:
-            self._last_message = reason
-            self._print(f"waiting: {one_line(reason, 4096)}", now)
+    def print_waiting(self, reason: Message, now: float) -> None:
+        if reason.cause != self._last_message and now >= self._printed_at + SILENCE_LIMIT:
+            self._last_message, self._printed_at = reason.cause, now
+            print_message(reason.with_cause(f"  waiting: {reason.cause}"))
 
     def _print_error(self, live: Raw, now: float) -> None:
         condition = ready_condition(live)
-        self._last_message = condition.get("message", "")
+        self._last_message = message_of(live).cause
         if rollback_is_next(live):  # the message of the rollback quotes this error, and ends the output
             self._print(f"error ({one_line(condition.get('reason', ''))}): a rollback follows if it persists", now)
         else:
@@ -80,7 +83,7 @@ async def wait_for_component(
     cluster: ApiClient,
     timeout: timedelta,
     read_source: Callable[[], Awaitable[SourceState]] | None = None,
-) -> tuple[int, str]:
+) -> tuple[int, Message]:
     """Polls the Component until it is Ready or has failed. Returns the exit code and a final message.
 
     `read_source` is needed if `spec.digest` does not pin the files, because the status may then be about older files.
@@ -93,27 +96,29 @@ async def wait_for_component(
         live, state = await cluster.get(path), None
         now = clock.monotonic()
         if isinstance(live, KubeFailure):
-            message = live.text
+            message = Message(live.text)
         elif live is None or dig(live, "metadata", "deletionTimestamp") or live["metadata"]["uid"] != meta["uid"]:
-            return EXIT_FAILED, "the Component was deleted in the meantime"
+            return EXIT_FAILED, Message("the Component was deleted in the meantime")
         elif any(dig(live, "spec", field) != dig(applied, "spec", field) for field in ("digest", "values")):
-            return EXIT_FAILED, "someone else changed the files or values of the Component"
+            return EXIT_FAILED, Message("someone else changed the files or values of the Component")
         elif source and source.failed:
             return EXIT_FAILED, source.message
         elif source and not _has_attempted(live, source):
-            shown = ready_condition(live).get("message", "it has no status")
-            message = source.message or f"the Component does not have the new files yet: {shown}"
+            shown = message_of(live).cause or "it has no status"
+            message = source.message or Message(f"the Component does not have the new files yet: {shown}")
         elif not _is_current(live):
-            message = "the operator has not processed this change yet. To check the operator, run: aruba-hooks doctor"
+            check = remedies.CHECK_OPERATOR.advise(plugin="component")
+            message = Message("the operator has not processed this change yet", (check,))
         else:
-            state, message = dig(live, "status", "state"), ready_condition(live).get("message", "")
+            obj = parse_component(live)
+            state, message = obj.phase, obj.message.with_advice(*(obj.advise_resume() if obj.suspended else ()))
             progress.print_changes(live, now)
             if state == State.READY or has_failed(live, timedelta(seconds=now - progress.changed_at)):
-                return 0 if state == State.READY else EXIT_FAILED, f"{state}: {message}"
+                return 0 if state == State.READY else EXIT_FAILED, message.with_cause(f"{state}: {message.cause}")
         if now >= deadline:
-            text = f"not Ready within {format_duration(timeout)} (the operator keeps trying): {message}"
-            return EXIT_FAILED if state == State.ERROR else EXIT_TIMED_OUT, text
-        progress.print_waiting(message, now)
+            cause = f"not Ready within {format_duration(timeout)} (the operator keeps trying): {message.cause}"
+            return EXIT_FAILED if state == State.ERROR else EXIT_TIMED_OUT, message.with_cause(cause)
+        progress.print_waiting(Message(message.cause) if state else message, now)  # the result has the advice
         await clock.sleep(POLL_INTERVAL)
 
 

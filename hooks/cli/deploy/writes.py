@@ -7,9 +7,13 @@ a merge patch would drop a value that is null.
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup.remedies import INSTALL
+from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.model.remedies import CREATE_NAMESPACE
 from hooks.component.sources import flux
 from hooks.kube.responses import PATCH_MISMATCH, is_not_found, json_body, to_failure
 from hooks.kube.transport import JSON, JSON_PATCH, path_of
@@ -19,7 +23,7 @@ _PRECONDITION_FIELDS = ("uid", "generation")
 """The metadata that a patch tests. It omits the resourceVersion, which changes with each status update."""
 
 
-class DeployError(Exception):
+class DeployError(CommandError):
     """The objects cannot be applied. The message says why, and what to do."""
 
 
@@ -73,12 +77,10 @@ async def get_object(cluster: ApiClient, path: str) -> Raw | None:
         if path.startswith(f"/apis/{flux.GROUP}/"):
             raise DeployError(
                 "a Git repository needs Flux's source controller, which this cluster lacks. Clone the repository and "
-                "deploy its folder, or run: flux install --components=source-controller"
+                "deploy its folder, or install that controller"
             )
-        raise DeployError(
-            "this cluster has no Component operator: install it, or try it on this machine with "
-            "`aruba-hooks local --operator both`"
-        )
+        install = INSTALL.advise(operators="it", flags=("--operator", "component"))
+        raise DeployError("this cluster has no Component operator", install)
     if response.status_code not in (200, 404):
         raise DeployError(to_failure(response).text)
     return json_body(response) if response.is_success else None
@@ -94,9 +96,10 @@ async def send_write(cluster: ApiClient, write: WriteRequest, **query: str) -> R
         raise DeployError(f"cannot write the {write.kind}: {response.text}")
     text = to_failure(response).text
     if is_not_found(response, "namespaces"):
-        namespace = dig(json_body(response), "details", "name")
-        text = f"its Namespace does not exist. Run: kubectl create namespace {namespace}"
-    elif 'unknown field "spec.binaryFiles"' in text:
+        namespace = Subject(ObjectName("Namespace", "", dig(json_body(response), "details", "name")))
+        cause = f"cannot write the {write.kind}: its Namespace does not exist"
+        raise DeployError(cause, CREATE_NAMESPACE.advise(namespace))
+    if 'unknown field "spec.binaryFiles"' in text:
         text = "the operator in this cluster is too old for binary files: upgrade it and its CRDs"
     elif 'unknown field "spec.secretFilesDigest"' in text:
         text = "the operator in this cluster is too old for --secret-files: upgrade it and its CRDs"

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
-from hooks.cli.doctor import remedies
 from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.doctor.progress import check_progress
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import Workload, find_go_operators
 from hooks.common.advice import Subject
@@ -61,7 +61,7 @@ def _summarize(stalled: Mapping[str, Subject], no_login: list[str]) -> list[Find
         fix = "check client-id, client-secret and realm-api; the objects' status.message quotes the response"
         findings.append(fail(f"credentials are refused or missing for {_format_names(no_login)}", fix))
     if stalled:
-        steps = (remedies.EXPLAIN.advise(subject, plugin="aruba") for subject in list(stalled.values())[:MAX_NAMED])
+        steps = (EXPLAIN.advise(subject, plugin="aruba") for subject in list(stalled.values())[:MAX_NAMED])
         findings.append(warn(f"stalled: {_format_names(list(stalled))}", *steps))
     return findings
 

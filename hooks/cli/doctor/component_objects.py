@@ -3,10 +3,10 @@
 import re
 from datetime import datetime, timedelta
 
-from hooks.cli.doctor import remedies
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.progress import check_progress
 from hooks.cli.shared.cluster import dig, meta, path_name
+from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import Workload
 from hooks.common.advice import Subject
@@ -47,7 +47,7 @@ def _check_stuck(item: Raw, now: datetime) -> Finding | None:
         return None
     message = f"{name} has been {state} for {age // timedelta(minutes=1)} min: "
     message += one_line(ready.get("message") or "", 200)
-    return warn(message, remedies.EXPLAIN.advise(Subject.of("", "Component", meta(item)), plugin="component"))
+    return warn(message, EXPLAIN.advise(Subject.of("", "Component", meta(item)), plugin="component"))
 
 
 def find_sap_operators(workloads: list[Workload]) -> list[Workload]:

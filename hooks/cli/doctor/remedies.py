@@ -2,7 +2,6 @@
 
 from hooks.common.advice import Remedy
 
-EXPLAIN = Remedy("explain-stuck-object", "An object is stuck.", "For the cause", "kubectl {plugin} why {object}")
 DELETE_DUPLICATE = Remedy(
     "delete-duplicate-controller",
     "A kind has two controllers.",

@@ -90,7 +90,7 @@ def run(args: Namespace) -> int:
 def run_with_helm(command: str, args: Namespace, action: Callable[[], int]) -> int:
     """Runs a command that needs Helm's library, and turns its errors into a message and an exit code."""
     if find_spec("helm_python") is None:
-        print_stderr(command, f"this needs Helm's library. To install it, run: {install_command('component')}")
+        print_stderr(command, f"this needs Helm's library. To install it, run `{install_command('component')}`")
         return 2
 
     def run_action() -> int:

@@ -73,7 +73,7 @@ def describe_rollout(workload: Workload, pods: list[Raw]) -> tuple[str, Message]
         if blocks_workload(pod, job=False) and problem.reason in (*FAILURES, "Unschedulable"):
             has_log = problem.log_flags is not None
             log = read_log(workload, meta(pod)["name"], previous=problem.reason == "CrashLoopBackOff")
-            cause = f"{problem.text.rstrip('.')}. {problem.advice}".strip()
+            cause = f"{problem.text.rstrip('.')}. {problem.remark}".strip()
             return problem.reason, Message(cause, (log if has_log else describe_pods(workload),))
     ready = sum(not blocks_workload(pod, job=False) for pod in current)
     state = f"{min(ready, dig(status, 'updatedReplicas') or 0)} of {wanted} new Pods are ready"

@@ -30,7 +30,7 @@ from hooks.cli.plan import components
 from hooks.cli.plan.admission import check_admission
 from hooks.cli.plan.aruba import build_report
 from hooks.cli.plan.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
-from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code, wrap_line
+from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code, with_cluster_flags, wrap_line
 from hooks.cli.plan.renames import warn_of_renames
 from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
 from hooks.cli.plan.secrets import is_password_secret, load_secrets, secrets_in_manifests
@@ -98,7 +98,7 @@ def run(args: Namespace) -> int:
             parts = [as_markdown(plan) for plan in reports.values()]
         else:
             colour = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
-            parts = [as_text(plan, colour=colour) for plan in reports.values()]
+            parts = [as_text(with_cluster_flags(plan, args), colour=colour) for plan in reports.values()]
         print(*parts, sep="\n\n")
     except (CannotPlan, InvalidFileError, KubeconfigError, InvalidURL, OSError) as error:
         for note in notes:
@@ -202,8 +202,13 @@ async def plan_aruba(
     planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
     if failures := resources.read_failures():
         raise CannotPlan(f"cannot read the cloud: {failures[0].text}")
-    notes += [*_warn_of_rejections(manifests, planned, objects), *warn_of_renames(catalog, planned, manifests, absent)]
-    return build_report(planned + planner.actions, outcomes + planner.outcomes, notes + planner.notes, refusals)
+    notes += _warn_of_rejections(manifests, planned, objects)
+    return build_report(
+        planned + planner.actions,
+        outcomes + planner.outcomes,
+        [*notes, *warn_of_renames(catalog, planned, manifests, absent), *planner.notes],
+        refusals,
+    )
 
 
 def _with_unserved(all_kinds: Catalog, served: Catalog, unserved: list[str]) -> Catalog:

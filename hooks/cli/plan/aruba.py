@@ -9,8 +9,9 @@ from typing import Any
 from hooks.aruba.planning import FinalStatus, PlannedAction
 from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.plan.manifests import RefusedManifest
-from hooks.cli.plan.output import PlanReport
+from hooks.cli.plan.output import PlanReport, prefixed, remedies_of
 from hooks.cli.shared.cluster import meta, path_name
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 
 SIGNS = MappingProxyType({PlanVerb.ADD: "+", PlanVerb.CHANGE: "~", PlanVerb.DESTROY: "-"})
@@ -22,21 +23,29 @@ MAX_VALUE_LENGTH = 90
 def build_report(
     planned: Sequence[PlannedAction],
     outcomes: Sequence[FinalStatus],
-    notes: Sequence[str] = (),
+    notes: Sequence[Message | str] = (),
     refusals: Sequence[RefusedManifest] = (),
 ) -> PlanReport:
     entries, stuck = _build_entries(planned), [result for result in outcomes if not result.done]
     counts = Counter(entry["action"] for entry in entries)
-    lines = [line for entry in entries for line in _format_entry(entry)]
+    lines: list[Message | str] = [line for entry in entries for line in _format_entry(entry)]
     for result in stuck:
         headline = f"! {result.kind} {result.path} would be {result.phase or 'Pending'}, not {result.goal}"
-        lines += [headline, f"    {result.message}"]
-    problems = [{**_identity(result), "phase": result.phase, "message": result.message} for result in stuck]
+        lines += [headline, prefixed("    ", result.message)]
+    problems = [
+        {
+            **_identity(result),
+            "phase": result.phase,
+            "message": str(result.message),
+            "remedies": remedies_of(result.message),
+        }
+        for result in stuck
+    ]
     for manifest, message in refusals:
         lines += [f"! {manifest['kind']} {path_name(manifest)} would be refused by the API server", f"    {message}"]
         identity = {"kind": manifest["kind"], "namespace": meta(manifest)["namespace"], "name": meta(manifest)["name"]}
-        problems.append({**identity, "phase": "Refused", "message": message})
-    lines += [f"Note: {note}" for note in notes]
+        problems.append({**identity, "phase": "Refused", "message": message, "remedies": []})
+    lines += [prefixed("Note: ", note) for note in notes]
     totals = ", ".join(f"{counts[verb]} to {verb}" for verb in PlanVerb if counts[verb] or verb in SIGNS)
     summary = f"Plan: {totals}." if entries else "No changes."
     if outcomes:
@@ -46,7 +55,8 @@ def build_report(
     data = {
         "changes": entries,
         "problems": problems,
-        "notes": list(notes),
+        "notes": list(map(str, notes)),
+        "remedies": remedies_of(*notes),
         "summary": {verb: counts[verb] for verb in PlanVerb},
     }
     return PlanReport([*lines, ""] if lines else [], summary, data, bool(entries), not problems)

@@ -12,13 +12,14 @@ from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.component_settings import read_installed_settings
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.plan.output import PlanReport
+from hooks.cli.plan.output import PlanReport, prefixed, remedies_of
 from hooks.cli.plan.renames import rename_warning
 from hooks.cli.render import SourceFolder
 from hooks.cli.shared.cluster import ApiClient, dig, open_client
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.shared.progress import ProgressLine
+from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
 from hooks.common.http import clients
 from hooks.common.kube_types.objects import Raw
@@ -80,7 +81,7 @@ async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan])
     return edits
 
 
-def _warn_of_renames(plan: ComponentPlan) -> Iterator[str]:
+def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
     """Warns if a Component deletes a cloud object with data, and creates one of that kind that does not take over."""
     for kind in sorted(kind for group, kind in DATA_KINDS if group == GROUP):
         changes = [change for change in plan.changes if change.key[:2] == (GROUP, kind)]
@@ -96,18 +97,23 @@ def build_report(
     plans: Sequence[ComponentPlan], notes: Sequence[str], redactor: Redactor, edits: Mapping[ComponentName, LiveEdits]
 ) -> PlanReport:
     """Describes each Component, then the notes and the totals."""
-    notes = [*notes, *(warning for plan in plans for warning in _warn_of_renames(plan))]
+    remarks: list[Message | str] = [*notes, *(warning for plan in plans for warning in _warn_of_renames(plan))]
     counts = Counter(change.verb for plan in plans for change in plan.changes)
     totals = ", ".join(f"{verb}: {counts[verb]}" for verb in ChangeVerb if counts[verb]) or "no changes"
     edited = len({edit.key for found in edits.values() for edit in found.edits if edit.is_drift})
     totals += f"; edited in the cluster: {edited}" * bool(edited)
     with_edits = [(plan, edits.get(plan.name, LiveEdits())) for plan in plans]
     lines = [line for plan, found in with_edits for line in _format_component(plan, found, redactor)]
-    lines += [f"Note: {note}" for note in notes]
+    lines += [prefixed("Note: ", note) for note in remarks]
     ready = sum(not plan.obstacles for plan in plans)
     by_verb = {verb: counts[verb] for verb in ChangeVerb}
     described = [_to_json(plan, redactor) | {"liveEdits": found.as_json()} for plan, found in with_edits]
-    data = {"components": described, "notes": list(notes), "summary": by_verb}
+    data = {
+        "components": described,
+        "notes": list(map(str, remarks)),
+        "remedies": remedies_of(*remarks),
+        "summary": by_verb,
+    }
     summary = f"{totals}; {ready} of {len(plans)} Components would be Ready"
     return PlanReport(lines, summary, data, bool(counts or edited), ready == len(plans))
 
@@ -125,16 +131,24 @@ def _to_json(plan: ComponentPlan, redactor: Redactor) -> Raw:
         }
         for change in plan.changes
     ]
+    problems = [_redact(message, redactor) for message in plan.obstacles]
     return {
         "name": str(plan.name),
         "planned": plan.possible,
         "changes": changes,
-        "problems": [redactor.redact_message(text) for text in plan.obstacles],
-        "notes": plan.notes,
+        "problems": list(map(str, problems)),
+        "notes": list(map(str, plan.notes)),
+        "remedies": remedies_of(*problems, *plan.notes),
     }
 
 
-def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor) -> Iterator[str]:
+def _redact(message: Message, redactor: Redactor) -> Message:
+    """Omits advice with a secret, because a redacted command is another command."""
+    advice = tuple(item for item in message.advice if redactor.redact_message(str(item)) == str(item))
+    return Message(redactor.redact_message(message.cause), advice)
+
+
+def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor) -> Iterator[Message | str]:
     yield f"Component {plan.name}{plan.acting_as and ', '}{plan.acting_as}"
     ordered = sorted(plan.changes, key=lambda item: (item.wave, item.key.namespace, item.key.kind, item.key.name))
     for wave, changes in groupby(ordered, key=lambda item: item.wave):
@@ -145,10 +159,12 @@ def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor)
         yield "  No changes in the manifests" if edits.edits else "  No changes"
     if edits.edits:
         yield "  Live edits"
-        yield from (f"    {paragraph}" for paragraph in edits.describe())
+        *first, last = (f"    {paragraph}" for paragraph in edits.describe())
+        yield from first
+        yield Message(last, edits.advice)
     yield from (f"  Note: {text}" for text in edits.unknown)
-    yield from (f"  Note: {note}" for note in plan.notes)
-    yield from (f"  {redactor.redact_message(text)}" for text in plan.obstacles)
+    yield from (prefixed("  Note: ", note) for note in plan.notes)
+    yield from (prefixed("  ", _redact(message, redactor)) for message in plan.obstacles)
     yield ""
 
 

@@ -3,12 +3,16 @@
 import json
 import re
 import textwrap
-from collections.abc import Mapping, Sequence
+from argparse import Namespace
+from collections.abc import Iterator, Mapping, Sequence
 from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.cli.shared import formatting
-from hooks.cli.shared.formatting import PIPE_WIDTH, terminal_width
+from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.formatting import PIPE_WIDTH, introduce, terminal_width
+from hooks.common.advice import Advice, Message
+from hooks.common.advice.details import advice_as_json
 from hooks.common.kube_types.objects import Raw
 
 _COLOURS = MappingProxyType({"+ ": 32, "~ ": 33, "- ": 31, "! ": 35})
@@ -17,7 +21,7 @@ _COLOURS = MappingProxyType({"+ ": 32, "~ ": 33, "- ": 31, "! ": 35})
 class PlanReport(NamedTuple):
     """The plan of one operator, as text and as data. `succeeds`: every object would reach its goal."""
 
-    lines: Sequence[str]
+    lines: Sequence[Message | str]
     summary: str
     data: Raw
     has_changes: bool
@@ -30,13 +34,26 @@ def exit_code(reports: Sequence[PlanReport], *, detailed: bool) -> int:
     return 2 if detailed and any(report.has_changes for report in reports) else 0
 
 
+def with_cluster_flags(report: PlanReport, args: Namespace) -> PlanReport:
+    return report._replace(lines=[line if isinstance(line, str) else for_cluster(line, args) for line in report.lines])
+
+
+def prefixed(prefix: str, message: Message | str) -> Message:
+    return Message(prefix + message) if isinstance(message, str) else message.with_cause(prefix + message.cause)
+
+
+def remedies_of(*messages: Message | str) -> list[Raw]:
+    """Returns the advice of the messages for the JSON output."""
+    return list(map(advice_as_json, Message.join(prefixed("", message) for message in messages).advice))
+
+
 def as_text(report: PlanReport, *, colour: bool = False) -> str:
-    lines = [part for line in (*report.lines, report.summary) for part in wrap_line(line, terminal_width())]
+    lines = list(_wrap_all((*report.lines, report.summary), terminal_width()))
     return "\n".join(map(_colourize, lines) if colour else lines)
 
 
 def as_markdown(report: PlanReport) -> str:
-    text = "\n".join(part for line in report.lines for part in wrap_line(line)).rstrip()
+    text = "\n".join(_wrap_all(report.lines)).rstrip()
     fence = "`" + max(["``", *re.findall("`+", text)], key=len)  # so that no value can end the block
     return f"**{report.summary}**" + (f"\n\n{fence}diff\n{text}\n{fence}" if text else "")
 
@@ -45,6 +62,18 @@ def as_json(reports: Mapping[str, PlanReport]) -> str:
     has_changes = any(report.has_changes for report in reports.values())
     verdict = {"hasChanges": has_changes, "succeeds": all(report.succeeds for report in reports.values())}
     return json.dumps(verdict | {name: report.data for name, report in reports.items()}, indent=2)
+
+
+def _wrap_all(lines: Sequence[Message | str], terminal: int | None = None) -> Iterator[str]:
+    """Wraps the lines. Each advice appears once, below its cause, and its command is never broken."""
+    advised: set[Advice] = set()
+    for message in (prefixed("", line) for line in lines):
+        yield from wrap_line(message.cause, terminal)
+        indent = " " * (len(message.cause) - len(message.cause.lstrip(" ")) + 2)
+        for advice in (advice for advice in message.fitted().advice if advice not in advised):
+            advised.add(advice)
+            yield from wrap_line(indent + introduce(advice), terminal)
+            yield from [f"{indent}  {advice.command_line}"] * bool(advice.command)
 
 
 def wrap_line(line: str, terminal: int | None = None) -> list[str]:

@@ -2,20 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 
-from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import long_form
 from hooks.aruba.planning import PlannedAction
 from hooks.aruba.planning.simulation import PlanVerb
+from hooks.cli.plan import remedies
 from hooks.cli.shared.cluster import path_name
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 
 
 def warn_of_renames(
     catalog: Catalog, planned: Sequence[PlannedAction], manifests: Sequence[Raw], absent: Sequence[Raw]
-) -> Iterator[str]:
+) -> Iterator[Message]:
     """Yields a warning for each kind with data that the plan creates, if it also deletes one or a prune would.
 
     `absent` are the objects that the files lack. Without a prune, only one with the spec of a new object counts,
@@ -35,13 +36,11 @@ def warn_of_renames(
                 yield rename_warning(str(kind), same_spec, added, "a prune would delete")
 
 
-def rename_warning(kind: str, deleted: Sequence[str], created: Sequence[str], deletion: str) -> str:
+def rename_warning(kind: str, deleted: Sequence[str], created: Sequence[str], deletion: str) -> Message:
     """Returns the warning for these objects, each as `namespace/name`."""
     old = deleted[0].rpartition("/")[2] if len(deleted) == 1 else "OLD_NAME"
-    return (
-        f"{deletion} {kind} {list_first(deleted)} with its data, and {kind} {list_first(created)} starts empty. "
-        f"If this is a rename, set the annotation {MOVED_FROM}: {old} on the new object"
-    )
+    cause = f"{deletion} {kind} {list_first(deleted)} with its data, and {kind} {list_first(created)} starts empty"
+    return Message(cause, (remedies.MARK_RENAME.advise(old=old),))
 
 
 def _paths_with_verb(planned: Sequence[PlannedAction], kind: Kind, verb: PlanVerb) -> list[str]:

@@ -20,6 +20,7 @@ from hooks.aruba.schedules.schedule import Schedule, read_schedule
 from hooks.aruba.settings import Settings
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.labels import selector_matches
 from hooks.common.kube_types.objects import Raw
@@ -66,7 +67,7 @@ class SchedulePlanner:
             path = path_name(manifest)
             schedule = read_schedule(_as_applied(manifest, live.get(path)), self._catalog)
             if isinstance(schedule, str):
-                self.outcomes.append(FinalStatus(SCHEDULE.kind, path, Phase.FAILED, False, schedule))
+                self.outcomes.append(FinalStatus(SCHEDULE.kind, path, Phase.FAILED, False, Message(schedule)))
                 continue
             self.actions.extend(_describe_change(schedule, live.get(path), now))
             await self._plan_retention(schedule, now)
@@ -78,7 +79,7 @@ class SchedulePlanner:
         # A source that the same files create has no resource yet.
         missing = facts.source_problem if facts.source.raw is None or facts.source.deleting else ""
         problem, phase = missing or describe_short_retention(schedule), Phase.PENDING if missing else Phase.ACTIVE
-        self.outcomes.append(FinalStatus(SCHEDULE.kind, schedule.meta.path, phase, not problem, problem))
+        self.outcomes.append(FinalStatus(SCHEDULE.kind, schedule.meta.path, phase, not problem, Message(problem)))
         for copy in surplus_copies(schedule, facts, now):
             if not (reason_to_keep(copy) or await find_user(copy, facts, catalog, objects, _NO_DEADLINE)):
                 self.surplus.append(copy.object.raw or {})

@@ -7,23 +7,28 @@ created. The source is deleted last, and its label is all that a later run needs
 from argparse import ArgumentParser, Namespace
 from collections.abc import Sequence
 
+from hooks.cli.remove import remedies
 from hooks.cli.remove.forecast import Forecast, forecast_deletion
 from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
 from hooks.cli.shared.arguments import add_timeout, run_with_objects
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, path_name
+from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, is_component_kind
 from hooks.cli.shared.deployed import source_kind
-from hooks.cli.shared.formatting import print_line, print_message
+from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
-from hooks.cli.shared.views import component_key
+from hooks.cli.shared.remedies import EXPLAIN
+from hooks.cli.shared.views import component_key, message_of, parse_component
+from hooks.common.advice import Message, Subject, Tool
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import list_first, one_line
+from hooks.common.text import MAX_LISTED, list_first, one_line
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.engine.decide.dependencies import dependency_names
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.names import DELETE_POLICY, OBJECT_NAME
+from hooks.component.model.names import OBJECT_NAME
+from hooks.component.model.remedies import DELETE_OBJECT, ORPHAN
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason
 from hooks.kube.responses import to_failure
@@ -72,14 +77,16 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
     if component and has_hooks_to_run(component):
         print_message("The chart's delete hooks will run.")
     _print_forecasts([*forecasts, *([Forecast(live.key, deleted=True)] if live else []), *source_forecasts])
+    for entry in (entry for entry in source_forecasts if entry.advice):
+        print(*wrap_message(for_cluster(Message("", entry.advice), args), ""), sep="\n")
     if args.dry_run:
         print_message("Nothing was deleted, because of --dry-run")
         return 0
     if component and not component.deleting and not args.delete_data:
-        _refuse_data_loss(forecasts)
+        _refuse_data_loss(component, forecasts)
     for item in (*filter(None, [live]), *to_delete):
         await _delete(cluster, item)
-        await _wait_until_gone(cluster, item, args.timeout)
+        await _wait_until_gone(cluster, item, args)
         print_message(f"{item.key} is deleted")
     return 0
 
@@ -96,15 +103,15 @@ def _parse_name(arguments: Sequence[str]) -> str:
 def _check_removable(raw: Raw, sources: Sequence[LiveObject], neighbours: Neighbours) -> Component:
     """Returns the parsed Component. A deletion cannot be undone, so known obstacles are reported before it starts."""
     namespace, name = raw["metadata"]["namespace"], raw["metadata"]["name"]
-    component, delete = read_component(raw), f"kubectl delete component {name} -n {namespace}"
+    component, subject = read_component(raw), parse_component(raw).subject
     if not isinstance(component, Component):
         raise CommandError(f"Component {namespace}/{name}: {component.text}")
     if component.deleting:
         return component
     if source_kind(raw, namespace, name) not in [source.resource for source in sources]:
         raise CommandError(
-            f"Component {namespace}/{name} does not use a source that deploy has created, so nothing was deleted. "
-            f"To delete the Component with its objects and their data, run: {delete}"
+            f"Component {namespace}/{name} does not use a source that deploy has created, so nothing was deleted",
+            (DELETE_OBJECT if subject.applier.tool is Tool.HAND else remedies.REMOVE_AT_SOURCE).advise(subject),
         )
     if users := [path_name(other) for other in neighbours.active if (namespace, name) in dependency_names(other)]:
         raise CommandError(
@@ -128,11 +135,13 @@ def _print_forecasts(forecasts: Sequence[Forecast]) -> None:
             print_line(f"  {one_line(text, len(text))}")
 
 
-def _refuse_data_loss(forecasts: Sequence[Forecast]) -> None:
-    if names := [str(entry.key) for entry in forecasts if entry.loses_data]:
+def _refuse_data_loss(component: Component, forecasts: Sequence[Forecast]) -> None:
+    if keys := [entry.key for entry in forecasts if entry.loses_data]:
+        cluster = "the target cluster" if dig(component.raw, "spec", "kubeConfig") else ""
         raise CommandError(
-            f"nothing was deleted, because data would be lost with {list_first(names)}. To keep an object, give it "
-            f"the annotation {DELETE_POLICY}=orphan. If you no longer need the data, add --delete-data"
+            f"nothing was deleted, because data would be lost with {list_first(list(map(str, keys)))}",
+            *(ORPHAN.advise(Subject(key.object_name, cluster=cluster)) for key in keys[:MAX_LISTED]),
+            component_key(component.namespace, component.name).advise(remedies.REMOVE_WITH_DATA),
         )
 
 
@@ -146,24 +155,22 @@ async def _delete(cluster: ApiClient, item: LiveObject) -> None:
         raise CommandError(f"cannot delete {item.key}: {failure.text}. Fix the cause, and run the command again")
 
 
-async def _wait_until_gone(cluster: ApiClient, item: LiveObject, limit: float) -> None:
+async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace) -> None:
     """Prints each new message of the object. Raises `CommandError` if its deletion is blocked or takes too long."""
-    clock, printed = cluster.clock, _ready_condition(item.raw).get("message")
+    clock, progress = cluster.clock, ProgressMessages(message_of(item.raw), "  ")
     unblocked_at = started = clock.monotonic()
     while (live := await cluster.get(item.path)) is not None:
         if not isinstance(live, KubeFailure) and live["metadata"]["uid"] != item.raw["metadata"]["uid"]:
             raise CommandError(f"{item.key} was deleted, but somebody has created it again, so the rest is kept")
-        ready = {"message": live.text} if isinstance(live, KubeFailure) else _ready_condition(live)
-        message, now = ready.get("message") or dig(live, "status", "message"), clock.monotonic()
-        if ready.get("reason") != Reason.DELETION_BLOCKED:
+        now = clock.monotonic()
+        if isinstance(live, KubeFailure) or _ready_condition(live).get("reason") != Reason.DELETION_BLOCKED:
             unblocked_at = now
-        if message and message != printed:
-            print_message(f"  {message}")
-        if now >= min(started + limit, unblocked_at + BLOCKED_LIMIT):
-            why = component_key(item.key.namespace, item.key.name).command("why")
-            cause = f"For details, run: {why}" if item.resource == COMPONENT else "Check that its controller runs"
-            raise CommandError(f"{item.key} is still being deleted. Run this command again to finish. {cause}")
-        printed = message
+        progress.print(Message(live.text) if isinstance(live, KubeFailure) else for_cluster(message_of(live), args))
+        if now >= min(started + args.timeout, unblocked_at + BLOCKED_LIMIT):
+            cause = f"{item.key} is still being deleted. Run this command again to finish"
+            if item.resource != COMPONENT:
+                raise CommandError(f"{cause}. Check that its controller runs")
+            raise CommandError(cause, component_key(item.key.namespace, item.key.name).advise(EXPLAIN))
         await clock.sleep(POLL_INTERVAL)
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.common.advice import Advice
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
@@ -37,6 +38,7 @@ class Forecast(NamedTuple):
     deleted: bool
     remark: str = ""
     loses_data: bool = False
+    advice: tuple[Advice, ...] = ()
 
 
 async def forecast_deletion(cluster: ApiClient, component: Component) -> list[Forecast]:

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from hooks.cli.remove import remedies
 from hooks.cli.remove.forecast import Forecast
 from hooks.cli.shared.cluster import ApiClient, dig, path_name
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.deployed import GIT_REPOSITORY, SOURCE_FIELDS, is_deployed, source_kind
 from hooks.cli.shared.object_client import CommandError
+from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -87,7 +89,8 @@ async def plan_sources(
         objects = [*await _find_files_secret(cluster, source), source]
         reason = await _reason_to_keep(cluster, source, neighbours)
         to_delete += [] if reason else objects
-        forecasts += [Forecast(item.key, not reason, reason if item is source else "") for item in objects]
+        forecasts += [Forecast(item.key, not reason) for item in objects[:-1]]
+        forecasts.append(Forecast(source.key, not reason, reason.cause, advice=reason.advice))
     return to_delete, forecasts
 
 
@@ -99,7 +102,7 @@ async def _find_files_secret(cluster: ApiClient, source: LiveObject) -> list[Liv
     return [secret] if secret and secret.raw.get("type") == secret_files.SECRET_TYPE else []
 
 
-async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Neighbours) -> str:
+async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Neighbours) -> Message:
     namespace, name = source.key[2:]
     components = (item for item in neighbours.active if source_kind(item, namespace, name) == source.resource)
     users, complete = [f"Component {path_name(item)}" for item in components], neighbours.complete
@@ -110,9 +113,9 @@ async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Ne
         else:
             users += [f"{resource.kind} {path_name(item)}" for item in items or () if _reads(item, source.key)]
     if users:
-        return f"it is the source of {list_first(users)}"
-    delete = f"kubectl delete {source.resource.kind.lower()} {name} -n {namespace}"
-    return "" if complete else f"you cannot check whether other Namespaces use it. If none does, run `{delete}`"
+        return Message(f"it is the source of {list_first(users)}")
+    delete = remedies.DELETE_SOURCE.advise(Subject(source.key.object_name))
+    return Message() if complete else Message("you cannot check whether other Namespaces use it", (delete,))
 
 
 def _reads(item: Raw, source: Key) -> bool:

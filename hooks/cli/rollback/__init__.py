@@ -6,14 +6,16 @@ from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
 
 from hooks.cli.rollback.preview import preview_rollback
+from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import add_scope, add_timeout, run_with_objects
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
-from hooks.cli.shared.formatting import print_line, print_message
+from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.operator_requests import FIELD_MANAGER
 from hooks.cli.shared.revisions import current_revision, list_revisions, read_revision, require_history
-from hooks.cli.shared.views import component_key
+from hooks.cli.shared.views import component_key, message_of, parse_component
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.text import one_line
 from hooks.common.times import format_precise
@@ -60,7 +62,9 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
     if component.spec is None or component.fault:
         raise CommandError(f"{name}: {component.fault}")
     if component.spec.suspend:
-        raise CommandError(f"{name} is suspended, so nothing would be applied: resume it first")
+        raise CommandError(
+            f"{name} is suspended, so nothing would be applied", *parse_component(component.raw).advise_resume()
+        )
     if args.undo and args.dry_run:
         raise CommandError("--dry-run cannot show an upgrade: leave out --undo, or use the command plan")
     if args.undo:
@@ -78,7 +82,7 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
         reasons = [condition.reason for condition in live.status.conditions]
         return live.status.rollbackRequest == request and reasons == [Reason.ROLLED_BACK]
 
-    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args.timeout)
+    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args)
 
 
 async def _print_preview(cluster: ApiClient, component: Component, target: Revision) -> bool:
@@ -117,15 +121,17 @@ def _select_revision(component: Component, requested: int | None) -> Revision:
 
 async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> int:
     if ROLLBACK not in component.annotations:
-        retry = component_key(component.namespace, component.name).command("reconcile")
-        raise CommandError(f"there is no manual rollback to undo. To retry a failed upgrade, run: {retry}")
+        retry = component_key(component.namespace, component.name).advise(
+            remedies.RECONCILE, verb="retry a failed upgrade"
+        )
+        raise CommandError("there is no manual rollback to undo", retry)
     await _annotate(cluster, component, None)
     print(f"Component {component.namespace}/{component.name} is applying its source again")
 
     def is_done(live: Component) -> bool:
         return live.status.rollbackRequest is None and live.status.state is State.READY
 
-    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args.timeout)
+    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args)
 
 
 async def _annotate(cluster: ApiClient, component: Component, request: str | None) -> None:
@@ -135,21 +141,18 @@ async def _annotate(cluster: ApiClient, component: Component, request: str | Non
         raise CommandError(f"cannot annotate the Component: {result.text}")
 
 
-async def _wait_until(cluster: ApiClient, obj: Component, is_done: Callable[[Component], bool], limit: float) -> int:
+async def _wait_until(cluster: ApiClient, obj: Component, is_done: Callable[[Component], bool], args: Namespace) -> int:
     """Prints each new message of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
-    deadline, printed = (cluster.clock.monotonic() + limit, [condition.message for condition in obj.status.conditions])
+    deadline, progress = cluster.clock.monotonic() + args.timeout, ProgressMessages(message_of(obj.raw))
     while True:
         raw = await cluster.get(component_path(obj.namespace, obj.name))
         if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
             raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it was deleted'}")
         if isinstance(raw, dict) and isinstance(live := read_component(raw), Component):
-            messages = [condition.message for condition in live.status.conditions]
-            if messages != printed or is_done(live):
-                print_message(" ".join(filter(None, messages)))
+            progress.print(for_cluster(message_of(raw), args), always=is_done(live))
             if is_done(live):
                 return 0
-            printed = messages
         if cluster.clock.monotonic() >= deadline:
-            why = component_key(obj.namespace, obj.name).command("why")
-            raise CommandError(f"not finished within {limit:g} s (the operator keeps trying). For details, run: {why}")
+            why = component_key(obj.namespace, obj.name).advise(remedies.EXPLAIN)
+            raise CommandError(f"not finished within {args.timeout:g} s (the operator keeps trying)", why)
         await cluster.clock.sleep(POLL_INTERVAL)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
-from difflib import get_close_matches
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
@@ -12,7 +11,8 @@ from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP, has_schedules
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, with_cluster
-from hooks.cli.shared.components import is_component_kind
+from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.components import is_component_kind, unknown_name
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectKey, ObjectView
@@ -56,7 +56,10 @@ def run_with_objects(
         except ValueError:
             raise KubeconfigError(f"--namespace {namespace!r} is not a valid namespace name") from None
         catalog = await cluster.served_kinds(discover())
-        return await action(ObjectClient(cluster, catalog, getattr(args, "timeout", 0.0)), namespace, args)
+        try:
+            return await action(ObjectClient(cluster, catalog, getattr(args, "timeout", 0.0)), namespace, args)
+        except CommandError as error:
+            raise CommandError(for_cluster(error.message, args)) from None
 
     return report_errors(command, lambda: with_cluster(command, args, run_action))
 
@@ -119,11 +122,10 @@ def find_by_name(
     candidates = [obj for obj in objects if kind in ("", obj.key.kind)]
     found = [obj for obj in candidates if obj.key.name == name]
     if not found:
-        similar = get_close_matches(name, [obj.key.name for obj in candidates], 1)
-        hint = f"Did you mean {similar[0]}?" if similar else "To see all objects, run: kubectl aruba tree -A"
-        raise CommandError(f"there is no {kind or 'object'} {name!r} {describe_scope(namespace)}. {hint}")
+        cause = f"there is no {kind or 'object'} {name!r} {describe_scope(namespace)}"
+        raise unknown_name(cause, name, [obj.key.name for obj in candidates], "aruba")
     if unique and len(found) > 1:
-        choices = list_first([obj.key.arguments for obj in found])
+        choices = list_first([" ".join(obj.key.words) for obj in found])
         raise CommandError(f"{len(found)} objects are named {name!r}. Choose one: {choices}")
     return found
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from difflib import get_close_matches
 
+from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient, meta
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
@@ -49,8 +50,15 @@ async def find_component(cluster: ApiClient, arguments: Sequence[str], namespace
         choices = list_first([f"-n {meta(item)['namespace']}" for item in matches])
         raise CommandError(f"{len(matches)} Components are named {name!r}. Choose one: {choices}")
     if not matches:
-        similar = get_close_matches(name, [meta(item)["name"] for item in items], 1)
-        hint = f"Did you mean {similar[0]}?" if similar else "To see all of them, run: kubectl get components -A"
         scope = f"namespace {namespace}" if namespace else "any namespace"
-        raise CommandError(f"there is no Component {name!r} in {scope}. {hint}")
+        raise unknown_name(
+            f"there is no Component {name!r} in {scope}", name, [meta(item)["name"] for item in items], "component"
+        )
     return {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, **matches[0]}
+
+
+def unknown_name(cause: str, name: str, names: Sequence[str], plugin: str) -> CommandError:
+    """Returns an error that suggests a similar name, or else how to see all names."""
+    if similar := get_close_matches(name, names, 1):
+        return CommandError(f"{cause}. Did you mean {similar[0]}?")
+    return CommandError(cause, remedies.LIST_OBJECTS.advise(plugin=plugin))

@@ -9,8 +9,7 @@ from collections.abc import Container, Iterator, Sequence
 from contextlib import suppress
 from typing import TextIO
 
-from hooks.common.advice import Message
-from hooks.common.advice.message import MAX_MESSAGE_LENGTH
+from hooks.common.advice import Advice, Message
 from hooks.common.text import one_line
 
 PIPE_WIDTH = 120
@@ -18,16 +17,7 @@ MIN_WIDTH = 40
 MIN_CELL_WIDTH = 12
 MAX_CELL_LENGTH = 300
 
-_PREAMBLE = re.compile(
-    r"^validation failed: |^Waiting: |\[[A-Z]\w+\] |^(?:Create|Change|Delete) failed: (?:.*?Validation: )?"
-    r"|^\w+ took longer than \S+ without progress\. |^Not finished within \S+\. |^Cannot render the manifests: "
-    r"|^condition \w+ is \w+ \("
-)
-"""What the operators put before the field and the cause. The reason says the same."""
-_PROGRAM = r"(?:kubectl|aruba-hooks|helm|flux|pipx|pip|uv|\S*python[\d.]* -m) "
-_COMMAND = re.compile(rf"(?<=[:—]) ({_PROGRAM}(?:'[^']*'|.)*?)(?:\. (?=[A-Z])|$)")
-"""Matches a command that follows a colon, up to the end of its sentence."""
-_QUOTED_COMMAND = re.compile(rf"[`(]{_PROGRAM}[^`)]*[`)]")
+_QUOTED = re.compile("`[^`]+`")
 _KEPT_SPACE = "\0"
 """Replaces a space at which no line may break. Printed text has no control characters."""
 
@@ -51,8 +41,9 @@ def print_message(message: Message | str, stream: TextIO | None = None) -> None:
     if terminal_width(stream) is None:
         print_line(indent + str(message), stream)
         return
-    print_line(indent + message.cause, stream)
-    for line in wrap_message(message.with_cause(""), f"{indent}  "):
+    if message.cause:
+        print_line(indent + message.cause, stream)
+    for line in wrap_message(message.with_cause(""), indent + "  " * bool(message.cause)):
         print(line, file=stream, flush=True)
 
 
@@ -71,43 +62,49 @@ def print_stderr(command: str, *messages: Message | str) -> None:
 
 
 def wrap_line(line: str, width: int, indent: str) -> list[str]:
-    """Breaks a line that is too long between words, and indents the rest. A command is never broken."""
-    return [line] if len(line) <= width else list(_wrap(line, width, indent, indent))
+    """Breaks a line that is too long between words, and indents the rest. Text in backticks is never broken."""
+    return [line] if len(line) <= width else _wrap(line, width, indent)
 
 
 def wrap_message(message: Message | str, indent: str = "  ") -> list[str]:
     """Returns a message as paragraphs, also for a pipe. A command has its own line, so that it can be copied."""
     message = (Message(message) if isinstance(message, str) else message).fitted()
     width = max(_output_width(), len(indent) + MIN_WIDTH)
-    lines = list(_wrap(indent + message.cause, width, indent, f"{indent}  "))
+    lines = _wrap(indent + message.cause, width, indent)
     for advice in message.advice:
-        lines += _wrap(f"{indent}{advice.action}{':' if advice.command else '.'}", width, indent, f"{indent}  ")
+        lines += _wrap(indent + introduce(advice), width, indent)
         lines += [f"{indent}  {advice.command_line}"] if advice.command else []
     return lines
 
 
-def _wrap(line: str, width: int, indent: str, command_indent: str) -> Iterator[str]:
-    for index, part in enumerate(_COMMAND.split(line)):
-        if index % 2:
-            yield command_indent + part
-            continue
-        prose = _QUOTED_COMMAND.sub(lambda command: command[0].replace(" ", _KEPT_SPACE), part)
-        wrapper = textwrap.TextWrapper(
-            width, indent if index else "", indent, break_long_words=False, break_on_hyphens=False
-        )
-        yield from (wrapped.replace(_KEPT_SPACE, " ") for wrapped in wrapper.wrap(prose))
+def introduce(advice: Advice) -> str:
+    """Returns the sentence of advice whose command is shown below it."""
+    return advice.action + (":" if advice.command else ".")
+
+
+def _wrap(line: str, width: int, indent: str) -> list[str]:
+    text = _QUOTED.sub(lambda quoted: quoted[0].replace(" ", _KEPT_SPACE), line)
+    wrapper = textwrap.TextWrapper(width, "", indent, break_long_words=False, break_on_hyphens=False)
+    return [wrapped.replace(_KEPT_SPACE, " ") for wrapped in wrapper.wrap(text)]
+
+
+class ProgressMessages:
+    """Prints the message of an object whenever it changes, and each advice only once."""
+
+    def __init__(self, before: Message, indent: str = "") -> None:
+        self._cause, self._indent = before.cause, indent
+        self._advised: set[Advice] = set()
+
+    def print(self, message: Message, *, always: bool = False) -> None:
+        if message and (always or message.cause != self._cause):
+            advice = tuple(item for item in message.advice if item not in self._advised)
+            print_message(Message(self._indent + message.cause, advice))
+            self._advised.update(advice)
+        self._cause = message.cause
 
 
 def _output_width() -> int:
     return terminal_width() or shutil.get_terminal_size((PIPE_WIDTH, 24)).columns
-
-
-def shorten_message(message: str, max_width: int) -> str:
-    """Fits a message into one cell. A message that is too long loses its preamble first, to keep field and cause."""
-    text, previous = one_line(message, MAX_MESSAGE_LENGTH), ""
-    while len(text) > max_width and text != previous:
-        text, previous = _PREAMBLE.sub("", text), text
-    return one_line(text, max_width)
 
 
 def format_table(
@@ -123,7 +120,7 @@ def format_table(
     if width is None:
         room = _output_width() - sum(widths) if cut else MAX_CELL_LENGTH
         for *cells, message in rows:
-            yield _align([*cells, shorten_message(message, room) if room >= MIN_CELL_WIDTH else ""], widths)
+            yield _align([*cells, one_line(message, room) if room >= MIN_CELL_WIDTH else ""], widths)
         return
     while len(widths) > len(rows[0]) - movable and sum(widths) - gap > width:
         widths.pop()
@@ -131,12 +128,12 @@ def format_table(
     if (excess := sum(widths) - gap - width) > 0:
         widths[widths.index(max(widths))] = max(MIN_CELL_WIDTH, max(widths) - excess)
     for index, row in enumerate(rows):
-        head, moved = row[: len(widths)], [*row[len(widths) : -1], shorten_message(row[-1], MAX_CELL_LENGTH)]
+        head, moved = row[: len(widths)], [*row[len(widths) : -1], one_line(row[-1], MAX_CELL_LENGTH)]
         stays = index == 0 or index in brief or (room >= MIN_CELL_WIDTH and len(moved[-1]) <= room)
-        last = shorten_message(row[-1], room) if stays and room >= MIN_CELL_WIDTH else ""
+        last = one_line(row[-1], room) if stays and room >= MIN_CELL_WIDTH else ""
         yield from _align_with_long_cells([*head, last], widths, gap)
         if not stays:
-            yield from _wrap("    " + ": ".join(filter(None, moved)), width, "    ", "      ")
+            yield from _wrap("    " + ": ".join(filter(None, moved)), width, "    ")
 
 
 def _align(cells: Sequence[str], widths: Sequence[int]) -> str:

@@ -9,11 +9,14 @@ from collections.abc import Container, Iterator, Mapping
 from datetime import datetime
 from typing import NamedTuple
 
+from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.edit_fate import AUTOSCALED, Fate, fate_of_deletion, fate_of_edit
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.cli.shared.revisions import current_revision, read_revision
-from hooks.cli.shared.views import ObjectKey, component_key
+from hooks.cli.shared.views import ObjectKey, parse_component
+from hooks.common.advice import Advice
+from hooks.common.advice.details import advice_as_json
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -82,9 +85,9 @@ class LiveEdits(NamedTuple):
         return (*self.unread, self.caveat) if self.caveat else self.unread
 
     @property
-    def advice(self) -> list[str]:
-        """How to keep the edits and how to revert them now. A command stands at the end of each sentence."""
-        return list(_advise(self.component, self.edits)) if self.component and self.edits else []
+    def advice(self) -> tuple[Advice, ...]:
+        """How to keep the edits, and how to revert them now."""
+        return tuple(_advise(self.component, self.edits)) if self.component and self.edits else ()
 
     def reverted_by(self, written: Container[Key]) -> LiveEdits:
         """Returns the edits as they are if a plan that writes these objects is applied."""
@@ -98,12 +101,13 @@ class LiveEdits(NamedTuple):
         return self._replace(edits=tuple(edits))
 
     def describe(self) -> list[str]:
-        """Returns a paragraph for each of the first edits, and then the advice."""
+        """Returns a paragraph for each of the first edits."""
         more = [f"{len(self.edits) - MAX_SHOWN} more edits are listed by -o json."] * (len(self.edits) > MAX_SHOWN)
-        return [*(edit.message for edit in self.edits[:MAX_SHOWN]), *more, *self.advice]
+        return [*(edit.message for edit in self.edits[:MAX_SHOWN]), *more]
 
     def as_json(self) -> Raw:
-        return {"edits": [edit.as_json() for edit in self.edits], "unknown": list(self.unknown), "advice": self.advice}
+        advice = {"advice": list(map(str, self.advice)), "remedies": list(map(advice_as_json, self.advice))}
+        return {"edits": [edit.as_json() for edit in self.edits], "unknown": list(self.unknown)} | advice
 
 
 async def find_live_edits(cluster: ApiClient, component: Raw) -> LiveEdits:
@@ -190,19 +194,16 @@ def _find_field_edits(component: Component, item: Item, live: Raw, manifest: Raw
     return find_edits(live, manifest if is_applied else None, item.lastAppliedAt)
 
 
-def _advise(component: Component, edits: tuple[LiveEdit, ...]) -> Iterator[str]:
-    key = component_key(component.namespace, component.name)
+def _advise(component: Component, edits: tuple[LiveEdit, ...]) -> Iterator[Advice]:
+    obj = parse_component(component.raw)
     if any(edit.fate.on_resume for edit in edits):
-        yield f"To keep an edit, put it into the source first. To revert all edits, run: {key.command('resume')}"
+        yield from obj.advise_resume("To keep an edit, put it into the source first. To revert all edits")
     if not any(edit.fate.reverted is not False for edit in edits):
         return
-    yield (
-        "To keep an edit, put it into the source, or add its field to spec.ignoreFields. "
-        f"To stop the operator until then, run: {key.command('suspend')}"
-    )
+    yield obj.key.advise(remedies.KEEP_EDIT, obj.subject)
     # After an automatic rollback, `reconcile` would deploy the failed version again.
     if dig(component.raw, "status", "operation", "rollback", "failure") is None:
-        yield f"To revert now, run: {key.command('reconcile')}"
+        yield obj.key.advise(remedies.RECONCILE, verb="revert")
 
 
 def _format(time: datetime | None) -> str | None:

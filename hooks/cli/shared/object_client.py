@@ -1,11 +1,15 @@
 """Reads, patches and awaits the objects of both operators. A failed request ends the command."""
 
 from collections.abc import Callable, Mapping
+from typing import Self
 
+from hooks.aruba.engine.decide.failures import WRITE_RULES
 from hooks.aruba.model.annotations import RECONCILE_AT
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
+from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig
 from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex, parse_object
 from hooks.common.advice import Advice, Message
@@ -20,6 +24,11 @@ from hooks.kube.transport import path_of
 FIELD_MANAGER = "kubectl-aruba"
 POLL_INTERVAL = 0.25
 MAX_ATTEMPTS = 10
+ACCESS_FAILURE_GRACE = 5.0
+"""Seconds for which a failure to access the cloud is awaited. It may date from before the key was replaced."""
+_ACCESS_FAILURES = frozenset(
+    WRITE_RULES[cause].reason for cause in (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.NOT_VISIBLE, Cause.ACCOUNT)
+)
 
 
 class CommandError(Exception):
@@ -28,6 +37,10 @@ class CommandError(Exception):
     def __init__(self, cause: Message | str, *advice: Advice) -> None:
         self.message = (Message(cause) if isinstance(cause, str) else cause).with_advice(*advice)
         super().__init__(str(self.message))
+
+    def followed_by(self, sentence: str) -> Self:
+        """Returns the error with another sentence in its cause."""
+        return type(self)(self.message.with_cause(f"{self.message.cause.removesuffix('.')}. {sentence}"))
 
 
 class ObjectClient:
@@ -102,11 +115,13 @@ class ObjectClient:
     async def wait_until(self, key: ObjectKey, is_done: Callable[[ObjectView], bool]) -> ObjectView | None:
         """Returns the object as soon as `is_done` is true for it, or None if it is deleted."""
         clock = self.cluster.clock
-        deadline = clock.monotonic() + self.timeout
+        started = clock.monotonic()
         while (live := await self.get(key)) is not None and not is_done(live):
-            if clock.monotonic() >= deadline:
-                hint = _timeout_hint(live)
-                raise CommandError(f"the operator did not confirm {key} within {self.timeout:g}s. {hint}")
+            waited = clock.monotonic() - started
+            if waited >= ACCESS_FAILURE_GRACE and _lacks_access(live):
+                raise CommandError(live.message.with_cause(f"the operator cannot read {key}: {live.message.cause}"))
+            if waited >= self.timeout:
+                raise _timeout_error(live, f"the operator did not confirm {key} within {self.timeout:g}s")
             await clock.sleep(POLL_INTERVAL)
         return live
 
@@ -132,8 +147,14 @@ def _reconcile_annotation_key(key: ObjectKey) -> str:
     return names.RECONCILE_AT if key.is_component else RECONCILE_AT
 
 
-def _timeout_hint(obj: ObjectView) -> str:
-    """Returns advice after a timeout. An old message of a Component is left out: it does not explain the delay."""
-    if obj.key.is_component and not _is_request_handled(obj):
-        return "Run: kubectl component doctor"
-    return f"Its status says: {obj.message}" if obj.message else "Run: kubectl aruba doctor"
+def _lacks_access(obj: ObjectView) -> bool:
+    """Whether the operator cannot confirm a request, because it does so only after it has read the cloud."""
+    cannot_read = obj.reason in _ACCESS_FAILURES and bool(dig(obj.raw, "status", "readFailure"))
+    return cannot_read and not obj.is_outdated and not _is_request_handled(obj)
+
+
+def _timeout_error(obj: ObjectView, cause: str) -> CommandError:
+    """An old message of a Component is left out: it does not explain the delay."""
+    if obj.message and (not obj.key.is_component or _is_request_handled(obj)):
+        return CommandError(obj.message.with_cause(f"{cause}. Its status says: {obj.message.cause}"))
+    return CommandError(cause, obj.key.advise(remedies.CHECK_OPERATOR))

@@ -8,6 +8,7 @@ from hooks.aruba.model.annotations import SUSPEND
 from hooks.cli.shared.arguments import NAME_FORMS, add_scope, add_timeout, describe_scope, is_component_plugin
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.lookup import find_named_objects, list_installed
 from hooks.cli.shared.object_client import CommandError, ObjectClient
@@ -63,7 +64,8 @@ def build_patch(objects: ObjectClient, obj: ObjectView, *, suspend: bool | None)
 async def patch_and_wait(
     objects: ObjectClient,
     selected: list[ObjectView],
-    is_done: Callable[[ObjectView], bool] | None,
+    is_done: Callable[[ObjectView], bool],
+    args: Namespace,
     *,
     suspend: bool | None = None,
 ) -> int:
@@ -71,10 +73,11 @@ async def patch_and_wait(
     for obj in selected:
         await objects.patch(obj, lambda live: build_patch(objects, live, suspend=suspend), FIELD_MANAGER)
     for obj in selected:
-        if is_done is None:
+        if args.no_wait:
             print(f"{obj.key} {'patched' if obj.key.is_component else 'annotated'}")
         elif live := await objects.wait_until(obj.key, is_done):
-            print(format_state(live), *wrap_message("" if live.suspended else live.message), sep="\n", flush=True)
+            message = "" if live.suspended else for_cluster(live.message, args)
+            print(format_state(live), *wrap_message(message), sep="\n", flush=True)
         else:
             print(f"{obj.key} was deleted")
     return 0

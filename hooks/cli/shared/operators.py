@@ -72,4 +72,4 @@ def check_installed(operator: str) -> str:
     missing = [name for name in OPERATORS[operator].required_modules if find_spec(name) is None]
     if not missing:
         return ""
-    return f"the {operator} operator needs {', '.join(missing)}. To install it, run: {install_command(operator)}"
+    return f"the {operator} operator needs {', '.join(missing)}. To install it, run `{install_command(operator)}`"

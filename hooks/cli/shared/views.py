@@ -1,20 +1,27 @@
 """Reads the state of the operators' objects, and arranges cloud objects below their owners. No I/O."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from hooks.aruba.model.annotations import SUSPEND
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.model import SCHEDULE, named_source
+from hooks.cli.shared import remedies
+from hooks.common.advice import Advice, Message, ObjectName, Remedy, Subject, Tool
+from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Reason as ComponentReason
 from hooks.component.model.status import State
+
+IN_PROGRESS_REASONS = frozenset({"Creating", "Created", "Provisioning", "Updating", "Resizing", "Deleting", "Deleted"})
 
 
 class ObjectKey(NamedTuple):
@@ -39,15 +46,19 @@ class ObjectKey(NamedTuple):
         return (self.group, self.kind, self.cluster) == (GROUP, SCHEDULE.kind, "")
 
     @property
-    def arguments(self) -> str:
-        """The words that name the object in a command."""
-        return f"{self.kind.lower()}/{self.name} -n {self.namespace}"
+    def words(self) -> tuple[str, ...]:
+        """The words that name an object of the operators in our commands."""
+        return (self.name if self.is_component else f"{self.kind.lower()}/{self.name}", "-n", self.namespace)
 
-    def command(self, name: str) -> str:
-        """Returns one of our commands for this object."""
-        if self.is_component:
-            return f"kubectl component {name} {self.name} -n {self.namespace}"
-        return f"kubectl aruba {name} {self.arguments}"
+    @property
+    def subject(self) -> Subject:
+        """The subject for advice that does not depend on who applies the object."""
+        return Subject(ObjectName(*self[:4]))
+
+    def advise(self, remedy: Remedy, subject: Subject | None = None, **values: object) -> Advice:
+        """Returns advice with one of our commands for this object."""
+        plugin = "component" if self.is_component else "aruba"
+        return remedy.advise(subject or self.subject, plugin=plugin, object=self.words, **values)
 
     def as_json(self) -> Raw:
         return {part: getattr(self, part) for part in ("group", "kind", "namespace", "name", "cluster")}
@@ -65,11 +76,25 @@ class ObjectView(NamedTuple):
     ready: bool
     reason: str
     """The reason of the condition Ready, or Suspended. Empty until the operator has written a status."""
-    message: str
+    message: Message
     owner: ObjectKey | None
     references: tuple[tuple[str, ObjectKey], ...]
     """Each reference with its field, the owner included."""
     raw: Raw
+    failing: bool
+    """Whether it has a problem of its own, rather than being ready, in progress, or waiting for another object."""
+
+    @property
+    def subject(self) -> Subject:
+        return Subject.of(self.key.group, self.key.kind, self.raw["metadata"])
+
+    def advise_resume(self, purpose: str = "To continue") -> tuple[Advice, ...]:
+        """Returns how to end the object's own suspension. The operator advises on a deletion, which destroys data."""
+        if not self.key.is_component and (self.deleting or SUSPEND not in self.annotations):
+            return ()
+        remedy = remedies.RESUME if self.subject.applier.tool is Tool.HAND else remedies.RESUME_APPLIED
+        field = "spec.suspend" if self.key.is_component else f"the annotation {SUSPEND}"
+        return (self.key.advise(remedy, self.subject, purpose=purpose, field=field),)
 
     @property
     def deleting(self) -> bool:
@@ -168,20 +193,39 @@ def _aruba_view(
         phase=str(status.get("phase") or Phase.PENDING),
         ready=ready.get("status") == "True",
         reason="Suspended" if suspended else str(ready.get("reason") or ""),
-        message=str(status.get("message") or ""),
+        message=message_of(raw),
         owner=owner,
         references=references,
         raw=raw,
+        failing=ready.get("status") != "True" and not suspended and _is_failing(status, conditions),
     )
+
+
+def _is_failing(status: Raw, conditions: Mapping[str, Raw]) -> bool:
+    """Whether a cloud object that is not ready needs a person, or repeats a request that has failed."""
+    reason = conditions.get("Ready", {}).get("reason")
+    if reason in IN_PROGRESS_REASONS:
+        return False
+    needs_person = conditions.get("Stalled", {}).get("status") == "True" or reason == "DeletionBlocked"
+    is_repeated = bool(status.get("nextAttemptTime") or status.get("readFailure"))
+    return needs_person or is_repeated or status.get("phase") in (Phase.FAILED, Phase.ACTIVE)
+
+
+def message_of(raw: Raw) -> Message:
+    """Returns the message of an object of either operator. With an older operator, all of it is the cause."""
+    status = _mapping(raw.get("status"))
+    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    text = status.get("message") if "phase" in status else ready.get("message") or status.get("message")
+    return read_message(status, str(text or ""))
 
 
 def parse_component(raw: Raw) -> ObjectView:
     data, status = raw["metadata"], _mapping(raw.get("status"))
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     state = str(status.get("state") or State.PENDING)
-    reason, message = (str(ready.get(part) or "") for part in ("reason", "message"))
-    key = component_key(data["namespace"], data["name"])
-    return ObjectView(key, state, state == State.READY, reason, message, None, (), raw)
+    key, reason = component_key(data["namespace"], data["name"]), str(ready.get("reason") or "")
+    failing = state == State.ERROR or reason == ComponentReason.DELETION_BLOCKED
+    return ObjectView(key, state, state == State.READY, reason, message_of(raw), None, (), raw, failing)
 
 
 def parse_object(catalog: Catalog, key: ObjectKey, raw: Raw) -> ObjectView:

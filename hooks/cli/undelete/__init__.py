@@ -73,7 +73,7 @@ async def _undelete(objects: ObjectClient, journal: UndeleteJournal, key: Object
         file = journal.save(on_hold)
     except CommandError as error:
         advice = "Run the command again, or remove that annotation to delete them"
-        raise CommandError(f"{error}. Objects with {MODE}: observe remain on hold. {advice}") from None
+        raise error.followed_by(f"Objects with {MODE}: observe remain on hold. {advice}") from None
     for late_key in too_late:
         print(*wrap_message(capitalize(too_late_message(late_key)), ""), sep="\n")
     if target.reason == "ChildrenExist":
@@ -104,7 +104,7 @@ async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectV
         for old in on_hold:
             await _relabel_users(objects, old)
     except CommandError as error:
-        raise CommandError(f"{error}. Run the command again to finish; the objects are saved in {file}") from None
+        raise error.followed_by(f"Run the command again to finish; the objects are saved in {file}") from None
     UndeleteJournal.remove(file)
     results = [await _wait_and_report(objects, old) for old in on_hold]
     return all(results)

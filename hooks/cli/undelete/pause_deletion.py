@@ -10,8 +10,12 @@ from collections.abc import Iterator
 from types import MappingProxyType
 
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, SUSPEND, UNDELETE
+from hooks.aruba.model.remedies import KEEP_RESOURCE, advise_undelete
+from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.deleters import find_deleter
 from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex
+from hooks.cli.undelete import remedies
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
@@ -32,16 +36,13 @@ async def check_can_undelete(objects: ObjectClient, target: ObjectView) -> None:
         raise CommandError(too_late_message(target.key))
     if target.annotations.get(DELETE_POLICY, "delete") != "delete":
         raise CommandError(
-            f"{target.key} has {DELETE_POLICY}: orphan, so its resource is kept and the deletion cannot be paused. "
-            "Once the object is deleted, adopt the resource with: kubectl aruba import"
+            f"{target.key} has {DELETE_POLICY}: orphan, so its resource is kept and the deletion cannot be paused",
+            *([remedies.ADOPT_AGAIN.advise(target.subject, id=target.resource_id)] if target.resource_id else ()),
         )
-    top = obj = target
-    while obj.owner is not None and (owner := await objects.get(obj.owner)) is not None:
-        obj, top = owner, owner if owner.deleting else top
-    if top is not target:
-        raise CommandError(
-            f"{top.key} would delete {target.key} again. Run: kubectl aruba undelete {top.key.arguments}"
-        )
+    deleter = await find_deleter(CachedReader(objects), target)
+    if deleter is not target:
+        advice = KEEP_RESOURCE.advise(target.subject) if deleter.key.is_component else advise_undelete(deleter.subject)
+        raise CommandError(f"{deleter.key} is being deleted, and would delete {target.key} again", advice)
 
 
 def too_late_message(key: ObjectKey) -> str:

@@ -5,9 +5,11 @@ Start with `find_root_causes`. The modules `cloud`, `component` and `workload` e
 
 import json
 from argparse import ArgumentParser, Namespace
+from functools import partial
 
 from hooks.cli.shared.arguments import NAME_FORMS, add_output, add_scope, run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.live_edits import LiveEditFinder
 from hooks.cli.shared.lookup import find_named_objects
 from hooks.cli.shared.object_client import ObjectClient
@@ -42,10 +44,11 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
         for obj in (obj for obj in selected if obj.key.is_component):
             diagnoses[obj.key] = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
     requested = [obj.key for obj in selected]
+    with_flags = partial(with_cluster_flags, args=args)
     if args.output == "json":
-        print(json.dumps(output.as_json(requested, diagnoses), indent=2))
+        print(json.dumps(output.as_json(requested, diagnoses, with_flags), indent=2))
     else:
-        print(*output.as_text(requested, diagnoses), sep="\n")
+        print(*output.as_text(requested, diagnoses, with_flags), sep="\n")
     return 0
 
 

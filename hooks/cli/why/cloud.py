@@ -2,23 +2,29 @@
 
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
 from hooks.aruba.engine.read.remembered import objects_in_old_message
-from hooks.aruba.model.annotations import RUN_AT, SUSPEND, UNDELETE
+from hooks.aruba.model.annotations import DELETE_POLICY, UNDELETE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.remedies import UNDELETE as UNDELETE_OBJECT
+from hooks.aruba.model.remedies import UNDELETE_APPLIED, advise_undelete
 from hooks.aruba.schedules.report import LAST_RUN_FAILED, OVERDUE
+from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import dig
-from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.cli.shared.deleters import find_deleter
+from hooks.cli.shared.views import IN_PROGRESS_REASONS, ObjectKey, ObjectView
+from hooks.cli.why.below import last_copy_of
 from hooks.cli.why.diagnosis import (
     Candidate,
     Cause,
     Diagnosis,
     SearchContext,
     diagnosis_of,
-    kubectl_command,
+    not_processed,
     unreadable_diagnosis,
 )
-from hooks.common.advice.details import read_message
+from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.model.messages import without_advice
 
 WAITING_REASONS = frozenset(
     {
@@ -31,8 +37,7 @@ WAITING_REASONS = frozenset(
         "Timeout",
     }
 )
-"""Reasons whose message names the objects that are waited for."""
-IN_PROGRESS_REASONS = frozenset({"Creating", "Created", "Provisioning", "Updating", "Resizing", "Deleting", "Deleted"})
+"""Reasons with which `status.details` has the objects that are waited for."""
 
 
 async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
@@ -40,25 +45,25 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     for key in _possible_causes(context.reader.objects.catalog, obj):
         other = await context.reader.get_view(key)
         if isinstance(other, KubeFailure):
-            causes[key] = unreadable_diagnosis(key, other, obj.message)
+            causes[key] = unreadable_diagnosis(key, other, obj.message.cause)
         elif other is None and not obj.deleting:
             field = next(name for name, target in obj.references if target == key)
-            causes[key] = await context.diagnose_missing(key, f"spec.{field}", obj.key)
+            causes[key] = await context.diagnose_missing(key, f"spec.{field}", obj.subject)
         elif other is not None and (other.deleting or (not obj.deleting and _is_blocked_by(obj, other))):
             causes[key] = Candidate(key, other.raw)
-    if obj.key.is_schedule and obj.reason in (LAST_RUN_FAILED, OVERDUE):
-        return await _diagnose_last_run(context, obj)
-    return diagnosis_of(obj, "" if causes else _advice(obj), list(causes.values()))
-
-
-async def _diagnose_last_run(context: SearchContext, schedule: ObjectView) -> Diagnosis:
-    """Examines the newest copy of a schedule whose last success is older."""
-    kind, name = dig(schedule.raw, "spec", "template", "kind"), dig(schedule.raw, "status", "lastCopy")
-    key = schedule.key._replace(kind=kind, name=name or "")
-    copy = await context.reader.get_view(key)
-    causes: list[Cause] = [Candidate(key, copy.raw)] if isinstance(copy, ObjectView) and not copy.ready else []
-    command = kubectl_command("annotate --overwrite", schedule.key)
-    return diagnosis_of(schedule, f'To make a copy now, run: {command} {RUN_AT}="$(date +%s)"', causes)
+    for key in last_copy_of(obj) if obj.key.is_schedule and obj.reason in (LAST_RUN_FAILED, OVERDUE) else ():
+        if isinstance(copy := await context.reader.get_view(key), ObjectView) and not copy.ready:
+            causes[key] = Candidate(key, copy.raw)
+    deleter = await find_deleter(context.reader, obj) if obj.deleting else obj
+    if deleter.key.is_component:
+        obj = obj._replace(message=without_advice(obj.message, UNDELETE_OBJECT, UNDELETE_APPLIED))
+    steps = Message() if causes else _next_steps(obj, deleter)
+    diagnosis = diagnosis_of(obj, steps, list(causes.values()))
+    is_fine = obj.is_healthy or (obj.reason in IN_PROGRESS_REASONS and not obj.failing)
+    if causes or steps or not is_fine:
+        return diagnosis
+    has_remark = bool(obj.message.advice or (obj.ready and obj.message))
+    return await context.with_failures_below(obj, diagnosis._replace(is_fine=not has_remark))
 
 
 def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
@@ -70,32 +75,39 @@ def _possible_causes(catalog: Catalog, obj: ObjectView) -> list[ObjectKey]:
         if obj.reason == RESIZE_BLOCKED:
             return [key for key in keys if key in _awaited(obj)]
         return keys if obj.reason in WAITING_REASONS or obj.reason.endswith("Mismatch") else []
-    mentioned = sorted(_awaited(obj))
-    return [key for key in mentioned if obj.reason in WAITING_REASONS and catalog.get(key.kind)]
+    return [key for key in sorted(_awaited(obj)) if obj.reason in WAITING_REASONS and catalog.get(key.kind)]
 
 
 def _awaited(obj: ObjectView) -> set[ObjectKey]:
-    status = obj.raw.get("status") or {}
-    return {ObjectKey(*name) for name in read_message(status, obj.message).objects or objects_in_old_message(status)}
+    return {ObjectKey(*name) for name in obj.message.objects or objects_in_old_message(obj.raw.get("status") or {})}
 
 
 def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:
-    """Whether a reference blocks the object. An Active reference does so only if the operator's message names it."""
-    is_mentioned = other.key in _awaited(obj)
+    """Whether a reference blocks the object. An Active reference does so only if the operator waits for it."""
     is_inactive = other.phase != Phase.ACTIVE and obj.reason != "Timeout"
-    return obj.reason in (*WAITING_REASONS, RESIZE_BLOCKED) and not other.ready and (is_mentioned or (is_inactive))
+    is_blocking = not other.ready and (is_inactive or other.key in _awaited(obj))
+    return obj.reason in (*WAITING_REASONS, RESIZE_BLOCKED) and is_blocking
 
 
-def _advice(obj: ObjectView) -> str:
+def _next_steps(obj: ObjectView, deleter: ObjectView) -> Message:
     """Returns the command that helps. The operator's message says what to correct."""
     if UNDELETE in obj.annotations:
-        return f"An undelete has not finished. Run: {obj.key.command('undelete')}"
+        return Message("An undelete has not finished.", _cancel_deletion(obj, deleter).advice)
     if obj.suspended:
-        return f"To continue, run: {obj.key.command('resume')}" if SUSPEND in obj.annotations else ""
+        return Message("", obj.advise_resume())
     if obj.is_outdated:
-        return "The operator has not processed the latest change yet. If this persists, run: kubectl aruba doctor"
+        return not_processed(obj)
     if obj.deleting and not obj.deletion_sent:
-        return f"To cancel the deletion, run: {obj.key.command('undelete')}"
+        return _cancel_deletion(obj, deleter)
     if dig(obj.raw, "status", "nextAttemptTime") and obj.reason not in IN_PROGRESS_REASONS:
-        return f"To retry now, run: {obj.key.command('reconcile')}"
-    return "No action is needed." if obj.reason in IN_PROGRESS_REASONS or (obj.ready and not obj.message) else ""
+        return Message("", (obj.key.advise(remedies.RECONCILE, verb="retry"),))
+    return Message()
+
+
+def _cancel_deletion(obj: ObjectView, deleter: ObjectView) -> Message:
+    """Advises `undelete` only where that command would succeed."""
+    if deleter.key.is_component or deleter.annotations.get(DELETE_POLICY, "delete") != "delete":
+        return Message()
+    if deleter.deletion_sent and UNDELETE not in obj.annotations:
+        return Message()
+    return Message("", (advise_undelete(deleter.subject),))

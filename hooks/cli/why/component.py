@@ -1,12 +1,11 @@
 """Examines a Component: its source, its dependencies, and its objects and hooks."""
 
-import re
-
 from hooks.cli.shared.cluster import dig, meta
-from hooks.cli.shared.inventory import InventoryEntry, dependencies_of, inventory_of, source_of
+from hooks.cli.shared.inventory import InventoryEntry, dependencies_of, inventory_of, source_of, summary_of
 from hooks.cli.shared.live_edits import LiveEdits
+from hooks.cli.shared.remedies import RECONCILE
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key, parse_object
-from hooks.cli.why import finalizers, workload
+from hooks.cli.why import finalizers, remedies, workload
 from hooks.cli.why.diagnosis import (
     NOT_FOUND,
     Candidate,
@@ -14,9 +13,10 @@ from hooks.cli.why.diagnosis import (
     Diagnosis,
     SearchContext,
     diagnosis_of,
+    not_processed,
     unreadable_diagnosis,
 )
-from hooks.common.advice.details import read_message
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.dependencies import is_ready
@@ -25,10 +25,7 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.kinds import JOB
 from hooks.component.model.messages import without_advice
 from hooks.component.model.remedies import UNDO_ROLLBACK
-from hooks.component.model.status import Phase, Reason, State
-
-_NO_ACTION = "No action is needed."
-_NAMESPACED_NAME = re.compile(r"([a-z0-9-]+)/([a-z0-9.-]*[a-z0-9])")
+from hooks.component.model.status import Phase, Readiness, Reason, State
 
 
 async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
@@ -41,14 +38,18 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
         causes = [*await _source_causes(context, obj), *await _dependency_causes(context, obj)]
         causes = causes or await _dependent_causes(context, obj)
     # Undoing a rollback would deploy the version that the user has just left.
-    message = without_advice(read_message(obj.raw.get("status") or {}, obj.message), UNDO_ROLLBACK)
-    obj = obj._replace(message=str(message))
+    obj = obj._replace(message=without_advice(obj.message, UNDO_ROLLBACK))
     component = read_component(obj.raw)
-    advice = _way_out(obj, component, causes) if isinstance(component, Component) else None
-    return diagnosis_of(obj, ("" if causes else _advice(obj)) if advice is None else advice, causes)
+    steps = _way_out(obj, component, causes) if isinstance(component, Component) else None
+    if steps is None:
+        steps = Message() if causes else _next_steps(obj)
+    diagnosis = diagnosis_of(obj, steps, causes)._replace(summary=summary_of(obj))
+    if not obj.is_healthy:
+        return diagnosis
+    return await context.with_failures_below(obj, diagnosis._replace(is_fine=not (steps or _needs_attention(obj))))
 
 
-def _way_out(obj: ObjectView, component: Component, causes: list[Cause]) -> str | None:
+def _way_out(obj: ObjectView, component: Component, causes: list[Cause]) -> Message | None:
     """Returns the advice for a deletion, a rollback or an upgrade that does not finish, or None if there is none."""
     operation = component.status.operation
     if obj.deleting and component.foreign_finalizers and obj.reason == Reason.DELETION_BLOCKED:
@@ -59,48 +60,64 @@ def _way_out(obj: ObjectView, component: Component, causes: list[Cause]) -> str 
         hooks = {(item.kind, item.name) for item in component.hooks}
         jobs = (key for key, *_ in causes if (key.group, key.kind) == JOB and (key.kind, key.name) not in hooks)
         if job := next(jobs, None):
-            return f"The rollback has run {job} again. To run a Job only in upgrades, make it a Helm hook."
-        return None if operation.rollback.failure is None else ""  # `reconcile` would deploy the failed version again
+            return Message(f"The rollback has run {job} again. To run a Job only in upgrades, make it a Helm hook.")
+        # `reconcile` would deploy the failed version again.
+        return None if operation.rollback.failure is None else Message()
     is_stuck = obj.phase == State.ERROR or (obj.phase == State.PROCESSING and causes)
     if not is_stuck or not is_upgrading(operation) or has_nothing_to_undo(component, operation):
         return None
-    retry = "" if causes else f"{_advice(obj)}. "
+    retry = Message() if causes else _next_steps(obj)
     if component.status.history and (previous := component.status.history[-1]).secret:
-        return f"{retry}To go back to revision {previous.revision}, run: {obj.key.command('rollback')}"
-    return (
-        f"{retry}No earlier revision is stored. To go back, deploy the previous files and values, or revert the commit."
+        return retry.with_advice(obj.key.advise(remedies.ROLL_BACK, revision=previous.revision))
+    return retry.with_cause(
+        "No earlier revision is stored. To go back, deploy the previous files and values, or revert the commit."
     )
 
 
 def with_live_edits(diagnosis: Diagnosis, found: LiveEdits) -> Diagnosis:
-    """Adds the live edits, and removes the advice that they contradict or repeat."""
-    is_outdated = diagnosis.advice == _NO_ACTION and (found.edits or found.unread)
-    repeats_resume = any(edit.fate.on_resume for edit in found.edits)
-    return diagnosis._replace(live_edits=found, advice="" if is_outdated or repeats_resume else diagnosis.advice)
+    """Adds the live edits. Their advice replaces that with the same command, because it says more."""
+    commands = {advice.command for advice in found.advice}
+    others = tuple(advice for advice in diagnosis.steps.advice if advice.command not in commands)
+    is_fine = diagnosis.is_fine and not (found.edits or found.unread)
+    return diagnosis._replace(live_edits=found, steps=Message(diagnosis.steps.cause, others), is_fine=is_fine)
 
 
-def _advice(obj: ObjectView) -> str:
+def _next_steps(obj: ObjectView) -> Message:
     if obj.is_outdated:
-        doctor = "kubectl component doctor"
-        return f"The operator has not processed the latest change yet. If this persists, run: {doctor}"
+        return not_processed(obj)
     if obj.suspended:
-        return f"To continue, run: {obj.key.command('resume')}"
-    if obj.phase == State.ERROR:
-        return f"To retry now, run: {obj.key.command('reconcile')}"
-    # A second sentence tells of a stale source, or asks for consent.
-    return _NO_ACTION if obj.is_healthy and ". " not in obj.message else ""
+        return Message("", obj.advise_resume())
+    return Message("", (obj.key.advise(RECONCILE, verb="retry"),) if obj.phase == State.ERROR else ())
+
+
+def _needs_attention(obj: ObjectView) -> bool:
+    """Whether a Ready Component has a stale source, waits for consent, or could not store its revision."""
+    status = obj.raw["status"]
+    is_unstored = dig(obj.raw, "spec", "rollback") and any(not e.get("secret") for e in status.get("history", ())[-1:])
+    keeps_objects = any(item.get("phase") == Phase.SCHEDULED_FOR_DELETION for item in status.get("inventory") or ())
+    return any((obj.message.advice, status.get("staleSource"), status.get("unconfirmed"), is_unstored, keeps_objects))
+
+
+def _is_about(obj: ObjectView, key: ObjectKey) -> bool:
+    return key.subject.key in obj.message.objects
+
+
+def _may_wait_for(obj: ObjectView, key: ObjectKey) -> bool:
+    """Whether a source or a dependency can explain the state. An older operator does not say which objects do."""
+    is_unspecific = bool(obj.message) and not obj.message.objects
+    return _is_about(obj, key) or (is_unspecific and obj.phase == State.PENDING)
 
 
 async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
-    """Returns the source if it is a cause. Unless the message names it, the operator may work with its last version."""
+    """Returns the source if it is a cause. Otherwise the operator may work with its last version."""
     key = source_of(obj)
-    if key is None or str(key) not in obj.message:
+    if key is None or not (_may_wait_for(obj, key) or obj.is_healthy):
         return []
     found = await context.reader.get(key)
     if found is None:
-        return [await context.diagnose_missing(key, "spec.sourceRef", obj.key)]
+        return [await context.diagnose_missing(key, "spec.sourceRef", obj.subject)]
     if isinstance(found, KubeFailure):
-        return [unreadable_diagnosis(key, found)]
+        return [unreadable_diagnosis(key, found)] if _may_wait_for(obj, key) else []
     return [] if _is_healthy(context, key, found) else [Candidate(key, found)]
 
 
@@ -120,23 +137,29 @@ async def _dependency_causes(context: SearchContext, obj: ObjectView) -> list[Ca
     for key in dependencies_of(obj):
         found = await context.reader.get(key)
         if found is None:
-            causes.append(await context.diagnose_missing(key, "spec.dependencies", obj.key))
+            causes.append(await context.diagnose_missing(key, "spec.dependencies", obj.subject))
         elif isinstance(found, KubeFailure):
-            is_mentioned = f"dependency {key.namespace}/{key.name} " in obj.message.lower()
-            causes += [unreadable_diagnosis(key, found)] * (is_mentioned)
+            causes += [unreadable_diagnosis(key, found)] * _may_wait_for(obj, key)
         elif not is_ready(found):
             causes.append(Candidate(key, found))
     return causes
 
 
 async def _deletion_blockers(context: SearchContext, obj: ObjectView) -> list[Cause]:
-    """Returns the Components that must be deleted first. They can be in any namespace; the message names them."""
+    """Returns the Components that must be deleted first. They can be in any namespace."""
+    if obj.phase != State.DELETION_PENDING:
+        return []
+    keys = [ObjectKey(*name) for name in obj.message.objects]
+    for namespace in ("", obj.key.namespace):  # an older operator does not name them
+        if not keys and isinstance(listed := await context.reader.list_collection(component_key(namespace, "")), dict):
+            keys = sorted(listed)
     causes: list[Cause] = []
-    for name in dict.fromkeys(_NAMESPACED_NAME.findall(obj.message) if obj.phase == State.DELETION_PENDING else ()):
-        other = await context.reader.get_view(component_key(*name))
-        if isinstance(other, ObjectView) and other.key != obj.key and obj.key in dependencies_of(other):
-            advice = f"Delete it, or remove {obj.key.name} from its spec.dependencies."
-            blocker = diagnosis_of(other, advice, [])._replace(message=f"It depends on {obj.key}.")
+    for key in (key for key in keys if key.is_component and key != obj.key):
+        other = await context.reader.get_view(key)
+        if isinstance(other, ObjectView) and obj.key in dependencies_of(other):
+            steps = Message("", (remedies.DROP_DEPENDENCY.advise(other.subject, dependency=obj.key.name),))
+            message = Message(f"It depends on {obj.key}, which is deleted only after it.")
+            blocker = diagnosis_of(other, steps, [])._replace(message=message)
             causes.append(Candidate(other.key, other.raw) if other.deleting else blocker)
     return causes
 
@@ -147,25 +170,32 @@ async def _dependent_causes(context: SearchContext, obj: ObjectView) -> list[Cau
     if obj.deleting:
         waiting = [entry for entry in waiting if entry.phase == Phase.DELETING or entry.reason == "Hook"]
     busy = obj.phase in (State.PROCESSING, State.DELETING) or obj.reason == Reason.TIMEOUT
-    if not (busy or any(str(entry.key) in obj.message for entry in waiting)):
+    # An older operator does not say which objects an error is about.
+    may_be_about = not obj.message.objects and any(entry.phase == Readiness.FAILED for entry in waiting)
+    if not (busy or may_be_about or any(_is_about(obj, entry.key) for entry in waiting)):
         return []
-    found = [await _dependent_cause(context, entry) for entry in sorted(waiting)]
+    rules = dig(obj.raw, "spec", "healthCheckExprs") or ()
+    checked = {(str(rule.get("apiVersion")).rpartition("/")[0], rule.get("kind")) for rule in rules}
+    found = [
+        await _dependent_cause(context, entry, (entry.key.group, entry.key.kind) in checked)
+        for entry in sorted(waiting, key=lambda entry: entry.key)
+    ]
     return [cause for cause in found if cause is not None]
 
 
-async def _dependent_cause(context: SearchContext, entry: InventoryEntry) -> Cause | None:
+async def _dependent_cause(context: SearchContext, entry: InventoryEntry, by_expression: bool) -> Cause | None:
+    """`by_expression`: spec.healthCheckExprs decide its readiness, and only the operator evaluates those."""
     key = entry.key
     if key.cluster:
-        advice = f"It is in the cluster {key.cluster}. Inspect it there."
-        return Diagnosis(key, entry.phase, entry.reason, entry.message, advice)
+        steps = Message(f"It is in the cluster {key.cluster}. Inspect it there.")
+        return Diagnosis(key, entry.phase, entry.reason, entry.message, steps)
     found = await context.reader.get(key)
     if isinstance(found, KubeFailure):
-        return unreadable_diagnosis(key, found, entry.message)
+        return unreadable_diagnosis(key, found, entry.message.cause)
     if found is None:  # a failed hook may have been deleted by its policy
         return None if entry.phase == Phase.DELETING else Diagnosis(key, NOT_FOUND, message=entry.message)
     if not _is_healthy(context, key, found):
         return Candidate(key, found)
-    by_expression = "spec.healthCheckExprs" in entry.message  # only the operator evaluates those
     return Diagnosis(key, entry.phase, entry.reason, entry.message) if by_expression else None
 
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from difflib import get_close_matches
-from shlex import quote
 from typing import NamedTuple
 
+from hooks.cli.shared import remedies
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.live_edits import LiveEdits
 from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.cli.why.below import FailureFinder
+from hooks.common.advice import Advice, Message, Subject, Tool
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
@@ -25,30 +27,55 @@ class Candidate(NamedTuple):
     key: ObjectKey
     raw: Raw
 
+    @property
+    def subject(self) -> Subject:
+        return Subject.of(self.key.group, self.key.kind, self.raw["metadata"])
+
 
 class Diagnosis(NamedTuple):
     key: ObjectKey
     phase: str
     reason: str = ""
-    message: str = ""
-    advice: str = ""
-    """What to do. A command stands at its end."""
+    message: Message = Message()
+    """What the status says."""
+    steps: Message = Message()
+    """What `why` adds: a remark, and its own advice."""
     causes: tuple[Cause, ...] = ()
     ready: bool = False
     live_edits: LiveEdits | None = None
     """Set for the Components that the user has asked about."""
+    summary: str = ""
+    """The part of the message that the causes do not repeat."""
+    is_fine: bool = False
+    """Nobody has to do anything, for this object or for one below it."""
+    despite_causes: bool = False
+    """The causes are problems below the object, which its own state does not show."""
+
+    @property
+    def remark(self) -> str:
+        return "No action is needed." if self.is_fine else self.steps.cause
+
+    @property
+    def advice(self) -> tuple[Advice, ...]:
+        """The operator's advice and our own, with each command once."""
+        known = {advice.command for advice in self.message.advice} - {()}
+        return self.message.with_advice(*(item for item in self.steps.advice if item.command not in known)).advice
 
 
 Cause = Diagnosis | Candidate
 
 
-def diagnosis_of(obj: ObjectView, advice: str, causes: list[Cause]) -> Diagnosis:
-    return Diagnosis(obj.key, obj.phase, obj.reason, obj.message, advice, tuple(causes), obj.is_healthy)
+def diagnosis_of(obj: ObjectView, steps: Message, causes: list[Cause]) -> Diagnosis:
+    return Diagnosis(obj.key, obj.phase, obj.reason, obj.message, steps, tuple(causes), obj.is_healthy)
+
+
+def not_processed(obj: ObjectView) -> Message:
+    return Message("The operator has not processed the latest change yet.", (obj.key.advise(remedies.CHECK_OPERATOR),))
 
 
 def unreadable_diagnosis(key: ObjectKey, failure: KubeFailure, message: str = "") -> Diagnosis:
     """Returns the diagnosis of an object that cannot be read. `message` is what other objects report about it."""
-    return Diagnosis(key, UNREADABLE, message=f"{message} ({failure.text})" if message else failure.text)
+    return Diagnosis(key, UNREADABLE, message=Message(f"{message} ({failure.text})" if message else failure.text))
 
 
 class SearchContext:
@@ -57,13 +84,24 @@ class SearchContext:
     def __init__(self, reader: CachedReader) -> None:
         self.reader = reader
         self._suggestions: dict[ObjectKey, str] = {}
+        self._failures = FailureFinder(reader)
 
-    async def diagnose_missing(self, key: ObjectKey, field: str, user: ObjectKey) -> Diagnosis:
+    async def with_failures_below(self, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
+        """Continues the search below an object that is ready or in progress."""
+        below = [Candidate(other.key, other.raw) for other in await self._failures.find(obj)]
+        causes = (*diagnosis.causes, *below)
+        if not causes:
+            return diagnosis
+        summary = diagnosis.summary or obj.message.cause
+        return diagnosis._replace(causes=causes, summary=summary, is_fine=False, despite_causes=True)
+
+    async def diagnose_missing(self, key: ObjectKey, field: str, user: Subject) -> Diagnosis:
         """Returns the diagnosis of an object that does not exist, although a field of `user` names it."""
         if key not in self._suggestions and len(self._suggestions) < MAX_SUGGESTIONS:
             self._suggestions[key] = await self._suggest_name(key)
-        advice = f"Create it, or correct {field} of {user}.{self._suggestions.get(key, '')}"
-        return Diagnosis(key, NOT_FOUND, advice=advice)
+        place = "" if user.applier.tool is Tool.HAND else f" in {user.applier.manifests}"
+        remark = f"Create it, or correct {field} of {user.key}{place}.{self._suggestions.get(key, '')}"
+        return Diagnosis(key, NOT_FOUND, steps=Message(remark))
 
     async def _suggest_name(self, key: ObjectKey) -> str:
         listing = await self.reader.list_collection(key._replace(namespace="", name=""))
@@ -72,8 +110,3 @@ class SearchContext:
         keys = sorted(listing if isinstance(listing, dict) else (), key=lambda item: item.namespace == key.namespace)
         names = {other.name: other for other in keys}
         return "".join(f" Did you mean {names[name]}?" for name in get_close_matches(key.name, names, 1))
-
-
-def kubectl_command(verb: str, key: ObjectKey) -> str:
-    kind = ".".join(filter(None, (key.kind.lower(), key.group)))
-    return f"kubectl {verb} {quote(f'{kind}/{key.name}')}" + (f" -n {quote(key.namespace)}" if key.namespace else "")

@@ -1,12 +1,12 @@
 """Examines an object whose deletion waits for finalizers."""
 
 import json
-from shlex import quote
 
 from hooks.cli.shared.cluster import dig, meta
 from hooks.cli.shared.views import ObjectKey
-from hooks.cli.why import pod
-from hooks.cli.why.diagnosis import Candidate, Diagnosis, SearchContext, kubectl_command
+from hooks.cli.why import pod, remedies
+from hooks.cli.why.diagnosis import Candidate, Diagnosis, SearchContext
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -20,30 +20,29 @@ _BUILT_IN_NAMES = ("foregroundDeletion", "orphan", *FINALIZERS)
 async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
     finalizers = meta(obj.raw).get("finalizers") or []
     message = f"It is waiting for its finalizers: {list_first(finalizers)}" if finalizers else ""
-    diagnosis = Diagnosis(obj.key, "Terminating", message=message)
+    diagnosis = Diagnosis(obj.key, "Terminating", message=Message(message))
     if PVC_PROTECTION in finalizers:
         pods = await context.reader.list_collection(ObjectKey("Pod", obj.key.namespace, "", ""))
         if isinstance(pods, KubeFailure):
-            return diagnosis._replace(message=f"{message}. Cannot look for the Pods that use it: {pods.text}")
+            return diagnosis._replace(message=Message(f"{message}. Cannot look for the Pods that use it: {pods.text}"))
         users = {key: raw for key, raw in (pods or {}).items() if (obj.key.kind, obj.key.name) in pod.pvcs(raw)}
         if users:
             return diagnosis._replace(causes=tuple(_diagnose_user(key, raw) for key, raw in users.items()))
-    return diagnosis._replace(advice=advise(obj.key, finalizers, finalizers))
+    return diagnosis._replace(steps=advise(obj.key, finalizers, finalizers))
 
 
-def advise(key: ObjectKey, finalizers: list[str], candidates: list[str]) -> str:
+def advise(key: ObjectKey, finalizers: list[str], candidates: list[str]) -> Message:
     """Says how to get past the first of the candidates. Those of Kubernetes and of this operator protect data."""
     name = next((name for name in candidates if not _is_built_in(name)), None)
     if name is None:
-        return f"For details, run: {kubectl_command('describe', key)}"
+        return Message("", (remedies.DESCRIBE.advise(key.subject),))
     path = f"/metadata/finalizers/{finalizers.index(name)}"
     patch = json.dumps(
         [{"op": "test", "path": path, "value": name}, {"op": "remove", "path": path}], separators=(",", ":")
     )
-    return (
-        f"The controller that has set {name} removes it after its cleanup, so check that this controller is running. "
-        "Only if it no longer exists and you do not need its cleanup, remove the finalizer: "
-        f"{kubectl_command('patch', key)} --type=json -p {quote(patch)}"
+    return Message(
+        f"The controller that has set {name} removes it after its cleanup, so check that this controller is running.",
+        (remedies.DROP_FINALIZER.advise(key.subject, patch=patch),),
     )
 
 
@@ -56,9 +55,9 @@ def _diagnose_user(key: ObjectKey, raw: Raw) -> Diagnosis:
     phase, owner = dig(raw, "status", "phase") or "Pending", dig(raw, "metadata", "ownerReferences", 0) or {}
     origin = f" It belongs to {owner.get('kind')} {owner.get('name')}." if owner else ""
     if phase not in ("Succeeded", "Failed"):
-        advice = "The PVC is deleted, with its data, as soon as no Pod uses it. Remove it from the Pod's workload."
-        return Diagnosis(key, phase, "UsesVolume", f"It uses the PVC.{origin}", advice)
+        remark = "The PVC is deleted, with its data, as soon as no Pod uses it. Remove it from the Pod's workload."
+        return Diagnosis(key, phase, "UsesVolume", Message(f"It uses the PVC.{origin}"), Message(remark))
     is_of_job = owner.get("kind") == "Job"
     holder = key._replace(group="batch", kind="Job", name=str(owner.get("name"))) if is_of_job else key
-    advice = f"To let Kubernetes delete the PVC with its data, run: {kubectl_command('delete', holder)}"
-    return Diagnosis(key, phase, "UsesVolume", f"It has finished, but still refers to the PVC.{origin}", advice)
+    steps = Message("", (remedies.RELEASE_VOLUME.advise(holder.subject),))
+    return Diagnosis(key, phase, "UsesVolume", Message(f"It has finished, but still refers to the PVC.{origin}"), steps)

@@ -1,20 +1,24 @@
 """Writes the diagnoses of `why` for people and for programs."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared.formatting import wrap_message
-from hooks.cli.shared.inventory import strip_object_states
+from hooks.cli.shared.live_edits import LiveEdits
 from hooks.cli.shared.views import ObjectKey
-from hooks.cli.why.diagnosis import NOT_FOUND, NOT_READY, OUTDATED, UNREADABLE, Diagnosis
+from hooks.cli.why.diagnosis import NOT_FOUND, NOT_READY, UNREADABLE, Diagnosis
+from hooks.common.advice import Advice, Message
+from hooks.common.advice.details import advice_as_json
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 
 MAX_INDENT = 12
 """Levels of indentation. A long chain of dependencies continues at the last level."""
+WithFlags = Callable[[Advice], Advice]
+"""Makes a command act on the cluster that the user has selected."""
 
 
-def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> Raw:
+def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags) -> Raw:
     """Returns the diagnoses as a flat list, because causes can be shared and can form a cycle."""
     objects = [
         item.key.as_json()
@@ -22,8 +26,9 @@ def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -
             "phase": item.phase,
             "ready": item.ready,
             "reason": item.reason,
-            "message": item.message,
-            "advice": item.advice,
+            "message": str(item.message),
+            "advice": str(Message(item.remark, tuple(map(with_flags, item.steps.advice)))),
+            "remedies": [advice_as_json(with_flags(advice)) for advice in _all_advice(item)],
         }
         | {"causes": [cause.key.as_json() for cause in item.causes]}
         | ({"liveEdits": item.live_edits.as_json()} if item.live_edits else {})
@@ -34,13 +39,37 @@ def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -
     return {"asked": asked, "objects": objects, "rootCauses": [key.as_json() for key in roots]}
 
 
-def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> Iterator[str]:
-    """Yields each object once, with its causes below it, and then what to do."""
+def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags) -> Iterator[str]:
+    """Yields each object once, with its causes below it, and then what to do. Advice that destroys data ends it."""
+    advised: dict[Advice, None] = {}
+    for part in _walk(requested, diagnoses):
+        if isinstance(part, str):
+            yield part
+            continue
+        item, indent = part
+        new = [advice for advice in _all_advice(item) if advice not in advised]
+        advised |= dict.fromkeys(new)
+        edits = item.live_edits or LiveEdits()
+        # Below a failure, what could not be checked would only distract from the cause.
+        paragraphs = (item.remark, *edits.describe(), *(edits.unknown if item.ready or edits.edits else ()))
+        yield from (line for paragraph in paragraphs for line in wrap_message(paragraph, indent))
+        for advice in (advice for advice in new if not advice.destroys_data):
+            yield from wrap_message(Message("", (with_flags(advice),)), indent)
+    for advice in (advice for advice in advised if advice.destroys_data):
+        yield from wrap_message(Message("", (with_flags(advice),)), "")
+
+
+def _all_advice(item: Diagnosis) -> tuple[Advice, ...]:
+    return Message("", (*item.advice, *(item.live_edits.advice if item.live_edits else ()))).advice
+
+
+def _walk(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> Iterator[str | tuple[Diagnosis, str]]:
+    """Yields the lines about each object. After those of its causes, it yields the diagnosis with its indentation."""
     printed: set[ObjectKey] = set()
-    stack: list[tuple[ObjectKey | Diagnosis | list[str], int, list[str] | None]]
-    stack = [(key, 0, None) for key in reversed(requested)]
+    stack: list[tuple[ObjectKey | Diagnosis | list[str], int, list[str] | None, str]]
+    stack = [(key, 0, None, "") for key in reversed(requested)]
     while stack:
-        key, depth, same_causes = stack.pop()
+        key, depth, same_causes, conjunction = stack.pop()
         indent = "  " * min(depth, MAX_INDENT)
         if isinstance(key, list):
             yield from (
@@ -48,7 +77,7 @@ def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -
             )
             continue
         if isinstance(key, Diagnosis):
-            yield from _format_advice(key, indent)
+            yield key, indent
             continue
         if key in printed:
             continue
@@ -58,16 +87,18 @@ def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -
         if nothing_new and same_causes is not None:
             same_causes.append(str(key))
             continue
-        yield f"{indent}{('but ' if item.phase == OUTDATED else 'because ') * bool(depth)}{_format_headline(item)}"
-        yield from _format_details(item, f"{indent}  ")
+        yield f"{indent}{conjunction}{_format_headline(item)}"
+        yield from wrap_message(item.summary if causes else item.message.cause, f"{indent}  ")
         if nothing_new:
-            yield f"{indent}  because of {one_line(str(causes[0]))}: see above"
+            yield f"{indent}  {'but' if item.despite_causes else 'because of'} {one_line(str(causes[0]))}: see above"
         # A Component can have thousands of objects that wait for the same thing. One line sums them up.
         siblings: list[str] = []
-        stack += ((item, depth + 1, None), (siblings, depth + 1, None))
-        stack += (
-            (cause, depth + 1, siblings if key.is_component and causes[1:] else None) for cause in reversed(causes)
+        stack += ((item, depth + 1, None, ""), (siblings, depth + 1, None, ""))
+        summed, conjunction = (
+            siblings if key.is_component and causes[1:] else None,
+            "but " if item.despite_causes else "because ",
         )
+        stack += ((cause, depth + 1, summed, conjunction) for cause in reversed(causes))
 
 
 def _format_headline(item: Diagnosis) -> str:
@@ -77,19 +108,3 @@ def _format_headline(item: Diagnosis) -> str:
     reason = "" if item.reason == item.phase else item.reason or no_status
     phase = "not ready" if item.phase == NOT_READY else item.phase
     return one_line(f"{item.key} is {phase}" + f" ({reason})" * bool(reason))
-
-
-def _format_details(item: Diagnosis, indent: str) -> Iterator[str]:
-    """Yields the message, without what the causes repeat. Only a Component and a Pod say more than those."""
-    if item.causes and item.key.is_component:
-        yield from wrap_message(strip_object_states(item.message), indent)
-    elif not item.causes or item.key.kind == "Pod":
-        yield from wrap_message(item.message, indent)
-
-
-def _format_advice(item: Diagnosis, indent: str) -> Iterator[str]:
-    yield from wrap_message(item.advice, indent)
-    if found := item.live_edits:
-        # Below a failure, what could not be checked would only distract from the cause.
-        for paragraph in (*found.describe(), *(found.unknown if item.ready or found.edits else ())):
-            yield from wrap_message(paragraph, indent)

@@ -26,7 +26,7 @@ _REFERENCES = (
 class PodProblem(NamedTuple):
     reason: str
     text: str
-    advice: str = ""
+    remark: str = ""
     container: str = ""
     log_flags: str | None = None
     """The options for `kubectl logs`, if the log of the container can tell more."""
@@ -81,18 +81,18 @@ def _find_failure(label: str, container: Raw) -> PodProblem | None:
     terminated, previous = dig(container, "state", "terminated"), dig(container, "lastState", "terminated")
     if reason in PULL_ERRORS:
         text = f"{label} cannot pull its image {container.get('image')}: {message}"
-        advice = "Check the name and the tag of the image, and the pull secret."
+        remark = "Check the name and the tag of the image, and the pull secret."
         lacks_cause = reason == "ImagePullBackOff" and "ErrImagePull" not in message  # before Kubernetes 1.32
-        return PodProblem(reason, text, advice, name, event_pattern="^Failed to pull image" * lacks_cause)
+        return PodProblem(reason, text, remark, name, event_pattern="^Failed to pull image" * lacks_cause)
     if reason == "CrashLoopBackOff":
         restarts = container.get("restartCount", 0)
         text = f"{label} keeps exiting, most recently with {_describe_exit(previous or {})}. Restarts: {restarts}"
-        return PodProblem(reason, text, _oom_advice(previous or {}), name, "--previous", "^(Liveness|Startup) probe")
+        return PodProblem(reason, text, _oom_remark(previous or {}), name, "--previous", "^(Liveness|Startup) probe")
     if reason and reason not in STARTING_REASONS:
         return PodProblem(reason, f"{label} cannot start: {message}", container=name)
     if terminated and terminated.get("exitCode"):
         text = f"{label} terminated with {_describe_exit(terminated)}"
-        return PodProblem(terminated.get("reason") or "Error", text, _oom_advice(terminated), name, "")
+        return PodProblem(terminated.get("reason") or "Error", text, _oom_remark(terminated), name, "")
     return None
 
 
@@ -105,7 +105,7 @@ def _find_delay(label: str, container: Raw) -> PodProblem | None:
         return PodProblem(reason, f"{label} has not been created yet", container=name, event_pattern=".")
     text = f"{label} has not finished yet" if label.startswith("The init ") else f"{label} is running, but is not ready"
     text += f". Its last run ended with {_describe_exit(previous)}" if previous else ""
-    return PodProblem("NotReady", text, _oom_advice(previous or {}), name, "", " probe ")
+    return PodProblem("NotReady", text, _oom_remark(previous or {}), name, "", " probe ")
 
 
 def _describe_exit(terminated: Raw) -> str:
@@ -114,7 +114,7 @@ def _describe_exit(terminated: Raw) -> str:
     return f"exit code {terminated.get('exitCode', 'unknown')}" + (f" ({details})" if details else "")
 
 
-def _oom_advice(terminated: Raw) -> str:
+def _oom_remark(terminated: Raw) -> str:
     return "Raise its memory limit." if terminated.get("reason") == "OOMKilled" else ""
 
 

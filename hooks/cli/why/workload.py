@@ -1,11 +1,11 @@
 """Examines any other object. From a workload, it continues with the Pods and to what they need."""
 
 import re
-from shlex import quote
 
 from hooks.cli.shared.cluster import dig, meta
+from hooks.cli.shared.setup.remedies import READ_LOG
 from hooks.cli.shared.views import ObjectKey
-from hooks.cli.why import finalizers, pod
+from hooks.cli.why import finalizers, pod, remedies
 from hooks.cli.why.diagnosis import (
     NOT_FOUND,
     NOT_READY,
@@ -14,8 +14,8 @@ from hooks.cli.why.diagnosis import (
     Cause,
     Diagnosis,
     SearchContext,
-    kubectl_command,
 )
+from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -48,24 +48,24 @@ async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
         return await _diagnose_pod(context, obj, [])
     result = readiness_of(context, obj)
     phase = "Failed" if result.readiness is Readiness.FAILED else NOT_READY
-    diagnosis = Diagnosis(key, phase, _true_condition(raw, "Failed").get("reason", ""), capitalize(result.text))
+    text = capitalize(result.text)
+    diagnosis = Diagnosis(key, phase, _true_condition(raw, "Failed").get("reason", ""), Message(text))
     if meta(raw).get("deletionTimestamp"):
         return await finalizers.diagnose(context, obj)
     if kind == REPLICA_SET and (refusal := _true_condition(raw, "ReplicaFailure")):  # the others only record an Event
-        return diagnosis._replace(reason=refusal.get("reason", ""), message=refusal.get("message", ""))
+        return diagnosis._replace(reason=refusal.get("reason", ""), message=Message(refusal.get("message", "")))
     if kind == DEPLOYMENT and dig(raw, "spec", "paused"):
-        command = kubectl_command("rollout resume", key)
-        return diagnosis._replace(reason="Paused", advice=f"To continue, run: {command}")
+        return diagnosis._replace(reason="Paused", steps=Message("", (remedies.RESUME_ROLLOUT.advise(obj.subject),)))
     causes = await _find_causes(context, obj)
     if isinstance(causes, KubeFailure):
-        return diagnosis._replace(message=f"{diagnosis.message}. Cannot look for further causes: {causes.text}")
+        return diagnosis._replace(message=Message(f"{text}. Cannot look for further causes: {causes.text}"))
     diagnosis = await _with_manual_update(context, obj, diagnosis)
-    if causes or diagnosis.advice:
+    if causes or diagnosis.steps:
         return diagnosis._replace(causes=tuple(causes))
     # The volume controller reports a PVC without a volume in Events of the type Normal.
     events = await _list_events(context, obj, only_warnings=kind != PVC)
-    message = ". ".join([diagnosis.message, *(f"Last Event: {event.get('message')}" for event in events[:1])])
-    return diagnosis._replace(message=message, advice=f"For details, run: {kubectl_command('describe', key)}")
+    message = Message(". ".join([text, *(f"Last Event: {event.get('message')}" for event in events[:1])]))
+    return diagnosis._replace(message=message, steps=Message("", (remedies.DESCRIBE.advise(obj.subject),)))
 
 
 def waits_for_pod_deletion(daemon_set: Raw) -> bool:
@@ -85,11 +85,11 @@ async def _with_manual_update(context: SearchContext, obj: Candidate, diagnosis:
         if not waits_for_pod_deletion(obj.raw):
             return diagnosis
         if readiness_of(context, obj).ready:
-            diagnosis = diagnosis._replace(phase=OUTDATED, message="Some of its Pods still have the old template")
+            diagnosis = diagnosis._replace(
+                phase=OUTDATED, message=Message("Some of its Pods still have the old template")
+            )
         reason = "OnDelete"
-        advice = (
-            "With the update strategy OnDelete, a Pod is updated only when you delete it. Delete the old Pods in turn"
-        )
+        remark = "With the update strategy OnDelete, a Pod is updated only when you delete it. Replace one at a time."
     else:
         revision = status.get("updateRevision")
         outdated = (raw for raw in pods if dig(raw, "metadata", "labels", "controller-revision-hash") != revision)
@@ -98,9 +98,9 @@ async def _with_manual_update(context: SearchContext, obj: Candidate, diagnosis:
         if not revision or not pods or dig(obj.raw, "spec", "updateStrategy", "rollingUpdate", "partition"):
             return diagnosis
         reason = "OutdatedPod"
-        advice = "A StatefulSet does not replace a Pod that is not ready. Delete the outdated Pod; its PVCs are kept"
-    commands = (kubectl_command("delete", collection._replace(name=meta(raw)["name"])) for raw in pods)
-    return diagnosis._replace(reason=reason, advice=f"{advice}: {next(commands)}" if pods else f"{advice}.")
+        remark = "A StatefulSet does not replace a Pod that is not ready."
+    advice = (remedies.REPLACE_POD.advise(collection._replace(name=meta(raw)["name"]).subject) for raw in pods[:1])
+    return diagnosis._replace(reason=reason, steps=Message(remark, tuple(advice)))
 
 
 def _true_condition(raw: Raw, name: str) -> Raw:
@@ -119,7 +119,7 @@ async def _find_causes(context: SearchContext, obj: Candidate) -> list[Cause] | 
         key = obj.key._replace(kind=ref.get("kind", ""), name=ref.get("name", ""))
         found = await context.reader.get(key)
         if found is None:
-            return [await context.diagnose_missing(key, "spec.sourceRef", obj.key)]
+            return [await context.diagnose_missing(key, "spec.sourceRef", obj.subject)]
         if isinstance(found, dict) and not readiness_of(context, Candidate(key, found)).ready:
             return [Candidate(key, found)]
     return []
@@ -161,12 +161,15 @@ async def _diagnose_pod(context: SearchContext, obj: Candidate, similar: list[Ca
     causes = await _reference_causes(context, obj, problem.reason, " ".join(texts))
     if similar:
         texts.append(f"{len(similar)} more {'Pods are' if similar[1:] else 'Pod is'} in this state")
-    advice = problem.advice
+    steps = Message(problem.remark)
     if problem.log_flags is not None:
-        arguments = f"logs {key.name} -n {key.namespace} -c {quote(problem.container)} {problem.log_flags}"
-        advice = f"{advice} For its log, run: kubectl {arguments}".strip()
+        steps = steps.with_advice(
+            READ_LOG.advise(key.subject, flags=("-c", problem.container, *problem.log_flags.split()))
+        )
     phase, message = dig(obj.raw, "status", "phase") or "Pending", ". ".join(text.rstrip(".") for text in texts)
-    return Diagnosis(key, phase, problem.reason, message, "" if causes else advice, tuple(causes))
+    return Diagnosis(
+        key, phase, problem.reason, Message(message), Message() if causes else steps, tuple(causes), summary=message
+    )
 
 
 async def _reference_causes(context: SearchContext, obj: Candidate, reason: str, message: str) -> list[Cause]:
@@ -182,8 +185,8 @@ async def _reference_causes(context: SearchContext, obj: Candidate, reason: str,
         key = ObjectKey(kind, obj.key.namespace, name, "")
         found = await context.reader.get(key)
         if found is None:
-            advice = "Create it, or correct its name in the Pod template."
-            causes.append(Diagnosis(key, NOT_FOUND, advice=advice))
+            steps = Message("Create it, or correct its name in the Pod template.")
+            causes.append(Diagnosis(key, NOT_FOUND, steps=steps))
         elif isinstance(found, dict) and ("", kind) == PVC and not readiness_of(context, Candidate(key, found)).ready:
             causes.append(Candidate(key, found))
     return causes

@@ -75,8 +75,8 @@ class ComponentPlan:
     name: ComponentName
     acting_as: str = ""
     changes: list[ObjectChange] = field(default_factory=list)
-    notes: list[str] = field(default_factory=list)
-    obstacles: list[str] = field(default_factory=list)
+    notes: list[Message | str] = field(default_factory=list)
+    obstacles: list[Message] = field(default_factory=list)
     possible: bool = True
     """If not, the obstacle says why there is no plan."""
     unchanged: dict[Key, Raw] | None = None
@@ -205,7 +205,7 @@ class ComponentPlanner:
                 if manifest.kind != COMPONENT.kind:
                     raise
                 name = ComponentName(manifest.namespace or namespace, manifest.name)
-                refused.append(ComponentPlan(name, obstacles=[f"! Would be refused: {error}"], possible=False))
+                refused.append(ComponentPlan(name, obstacles=[Message(f"! Would be refused: {error}")], possible=False))
             progress("Manifests checked by the API server", 1, len(manifests))
         return objects, refused
 
@@ -216,10 +216,11 @@ class ComponentPlanner:
         try:
             outcome, items, skipped = await self._run_passes(raw, planned)
         except NoPlanError as fault:
-            return ComponentPlan(planned.name, obstacles=[f"No plan: {fault}"], possible=False)
-        planned.obstacles += [f"{effect}: {message}" for effect, message in skipped if message != outcome.message]
+            return ComponentPlan(planned.name, obstacles=[Message(f"No plan: {fault}")], possible=False)
+        stops = [(effect, message) for effect, message in skipped if message != outcome.message]
         if outcome.state is not State.READY:
-            planned.obstacles.append(f"Would stop in the state {outcome.state}: {outcome.message}")
+            stops.append((f"Would stop in the state {outcome.state}", outcome.message))
+        planned.obstacles += [message.with_cause(f"{effect}: {message.cause}") for effect, message in stops]
         if observed.target is None:
             return planned
         state = observed.target.state
@@ -228,7 +229,7 @@ class ComponentPlanner:
             recorded = {item.key for item in outcome.inventory or ()}
             dropped = [item for item in items.values() if item.key not in recorded]
             planned.changes += [change async for change in self._find_orphans(planned.name, dropped, observed.target)]
-        planned.notes += [str(outcome.kept_data)] if outcome.kept_data else []
+        planned.notes += [outcome.kept_data] if outcome.kept_data else []
         changed = {change.key for change in planned.changes if change.verb is not ChangeVerb.ADOPT or change.differs}
         if observed.rendered and outcome.reason is not Reason.ROLLED_BACK:
             namespace = raw["spec"].get("namespace") or planned.name.namespace
@@ -238,7 +239,7 @@ class ComponentPlanner:
             planned.unchanged = {key: body for key, body in bodies.items() if key not in written}
         unready = observed.unready
         waits = (f"{key}, which does not change: {text}" for key, text in unready.items() if key not in changed)
-        planned.obstacles += [f"Would wait for {text}" for text in waits]
+        planned.obstacles += [Message(f"Would wait for {text}") for text in waits]
         planned.acting_as = self._describe_identity(raw, observed.server)
         # A takeover keeps the passwords.
         only_adopts = all(change.verb is ChangeVerb.ADOPT for change in planned.changes)

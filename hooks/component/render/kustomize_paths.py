@@ -41,6 +41,11 @@ LoadFiles = Callable[[Sequence[str]], Mapping[str, bytes]]
 class OutsideSourceError(BadInput):
     """A path leads out of the source. `deploy` then takes the folder above as the source."""
 
+    def __init__(self, entry: str) -> None:
+        super().__init__(f"{entry} is outside the source: specify a file inside it")
+        self.entry = entry
+        """Names the path, with its file and field."""
+
 
 def kustomization_in(tree: Mapping[str, bytes], folder: str) -> str | None:
     return next((path for name in KUSTOMIZATION_FILES if (path := posixpath.join(folder, name)) in tree), None)
@@ -128,15 +133,15 @@ class FileCollector(NamedTuple):
         if _URL.match(entry) or (_GIT.match(entry) and path not in self.tree):
             problem = "is a remote address: copy its files into the source"
         elif path is None:
-            problem = "is outside the source: specify a file inside it"
+            problem = ""
         elif path not in self.tree and not kustomization_in(self.tree, path):
             problem = "is neither a file nor a folder with a kustomization, or .component-ignore leaves it out"
         else:
             return path
         rows = enumerate(as_text(self.tree[file]).split("\n"), 1)
         line = next((number for number, row in rows if entry in row), None)
-        fault = OutsideSourceError if path is None and not (_URL.match(entry) or _GIT.match(entry)) else BadInput
-        raise fault(f'{file}{f", line {line}" if line else ""}: "{entry}" in {field} {problem}')
+        place = f'{file}{f", line {line}" if line else ""}: "{entry}" in {field}'
+        raise BadInput(f"{place} {problem}") if problem else OutsideSourceError(place)
 
 
 def _field_entries(content: Any, fields: tuple[str, ...]) -> Iterator[tuple[str, str]]:

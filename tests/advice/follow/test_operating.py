@@ -24,6 +24,7 @@ from hooks.cli.probe.remedies import CLEAN_UP
 from hooks.cli.release.remedies import STOP_CONTROLLERS
 from hooks.cli.shared.charts import ARUBA
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.remedies import EXPLAIN
 from hooks.common.advice import Message, Tool
 from hooks.component.manifests import crds
 from hooks.manifests import composite_controllers
@@ -130,7 +131,7 @@ CASES = [
     Case(STOP_CONTROLLERS, "active", managed_object, (Tool.HAND, Tool.FLUX)),
     Case(CLEAN_UP, "time limit", unfinished_probe),
     Case(doctor.SUSPEND, "upgrade hook", upgraded_chart),
-    Case(doctor.EXPLAIN, "unknown kind", stuck_component),
+    Case(EXPLAIN, "unknown kind", stuck_component),
 ]
 
 

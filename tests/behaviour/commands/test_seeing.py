@@ -6,8 +6,10 @@ import asyncio
 
 import pytest
 
+from hooks.cli.dashboard.board import Board
+from hooks.cli.dashboard.server import run_in_background
 from hooks.cli.shared.object_client import CommandError
-from tests.support import kinds
+from tests.support import kinds, schedules
 from tests.support.daily import annotate, command
 from tests.support.manifests import project, ref, vpc
 from tests.support.system import HOOKS, running_system
@@ -36,7 +38,9 @@ async def test_why_names_a_shared_root_cause_once(said):
         assert text.startswith("CloudServer default/shop is Pending")
         assert text.count("because VPC default/shop is Failed (TenantMismatch)") == text.count("spec.tenant is") == 1
         assert "KeyPair" not in text
-        assert "No action is needed" in await said(system, "why projects.arubacloud.com/shop")
+        assert "No action is needed" in await said(system, "why keypair/shop")
+        text = await said(system, "why projects.arubacloud.com/shop")
+        assert ("\n  but VPC default/shop is Failed" in text, "No action" in text) == (True, False)
         assert "\n└─ Subnet/shop " in await said(system, "tree vpc/shop")
         with pytest.raises(CommandError, match="Choose one: project/shop -n default"):
             await command(system, "suspend shop")
@@ -66,7 +70,7 @@ async def test_why_follows_a_deletion(said):
         await asyncio.sleep(10)
         text = await said(system, "why prj-a")
         assert "because VPC default/net-a is Deleting (Suspended)" in text
-        assert text.endswith("kubectl aruba resume vpc/net-a -n default\n")
+        assert text.endswith(" arubacloud.com/suspend=false\n"), "advice that destroys data is last"
 
 
 async def test_the_commands_wait_for_the_operator(said):
@@ -81,5 +85,33 @@ async def test_the_commands_wait_for_the_operator(said):
             assert calls != (calls := await system.calls())
         system.net.cut(HOOKS)
         assert "annotated" in await said(system, "reconcile prj-a --no-wait")
-        with pytest.raises(CommandError, match=r"within 5s\. Run: kubectl aruba doctor"):
+        with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl aruba doctor"):
             await command(system, "reconcile prj-a --timeout 5s")
+
+
+async def test_a_refused_copy_is_neither_fine_nor_in_progress(said):
+    async with running_system(kinds=schedules.KINDS) as system:
+        await schedules.start(system)
+        assert "No action is needed" in await said(system, "why nightly")
+        refusal = {"status": 400, "body": {"title": "The quota is used up"}}
+        await system.faults({"match": {"method": "POST", "path": "backups"}, "times": None, "then": refusal})
+        await annotate(system, schedules.SCHEDULE, "nightly", "run-at", "1")
+        await asyncio.sleep(60)
+        text = await said(system, "why nightly")
+        assert ("quota is used up" in text, "No action" in text) == (True, False)
+        async with run_in_background((board := Board(system.kube, system.clock)).run()):
+            await asyncio.sleep(1)
+            [row] = [row for row in board.build_state()["objects"] if row["kind"] == "Backup"]
+        assert (row["phase"], row["tone"], row["words"]) == ("Creating", "warn", "failing")
+
+
+async def test_reconcile_does_not_wait_for_a_key_that_is_refused(said):
+    async with running_system() as system:
+        await system.apply(project())
+        await system.until(system.all_active)
+        await system.faults({"match": {}, "times": None, "then": {"status": 401}})
+        await asyncio.sleep(700)
+        started = system.clock.monotonic()
+        with pytest.raises(CommandError, match=r"cannot read Project default/prj-a: .*401"):
+            await command(system, "reconcile prj-a")
+        assert system.clock.monotonic() - started < 10

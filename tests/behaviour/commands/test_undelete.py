@@ -163,7 +163,7 @@ async def test_a_dependent_is_refused_while_its_owner_is_being_deleted():
     async with network() as system:
         await blocked(system)
         await blocked(system, "Project", "prj-a")
-        with pytest.raises(CommandError, match="undelete project/prj-a -n default"):
+        with pytest.raises(CommandError, match=r"undelete project\.arubacloud\.com/prj-a -n default"):
             await command(system, "undelete net-a")
 
 

@@ -275,7 +275,7 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await prepare(system)
         made = await plan(system, restore())
-        assert (codes(made)[0], "does not allow this restore" in " ".join(made.lines)) == (1, True)
+        assert (codes(made)[0], "does not allow this restore" in " ".join(map(str, made.lines))) == (1, True)
         made = await plan(system, *stack(allow_restore="undo"), restore())
         assert made.lines[:2] == [
             "+ VolumeRestore default/undo  (overwrites all data of BlockStorage default/scratch)",

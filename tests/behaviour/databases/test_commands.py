@@ -62,12 +62,12 @@ async def test_a_plan_foresees_a_life_and_a_database_that_is_in_the_way() -> Non
         assert codes(await plan(system, *items)) == (0, 0)
         made = await plan(system, *items, delete=True)
         assert (codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
-        marked = [before.split()[1] for before, line in pairwise(made.lines) if "cannot be undone" in line]
+        marked = [before.split()[1] for before, line in pairwise(map(str, made.lines)) if "cannot be undone" in line]
         assert marked == [change["kind"] for change in made.data["changes"] if change.get("irreversible")]
         assert marked == ["DBaaSDatabase", "DBaaS"]
         await by_hand(system, "DBaaSDatabase", "theirs")
         made = await plan(system, *items, delete=True)
-        shown = " ".join(" ".join(made.lines).split())
+        shown = " ".join(" ".join(map(str, made.lines)).split())
         assert (codes(made)[0], "'theirs'" in shown, word() in shown) == (1, True, False)
 
 

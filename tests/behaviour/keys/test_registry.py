@@ -127,8 +127,9 @@ async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
 async def test_a_plan_foresees_the_wait() -> None:
     async with running_system() as system:
         made = await plan(system, *needs_without_rules(), kinds.subject(REGISTRY))
-        assert (codes(made)[0], "has no SecurityRule for incoming HTTPS" in " ".join(made.lines)) == (1, True), (
-            made.lines
-        )
+        assert (codes(made)[0], "has no SecurityRule for incoming HTTPS" in " ".join(map(str, made.lines))) == (
+            1,
+            True,
+        ), made.lines
         made = await plan(system, kinds.subject(REGISTRY), *kinds.needs(REGISTRY))
         assert codes(made) == (0, 2), made.lines

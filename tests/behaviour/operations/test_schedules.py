@@ -323,7 +323,7 @@ async def test_plan_and_tree_know_schedules(capsys):
         await nights(system, 2, 3)
         assert (await plan(system, *kinds.needs("Backup"), schedule(), prune="")).summary.startswith("No changes")
 
-        text = "\n".join((await plan(system, schedule(keep=1))).lines)
+        text = "\n".join(map(str, (await plan(system, schedule(keep=1))).lines))
         assert f"- Backup default/{named(2)[0]}" in text
         assert ("keep: 2 → 1" in text, named(3)[0] in text) == (True, False)
         for options, items in (({"delete": True}, [schedule()]), ({"prune": ""}, kinds.needs("Backup"))):

@@ -304,7 +304,7 @@ async def test_plan_says_what_happens_to_a_pool() -> None:
         larger = await plan(system, kinds.subject(KAAS, nodePools=[MAIN | {"flavorName": "K4A8"}]))
         assert "for nodePools[main].flavorName, the cloud may rebuild" in larger.data["changes"][0]["warnings"][0]
         moved = await plan(system, kinds.subject(KAAS, nodePools=[MAIN | {"zone": "ITBG-2"}]))
-        assert (moved.data["changes"], "give that entry a new name" in moved.lines[1]) == ([], True)
+        assert (moved.data["changes"], "give that entry a new name" in str(moved.lines[1])) == ([], True)
 
 
 async def test_drift_names_the_pool_and_the_field() -> None:
@@ -367,7 +367,7 @@ async def test_an_edit_keeps_an_upgrade_that_was_scheduled_in_the_console() -> N
         running = (await system.status(KAAS, "shop"))["kubernetesVersion"]
         scheduled = {"value": running, "upgradeTo": {"value": "1.34.1", "scheduledAt": "2040-01-01T03:00:00Z"}}
         await system.admin("POST", f"resources/{made}", {"properties": {"kubernetesVersion": scheduled}})
-        planned = "\n".join((await plan(system, kinds.subject(KAAS, tags=["other-tag"]))).lines)
+        planned = "\n".join(map(str, (await plan(system, kinds.subject(KAAS, tags=["other-tag"]))).lines))
         assert ("other-tag" in planned, "kubernetesVersion" in planned) == (True, False), planned
         await change(system, "tags", ["other-tag"])
         in_cloud = system.simulator.world.store.find(made).properties

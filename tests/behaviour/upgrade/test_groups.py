@@ -74,7 +74,7 @@ async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> N
         refuse(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED)
         assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()
         made = await plan(system, *kinds.needs("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"}))
-        assert "no kind KaaS: it needs the group containers" in " ".join(" ".join(made.lines).split())
+        assert "no kind KaaS: it needs the group containers" in " ".join(" ".join(map(str, made.lines)).split())
         assert (await system.kube.get("/api/v1/secrets")).json()["items"] == []
 
 

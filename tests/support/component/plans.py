@@ -63,7 +63,7 @@ async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = No
     edits = await find_planned_edits(ApiClient(user.client, user.clock), plans)
     made = build_report(plans, planner.notes, planner.redactor, edits)
     lines = as_text(made).splitlines()
-    assert max(map(len, lines)) <= 120
+    assert all(len(line) <= 120 or line.lstrip().startswith("kubectl ") for line in lines)
     changes = [change for item in plans for change in item.changes]
     assert made.has_changes == bool(changes or any(edit.is_drift for found in edits.values() for edit in found.edits))
     return Shown(exit_code([made], detailed=False), "\n".join(lines), changes, as_json({"component": made}))

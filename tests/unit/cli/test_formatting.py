@@ -1,12 +1,14 @@
 """Messages and tables fit a terminal with 80 columns, and are one line each in a pipe."""
 
 import io
+import shlex
 from contextlib import redirect_stdout
 
 import pytest
 
 from hooks.cli.plan.output import PlanReport, as_text
 from hooks.cli.shared.formatting import format_table, print_message, wrap_message
+from hooks.common.advice import Advice, Message
 
 CAUSE = "Deployment default/runs-every-night is not ready: 0 of 1 replicas are available, and the rollout is stuck"
 COMMAND = 'kubectl patch secret a-secret-with-a-long-name --type=merge -p \'{"note": "One. Two"}\' -n some-namespace'
@@ -44,11 +46,10 @@ def test_a_pipe_gets_one_line_without_control_characters():
     assert printed(f"\x1b[2J{CAUSE}\nRun: {COMMAND}", io.StringIO()) == [f"{CAUSE} Run: {COMMAND}"]
 
 
-@pytest.mark.parametrize("command", [COMMAND, "aruba-hooks why component/runs-every-night -n default"])
-@pytest.mark.parametrize("rest", [[], ["Then wait."]])
-def test_a_command_has_its_own_line_without_the_full_stop(command, rest):
-    lines = printed(". ".join([f"The rollout is stuck. For the cause, run: {command}", *rest]), Terminal())
-    assert [line.strip() for line in lines] == ["The rollout is stuck. For the cause, run:", command, *rest]
+def test_a_command_has_its_own_line():
+    advice = (Advice("a", "To delete all data, run", ("rm",), True), Advice("b", "Run", tuple(shlex.split(COMMAND))))
+    lines = printed(Message("The rollout is stuck", advice), Terminal())
+    assert lines == ["The rollout is stuck", "  Run:", f"    {COMMAND}", "  To delete all data, run:", "    rm"]
 
 
 def test_a_command_in_a_sentence_is_not_broken():

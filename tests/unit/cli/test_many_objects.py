@@ -100,7 +100,9 @@ async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
     read = reading(api)
     await read.list_collection(first._replace(name=""))
     findings = await find_root_causes(SearchContext(read), [Candidate(first, chain[0])])
-    assert "Component default/app-1100 does not exist" in "\n".join(output.as_text([first], findings))
+    assert "Component default/app-1100 does not exist" in "\n".join(
+        output.as_text([first], findings, lambda advice: advice)
+    )
     assert len(api.asked) == 2
 
 

@@ -46,7 +46,7 @@ def test_a_missing_package_is_named_in_one_line(command, monkeypatch, capsys):
     assert main([*words, "--operator", "component"]) == 2
     (line,) = capsys.readouterr().err.splitlines()
     assert line == (
-        f"{words[0]}: the component operator needs helm_python. To install it, run: {install_command('component')}"
+        f"{words[0]}: the component operator needs helm_python. To install it, run `{install_command('component')}`"
     )
 
 

@@ -151,7 +151,7 @@ async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_chang
             await asyncio.sleep(seconds)
             made = await plan(system, wrong)
             assert (made.lines[0], codes(made)) == ("! BlockStorage default/boot would be Failed, not Ready", (1, 1))
-            assert "spec.region 'Bergamo' is not in the catalog, which has ITBG-Bergamo" in made.lines[1]
+            assert "spec.region 'Bergamo' is not in the catalog, which has ITBG-Bergamo" in str(made.lines[1])
         assert codes(await plan(system, wrong, delete=True))[0] == 0
         assert codes(await plan(system, volume(image="LU24-001", region="Bergamo"))) == (1, 1)
 

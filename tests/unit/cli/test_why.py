@@ -1,11 +1,9 @@
-"""What the commands read from the status of a Pod, and from the messages of the operators."""
+"""What the commands read from the status of a Pod."""
 
 from __future__ import annotations
 
 import pytest
 
-from hooks.cli.shared.formatting import shorten_message
-from hooks.cli.shared.inventory import strip_object_states
 from hooks.cli.why.pod import blocks_workload, find_problem, required_config
 from tests.support.component import pod_states as states
 from tests.support.component.pod_states import container, crashing, ended, placed, waiting
@@ -47,44 +45,3 @@ def test_a_pod_does_not_need_what_is_optional():
     env = [{"value": "x"}, {"valueFrom": {"secretKeyRef": {"name": "c", "optional": True}}}]
     spec = {"volumes": volumes, "containers": [{"env": env, "envFrom": [{"secretRef": {"name": "d"}}]}]}
     assert required_config({"spec": spec}) == [("Secret", "a"), ("ConfigMap", "b"), ("Secret", "d")]
-
-
-@pytest.mark.parametrize(
-    ("message", "shown"),
-    [
-        ("validation failed: [Short] spec.a", "validation failed: [Short] spec.a"),
-        ("validation failed: [ZoneMustMatchBootVolume] spec.zone is 'ITBG-2'", "spec.zone is 'ITBG-2'"),
-        ("Create failed: One or more validation errors occurred: Validation: Image: not found", "Image: not found"),
-        (
-            "Creating took longer than 1m0s without progress. Create failed: the zone has no capacity",
-            "the zone has no capacity",
-        ),
-    ],
-)
-def test_a_message_that_is_cut_starts_at_field_and_cause(message, shown):
-    assert shorten_message(message, 35) == shown
-
-
-def test_the_waits_of_a_component_are_left_to_its_objects():
-    waits = "VPC a/b is not ready: bad. Correct it; then go on; Job a/c is not ready: it has not started; and 2 more"
-    message = f"Not finished within 1m0s. {waits}. Held back until wave 0 is ready: Service a/d"
-    assert strip_object_states(message) == "Not finished within 1m0s. Held back until wave 0 is ready: Service a/d"
-
-
-@pytest.mark.parametrize(
-    "template",
-    [
-        "The upgrade failed: {past}. Rolling back to revision 3{present}",
-        "Rolling back to revision 3, because the upgrade has failed{present}. The failure: {past}",
-    ],
-    ids=["current wording", "older operator"],
-)
-def test_a_rollback_keeps_the_cause_of_the_failed_upgrade(template):
-    past = "Deployment a/b is not ready: 0 of 1 replicas are available"
-    message = template.format(past=past, present=". Job a/c is not ready: it has not started")
-    assert strip_object_states(message) == template.format(past=past, present="")
-
-
-def test_the_reason_against_a_rollback_belongs_to_the_component():
-    message = "Not finished within 4s. Deployment a/b is not ready: 0 of 1 replicas. No rollback is possible: why"
-    assert strip_object_states(message) == "Not finished within 4s. No rollback is possible: why"

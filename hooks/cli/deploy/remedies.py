@@ -1,0 +1,22 @@
+"""The advice of `deploy`."""
+
+from hooks.common.advice import Remedy
+
+RESUME_SOURCE = Remedy(
+    "resume-source",
+    "A GitRepository is suspended.",
+    "To let Flux fetch it again",
+    'kubectl patch {object} --type=merge -p {{"spec":{{"suspend":false}}}}',
+)
+LOG_IN_TO_REGISTRY = Remedy(
+    "log-in-to-registry", "A registry needs a login.", "To store the login", "helm registry login {host} {flags}"
+)
+LOG_IN_TO_REPOSITORY = Remedy(
+    "log-in-to-repository",
+    "A Helm repository needs a login.",
+    "To store the login",
+    "helm repo add {name} {url} --force-update --username {user}",
+)
+PULL_CHART = Remedy(
+    "pull-chart", "`deploy` cannot download a chart.", "To get a file that you can deploy", "helm pull {chart}"
+)

@@ -1,0 +1,504 @@
+"""Follows the advice that the everyday commands add to that of the operators."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections import Counter
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from functools import partial
+from types import SimpleNamespace
+
+import pytest
+import yaml
+
+from hooks.aruba.model import remedies as cloud_operator
+from hooks.cli.deploy.remedies import RESUME_SOURCE
+from hooks.cli.plan.remedies import MARK_RENAME
+from hooks.cli.remove import remedies as remove
+from hooks.cli.shared import remedies as shared
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.setup.remedies import READ_LOG
+from hooks.cli.undelete.remedies import ADOPT_AGAIN
+from hooks.cli.why import remedies as why
+from hooks.common.advice import Advice, Message, Tool
+from hooks.common.http import Response
+from hooks.component.model import remedies as component_operator
+from tests.advice import cloud
+from tests.advice.component import ComponentProblem, Row
+from tests.advice.follow.test_component import HISTORY, NEW, OLD, VOLUME, has_text
+from tests.advice.follow.test_operating import output_of
+from tests.advice.harness import Case, follow, parameters
+from tests.advice.scripted import Scripted, read_printed
+from tests.advice.shell import run_line
+from tests.component.test_deploy_git import URL, with_flux
+from tests.component.test_environment import both
+from tests.component.test_incidents import add_pod
+from tests.support import kinds, shop
+from tests.support.component import deploying, pod_states
+from tests.support.component.app import deployment, manifest
+from tests.support.component.commands import Commands
+from tests.support.component.running import HOOKS, running_components
+from tests.support.component.runs import hook_job
+from tests.support.component.user import User, blueprint, component, config_map
+from tests.support.manifests import project, vpc
+from tests.support.running_system import running_system
+from tests.unit.cli.test_plan_report import plan
+
+PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
+STATUS = "/apis/apps/v1/namespaces/default/statefulsets/web/status"
+
+
+@pytest.fixture(autouse=True)
+def _journal_of_undelete(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+
+
+def as_advice(items: list[dict]) -> tuple[Advice, ...]:
+    return tuple(
+        Advice(item["name"], item["action"], tuple(item.get("command", ())), "destroysData" in item) for item in items
+    )
+
+
+async def advice_of(kubectl: Commands, line: str) -> Message:
+    """Runs a command. Returns its error, or the advice of `why`, whose text must have each command once on a line."""
+    try:
+        text = await kubectl(line)
+    except CommandError as error:
+        return error.message
+    if " why " not in line:
+        return read_printed(
+            text.replace(":\n  ", " `").replace("-n default\n", "-n default`\n"), [remove.DELETE_SOURCE]
+        )
+    objects = json.loads(await kubectl(f"{line} -o json"))["objects"]
+    message = Message("", as_advice([advice for item in objects for advice in item["remedies"]]))
+    counts = Counter(line.strip() for line in text.splitlines())
+    assert all(counts[advice.command_line] == 1 for advice in message.advice if advice.command), text
+    return message
+
+
+# Components
+
+
+class Problem(ComponentProblem):
+    """The advice is that of the command `line`."""
+
+    line = "component why app"
+
+    def __init__(self, *arguments) -> None:
+        super().__init__(*arguments)
+        self.kubectl, self.has_chart = Commands(self.user), False
+
+    async def message(self) -> Message:
+        return await advice_of(self.kubectl, self.line)
+
+    async def deploy_by_command(self, *manifests: str) -> None:
+        self.manifest, self.line = None, "component remove app"
+        assert await deploying.deploy(self.user, deploying.manifests(*manifests)) == 0
+
+
+def shows(text: str, repair):
+    """For a command that only informs: its output must have the text, after which the user repairs the problem."""
+
+    async def run(problem: Problem, line: str) -> None:
+        await run_line(f"{line} | grep -F '{text}'", problem.user.client)
+        await repair(problem)
+
+    return run
+
+
+async def suspended_in_manifest(problem: Problem) -> None:
+    await problem.install(OLD)
+    await problem.edit({"spec": {"suspend": True}})
+
+
+async def suspended_by_command(problem: Problem) -> None:
+    await problem.install(OLD)
+    await problem.kubectl("component suspend app")
+    await problem.provide(NEW)
+
+
+async def edited(problem: Problem) -> None:
+    await problem.install(OLD)
+    person = User(problem.user.client, problem.user.clock, manager="kubectl-edit")
+    await person.patch("ConfigMap", "a", {"data": {"text": "edited"}})
+
+
+async def keep_edit(problem: Problem, line: str) -> None:
+    await run_line(line, problem.user.client)
+    await problem.edit({"spec": {"ignoreFields": [{"kind": "ConfigMap", "paths": ["/data/text"]}]}})
+    await problem.kubectl("component resume app")
+
+
+async def failed_hook(problem: Problem) -> None:
+    problem.has_chart = True
+    await problem.deploy(hook_job("migrate", "pre-install", takes="failed"), OLD)
+    await problem.user.until_state("Error", "app")
+    status = pod_states.placed("Failed", pod_states.container(pod_states.ended(3)))
+    await add_pod(problem.user, await problem.user.live("Job", "migrate"), status)
+
+
+async def read_log(problem: Problem, line: str) -> None:
+    async def request(method: str, path: str, **options) -> Response:
+        """The small Kubernetes API has no logs."""
+        if "/pods/pod-0/log?container=main" in path:
+            return Response(200, content=b"no such table")
+        return await problem.user.client.request(method, path, **options)
+
+    await run_line(f"{line} | grep 'no such table'", SimpleNamespace(request=request))
+    await problem.provide(OLD)
+
+
+async def stuck_upgrade(problem: Problem) -> None:
+    await problem.install(OLD, **HISTORY)
+    await problem.provide(NEW, deployment("web", ready_after="never"))
+
+
+async def is_rolled_back(problem: Problem) -> bool:
+    live = await problem.user.live("ConfigMap", "a")
+    return live["data"]["text"] == "old" and not await problem.user.get("Deployment", "web")
+
+
+async def needed_component_deleted(problem: Problem) -> None:
+    await problem.user.apply(blueprint("base", config_map("b")), component("base"))
+    await problem.install(OLD, dependencies=[{"name": "base"}])
+    await problem.user.delete("Component", "base")
+    problem.line = "component why base"
+
+
+async def base_is_gone(problem: Problem) -> bool:
+    return await problem.is_ready() and not await problem.user.get("Component", "base")
+
+
+async def unready_workload(problem: Problem) -> None:
+    await problem.deploy(deployment("web", ready_after="never"))
+
+
+async def paused_deployment(problem: Problem) -> None:
+    await unready_workload(problem)
+    await problem.user.until_state("Processing", "app", "Deployment default/web is not ready")
+    await run_line("kubectl rollout pause deployment/web", problem.user.client)
+
+
+async def is_not_paused(problem: Problem) -> bool:
+    return not (await problem.user.live("Deployment", "web"))["spec"].get("paused")
+
+
+async def outdated_pod(problem: Problem) -> None:
+    spec = yaml.safe_load(deployment("web"))["spec"]
+    await problem.deploy(VOLUME, manifest("StatefulSet", "web", "apps/v1", spec, ready_after="never"))
+    await problem.user.until_state("Processing", "app", "StatefulSet default/web is not ready")
+    await problem.user.client.patch(STATUS, json={"status": {"updateRevision": "new"}}, headers=shop.MERGE)
+    owner = await problem.user.live("StatefulSet", "web")
+    await add_pod(problem.user, owner, pod_states.BAD_IMAGE, {"controller-revision-hash": "old"})
+
+
+def lacks(kind: str, name: str):
+    async def solved(problem: Problem) -> bool:
+        return await problem.user.get(kind, name) is None
+
+    return solved
+
+
+def finalizer_of(kind: str, name: str):
+    async def foreign_finalizer(problem: Problem) -> None:
+        await problem.install(OLD)
+        finalizers = (await problem.user.live(kind, name))["metadata"].get("finalizers", [])
+        await problem.user.patch(kind, name, {"metadata": {"finalizers": [*finalizers, FINALIZER]}})
+        await problem.delete()
+
+    foreign_finalizer.__name__ = f"finalizer of {kind}"
+    return foreign_finalizer
+
+
+async def volume_of_finished_job(problem: Problem) -> None:
+    problem.has_chart = True
+    await problem.install(VOLUME, hook_job("seed", "post-install"))
+    await problem.user.patch(PVC, "files", {"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}})
+    volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "files"}}]
+    await add_pod(problem.user, await problem.user.live("Job", "seed"), {"phase": "Succeeded"}, volumes=volumes)
+    await problem.delete()
+
+
+async def stopped_operator(problem: Problem) -> None:
+    await problem.install(OLD)
+    problem.saved = problem.cluster.net.hosts[HOOKS]
+    problem.cluster.net.cut(HOOKS)
+    await problem.edit({"spec": {"timeout": "5m"}})
+
+
+async def check_operator(problem: Problem, line: str) -> None:
+    """`doctor` finds no installation in this cluster, and says so."""
+    await run_line(
+        f"{{ {line.replace('kubectl component', 'aruba-hooks')} || true; }} | grep -i install", problem.user.client
+    )
+    problem.cluster.net.hosts[HOOKS] = problem.saved
+
+
+async def unknown_name(problem: Problem) -> None:
+    await problem.install(OLD)
+    problem.line = "component why shop"
+
+
+async def list_objects(problem: Problem, line: str) -> None:
+    assert "Component/app" in await output_of(run_line(line, problem.user.client))
+    problem.line = "component why app"
+
+
+async def removal_with_data(problem: Problem) -> None:
+    await problem.deploy_by_command(VOLUME)
+
+
+async def removal_of_applied(problem: Problem) -> None:
+    await problem.install(VOLUME)
+    problem.line = "component remove app"
+
+
+async def take_out_of_source(problem: Problem) -> None:
+    problem.manifest = None
+    if problem.tool is Tool.COMPONENT:
+        await problem.user.apply(blueprint("parent", config_map("other")))
+    else:
+        await problem.delete()
+
+
+async def forget_manifest(problem: Problem) -> None:
+    problem.manifest = None
+
+
+async def removal_with_one_namespace(problem: Problem) -> None:
+    await problem.deploy_by_command(OLD)
+    problem.kubectl.forbidden = ("v1alpha1/components",)
+
+
+ROWS = [
+    Row(shared.RESUME, suspended_by_command, solved=has_text("new")),
+    Row(shared.RESUME_APPLIED, suspended_in_manifest, lambda problem: problem.edit({"spec": {"suspend": None}})),
+    Row(shared.KEEP_EDIT, edited, solved=has_text("edited"), run=keep_edit),
+    Row(shared.RECONCILE, edited, solved=has_text("old")),
+    Row(shared.CHECK_OPERATOR, stopped_operator, run=check_operator),
+    Row(shared.LIST_OBJECTS, unknown_name, run=list_objects),
+    Row(READ_LOG, failed_hook, run=read_log),
+    Row(why.ROLL_BACK, stuck_upgrade, solved=is_rolled_back),
+    Row(
+        why.DROP_DEPENDENCY,
+        needed_component_deleted,
+        lambda problem: problem.edit({"spec": {"dependencies": None}}),
+        base_is_gone,
+    ),
+    Row(why.DESCRIBE, unready_workload, run=shows("Replicas:", lambda problem: problem.provide(OLD))),
+    Row(why.RESUME_ROLLOUT, paused_deployment, solved=is_not_paused),
+    Row(why.REPLACE_POD, outdated_pod, solved=lacks("Pod", "pod-0")),
+    Row(why.DROP_FINALIZER, finalizer_of("ConfigMap", "a"), solved=Problem.is_gone),
+    Row(why.DROP_FINALIZER, finalizer_of("Component", "app"), solved=Problem.is_gone),
+    Row(why.RELEASE_VOLUME, volume_of_finished_job, solved=lacks("Pod", "pod-0")),
+    Row(component_operator.ORPHAN, removal_with_data, solved=Problem.is_gone),
+    Row(remove.REMOVE_WITH_DATA, removal_with_data, solved=lacks(PVC, "files")),
+    Row(component_operator.DELETE_OBJECT, removal_of_applied, forget_manifest, Problem.is_gone),
+    Row(remove.REMOVE_AT_SOURCE, removal_of_applied, take_out_of_source, Problem.is_gone),
+    Row(remove.DELETE_SOURCE, removal_with_one_namespace, solved=lacks("Blueprint", "app")),
+]
+ONLY_WAYS = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
+
+
+@asynccontextmanager
+async def start(row: Row, tool: Tool) -> AsyncIterator[Problem]:
+    async with running_components() as cluster:
+        problem = Problem(cluster, tool, row)
+        await row.produce(problem)
+        yield problem
+
+
+def as_case(row: Row) -> Case:
+    tools = row.remedy.shown_for if row.remedy.depends_on_applier else (Tool.HAND,)
+    return Case(row.remedy, row.produce.__name__, partial(start, row), tools, row.remedy in ONLY_WAYS)
+
+
+# Cloud objects
+
+
+def asks(line: str):
+    return lambda problem: advice_of(Commands(User(problem.system.kube, problem.system.clock)), f"aruba {line}")
+
+
+async def is_ready(problem: cloud.CloudProblem) -> bool:
+    live = await problem.live()
+    return "deletionTimestamp" not in live["metadata"] and await problem.system.all_active()
+
+
+async def suspended_vpc(system):
+    await kinds.active(system, "VPC")
+    await shop.annotate(system, "VPC", "shop", suspend="true")
+    return "VPC"
+
+
+async def remove_suspension(problem: cloud.CloudProblem) -> None:
+    if problem.manifests:
+        await problem.edit_manifest(problem.key, "arubacloud.com/suspend", None)
+
+
+async def refused_create(system):
+    item = await kinds.prepared(system, "VPC")
+    await system.faults({"match": {"method": "POST", "path": "vpcs"}, "times": 1, "then": {"status": 403}})
+    await system.apply(item)
+    return "VPC"
+
+
+async def project_with_protected_volume(system):
+    await kinds.active(system, "BlockStorage")
+    await shop.annotate(system, "BlockStorage", "shop", **shop.PROTECTED)
+    await system.delete("BlockStorage", "shop")
+    await system.delete("Project", "shop")
+    return "Project"
+
+
+CLOUD_ROWS = [
+    cloud.CloudCase(shared.RESUME, "VPC", suspended_vpc, is_ready, read=asks("why vpc/shop")),
+    cloud.CloudCase(shared.RECONCILE, "refused create", refused_create, is_ready, read=asks("why vpc/shop")),
+    cloud.CloudCase(
+        cloud_operator.UNDELETE, "owner", project_with_protected_volume, is_ready, read=asks("why blockstorage/shop")
+    ),
+]
+APPLIED_VPC = cloud.CloudCase(
+    shared.RESUME_APPLIED, "VPC", suspended_vpc, is_ready, remove_suspension, read=asks("why vpc/shop")
+)
+
+
+# Other commands
+
+
+@asynccontextmanager
+async def pruned_by_component(_tool: Tool) -> AsyncIterator[Scripted]:
+    async with both() as (user, system):
+        kubectl, protected = Commands(user), vpc()
+        protected["metadata"]["annotations"] = {"arubacloud.com/deletion-protection": "true"}
+        manifests = [yaml.safe_dump(project()), yaml.safe_dump(protected)]
+        await user.apply(blueprint("app", *manifests), component("app"))
+        await user.until_state("Ready", "app")
+        await user.apply(blueprint("app", manifests[0]))
+        await asyncio.sleep(10)
+
+        async def is_back() -> bool:
+            await asyncio.sleep(30)
+            live = await system.get("VPC", "net-a")
+            return "deletionTimestamp" not in live["metadata"] and await user.until_state("Ready", "app")
+
+        async def resources() -> set[str]:
+            return {row["id"] for row in await system.resources()}
+
+        yield Scripted(
+            partial(advice_of, kubectl, "aruba why vpc/net-a"),
+            partial(run_line, client=user.client),
+            lambda _: user.apply(blueprint("app", *manifests)),
+            data=resources,
+            check=is_back,
+        )
+
+
+@asynccontextmanager
+async def orphaned_volume(_tool: Tool) -> AsyncIterator[Scripted]:
+    async with running_system() as system:
+        volume_id, kubectl = await kinds.active(system, "BlockStorage"), Commands(User(system.kube, system.clock))
+        finalizers = (await system.get("BlockStorage", "shop"))["metadata"]["finalizers"]
+        await system.patch("BlockStorage", "shop", {"metadata": {"finalizers": [*finalizers, FINALIZER]}})
+        await shop.annotate(system, "BlockStorage", "shop", delete_policy="orphan")
+        await system.delete("BlockStorage", "shop")
+        await asyncio.sleep(10)
+        assert "undelete" not in await kubectl("aruba why blockstorage/shop")
+
+        async def apply_manifest(advice: Advice) -> None:
+            await system.patch("BlockStorage", "shop", {"metadata": {"finalizers": None}})
+            annotations = dict(word.split("=") for word in advice.action.split() if "=" in word)
+            item = kinds.subject("BlockStorage")
+            await system.apply(item | {"metadata": item["metadata"] | {"annotations": annotations}})
+
+        async def has_volume() -> bool:
+            return (
+                await system.all_active() and (await system.status("BlockStorage", "shop"))["resourceID"] == volume_id
+            )
+
+        undelete = partial(advice_of, kubectl, "aruba undelete blockstorage/shop")
+        yield Scripted(undelete, take_other_steps=apply_manifest, check=has_volume)
+
+
+@asynccontextmanager
+async def renamed_volume(_tool: Tool) -> AsyncIterator[Scripted]:
+    async with running_system() as system:
+        owner, old = shop.network()[0], shop.volume()[0]
+        await shop.start(system, owner, old)
+        new = shop.renamed(old, "files")
+
+        async def message() -> Message:
+            return Message("", as_advice((await plan(system, owner, new, prune="")).data["remedies"]))
+
+        async def annotate_and_apply(advice: Advice) -> None:
+            key, value = advice.action.partition("annotation ")[2].split()[:2]
+            new["metadata"]["annotations"] = {key.removesuffix(":"): value}
+            await system.apply(new)
+            await system.delete("BlockStorage", "shop")
+            await system.until(system.all_active)
+
+        async def resources() -> set[str]:
+            return {row["id"] for row in await system.resources()}
+
+        yield Scripted(message, take_other_steps=annotate_and_apply, data=resources)
+
+
+def deploys(user: User, run, remedy) -> Scripted:
+    """The problem is what `deploy` prints. It runs again after the advice."""
+    printed: list[str] = []
+
+    async def message() -> Message:
+        printed[:] = printed or [await output_of(run())]
+        return read_printed(printed[0], [remedy])
+
+    async def follow_and_repeat(line: str) -> None:
+        await run_line(line, user.client)
+        printed.clear()
+
+    return Scripted(message, follow_and_repeat)
+
+
+@asynccontextmanager
+async def suspended_repository(_tool: Tool) -> AsyncIterator[Scripted]:
+    async with with_flux() as flux:
+        run = partial(deploying.deploy_git, flux.user, URL, "--tag", "v1", "--path", "prod")
+        assert await run() == 0
+        await flux.user.patch("GitRepository", "app", {"spec": {"suspend": True}})
+        yield deploys(flux.user, run, RESUME_SOURCE)
+        assert await run() == 0
+
+
+@asynccontextmanager
+async def chart_with_tests(_tool: Tool) -> AsyncIterator[Scripted]:
+    async with running_components() as cluster:
+        user, test = cluster.user(), hook_job("check", "test")
+        files = {"Chart.yaml": b"{apiVersion: v2, name: app, version: 1.0.0}", "templates/test.yaml": test.encode()}
+        printed = [await output_of(deploying.deploy(user, deploying.PackedFiles("a chart", files)))]
+
+        async def message() -> Message:
+            return read_printed(printed[0], [shared.RUN_TESTS])
+
+        async def run(line: str) -> None:
+            printed[0] = await output_of(run_line(line, user.client))
+            assert "All tests passed (1)" in printed[0]
+
+        yield Scripted(message, run)
+
+
+CASES = [
+    *map(as_case, ROWS),
+    *cloud.as_cases(CLOUD_ROWS),
+    cloud.as_cases([APPLIED_VPC])[0]._replace(tools=(Tool.FLUX,)),
+    Case(cloud_operator.UNDELETE_APPLIED, "pruned", pruned_by_component, (Tool.COMPONENT,)),
+    Case(ADOPT_AGAIN, "orphaned", orphaned_volume),
+    Case(MARK_RENAME, "volume", renamed_volume),
+    Case(RESUME_SOURCE, "deploy", suspended_repository),
+    Case(shared.RUN_TESTS, "deploy", chart_with_tests),
+]
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(CASES))
+async def test_the_advice_ends_the_problem(case, tool):
+    await follow(case, tool)

@@ -1,0 +1,78 @@
+"""Follows the advice of `deploy` about published charts, with the real Helm and a real registry."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import pty
+import shlex
+import termios
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import pytest
+
+from hooks.cli.deploy import remedies, remote
+from hooks.common.advice import Message, Remedy, Tool
+from tests.advice.harness import Case, follow, parameters
+from tests.advice.scripted import Scripted, read_printed
+from tests.e2e.programs import binary
+from tests.e2e.test_deploy_published import PASSWORD, USER, WRONG, Shell, basic, published, use_own_configuration
+
+pytestmark = pytest.mark.real_time
+
+
+async def type_into_helm(line: str, user: str = "") -> None:
+    """Runs a line in a terminal. Helm turns the echo off when it asks for the password."""
+    keyboard, terminal = pty.openpty()
+    process = await asyncio.create_subprocess_exec(binary("helm"), *shlex.split(line)[1:], stdin=terminal)
+    os.write(keyboard, user.encode())
+    while process.returncode is None and termios.tcgetattr(terminal)[3] & termios.ECHO:  # noqa: ASYNC110
+        await asyncio.sleep(0.02)
+    os.write(keyboard, f"{PASSWORD}\n".encode())
+    assert await process.wait() == 0
+    os.close(keyboard)
+    os.close(terminal)
+
+
+@asynccontextmanager
+async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted]:
+    with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
+        async with published(shell := use_own_configuration(Path(folder), monkeypatch)):
+            is_registry = remedy is remedies.LOG_IN_TO_REGISTRY
+            source = f"oci://{shell.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
+            if remedy is remedies.PULL_CHART:
+                source = f"web --repo {shell.repository}/public --version 1.0.0"
+                monkeypatch.setattr(remote, "PULL_TIMEOUT", 0)
+            else:
+                spoil_logins(shell)
+            printed = [await shell.hooks(f"deploy web {source} -o yaml", 2)]
+
+            async def message() -> Message:
+                return read_printed(printed[0], [remedy])
+
+            async def run(line: str) -> None:
+                await type_into_helm(line, f"{USER}\n" * is_registry)
+                again = "web-1.0.0.tgz" if remedy is remedies.PULL_CHART else source
+                printed[0] = await shell.hooks(f"deploy web {again} -o yaml")
+
+            yield Scripted(message, run)
+
+
+def spoil_logins(shell: Shell) -> None:
+    for file in (shell.folder / "HELM_REGISTRY_CONFIG", shell.folder / "HELM_CONFIG_HOME/repositories.yaml"):
+        file.write_text(file.read_text().replace(PASSWORD, WRONG).replace(basic(PASSWORD), basic(WRONG)))
+
+
+CASES = [
+    Case(remedy, "download", partial(failed_download, remedy))
+    for remedy in (remedies.LOG_IN_TO_REGISTRY, remedies.LOG_IN_TO_REPOSITORY, remedies.PULL_CHART)
+]
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(CASES))
+async def test_the_advice_ends_the_problem(case, tool):
+    await follow(case, tool)
