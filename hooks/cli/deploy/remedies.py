@@ -15,7 +15,7 @@ LOG_IN_TO_REPOSITORY = Remedy(
     "log-in-to-repository",
     "A Helm repository needs a login.",
     "To store the login",
-    "helm repo add {name} {url} --force-update --username {user}",
+    "helm repo add {name} {url} --force-update --username {user} {flags}",
 )
 PULL_CHART = Remedy(
     "pull-chart", "`deploy` cannot download a chart.", "To get a file that you can deploy", "helm pull {chart}"

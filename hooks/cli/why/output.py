@@ -27,7 +27,7 @@ def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], w
             "ready": item.ready,
             "reason": item.reason,
             "message": str(item.message),
-            "advice": str(Message(item.remark, tuple(map(with_flags, item.steps.advice)))),
+            "advice": str(Message(item.remark, tuple(map(with_flags, item.advice)))),
             "remedies": [advice_as_json(with_flags(advice)) for advice in _all_advice(item)],
         }
         | {"causes": [cause.key.as_json() for cause in item.causes]}
