@@ -164,7 +164,7 @@ async def test_case_56_the_403_after_the_delete_never_ends(kind: str) -> None:
         assert RELEASE in (await shown(system, kind))["status"]["message"]
         assert len(await kinds.deletes(system)) == 1
         since = await last_call(system)
-        name, _, value = RELEASE.partition(": ")
+        name, _, value = RELEASE.partition("=")
         await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {name: value}}})
         await system.until(lambda: absent(system, kind), within=5)
         assert await system.calls(since) == []

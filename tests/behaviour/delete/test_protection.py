@@ -57,7 +57,7 @@ async def test_a_protected_object_is_not_deleted(kind: str) -> None:
         await kinds.active(system, kind)
         since = int((await system.calls())[-1]["n"])
         await system.patch(kind, kinds.name(kind), annotations_patch(deletion_protection="true"))
-        await held(system, kind, since, "arubacloud.com/deletion-protection", "delete-policy: orphan")
+        await held(system, kind, since, "arubacloud.com/deletion-protection", "delete-policy=orphan")
         await system.patch(kind, kinds.name(kind), annotations_patch(deletion_protection=None))
         await system.until(lambda: absent(system, kind), within=60)
 

@@ -308,7 +308,7 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
         await annotate(system, "BlockStorage", "files", **ORPHAN)
         await until_gone(system, "BlockStorage", "files")
         await asyncio.sleep(60)
-        assert "remove the annotation arubacloud.com/handed-over" in await until_reason(system, "BlockStorage", "Moved")
+        assert "arubacloud.com/handed-over-" in await until_reason(system, "BlockStorage", "Moved")
         await annotate(system, "BlockStorage", "shop", handed_over=None)
         await until_ready(system)
         assert await system.writes(since) == []

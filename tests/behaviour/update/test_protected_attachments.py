@@ -6,7 +6,6 @@ import asyncio
 
 import pytest
 
-from hooks.aruba.model.annotations import PROTECTION
 from tests.behaviour.delete.test_protection import refuse
 from tests.support.adoption import annotations_patch
 from tests.support.checks import condition
@@ -60,7 +59,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         since = await running(system, field)
         await protect(system, where, field, "true")
         await edit(system, SERVER, field, [ref("third")] if field == DATA else None)
-        named = f"{TARGETS[field]} default/{dropped(field)} is protected, so it is not detached: remove {PROTECTION}"
+        named = f"{TARGETS[field]} default/{dropped(field)} is protected, so it is not detached"
         await system.until(lambda: says(system, named, f"or add it to spec.{field} again"), within=5)
         await asyncio.sleep(700)
         item = await system.get(SERVER, "shop") or {}

@@ -189,7 +189,7 @@ async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it()
         await resize(system, OLD)
         await until_reason(system)
         await resize(system)
-        await until_reason(system, "ResizeBlocked", text="delete-policy: delete")
+        await until_reason(system, "ResizeBlocked", text="delete-policy=delete")
         assert check_server(system, OLD) == ids[SERVER]
         await annotate(system, *SERVER, delete_policy="delete")
         await until_replaced(system, ids[SERVER])

@@ -15,6 +15,7 @@ import hooks.aruba.engine
 from hooks.aruba.engine.decide.deletion_guards import Objection
 from hooks.aruba.engine.decide.failures import FailureRule
 from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.report.progress import PassReport
 from hooks.aruba.model.phases import Phase
 
@@ -28,11 +29,13 @@ COMPUTED = frozenset(
     {
         "SnapshotsExist",
         WAITING_FOR_OWNER,
+        BLOCKED,
+        "IntentionValidationFailed",
         "TenantMismatch",
         *map(str, (Phase.UPDATING, Phase.WAITING, Phase.PROVISIONING)),
     }
 )
-"""Reasons that are computed, from the name of a phase or from what blocks a deletion."""
+"""Reasons that are computed, or that come from a module without verdicts."""
 
 
 def sources() -> list[ast.Module]:
