@@ -21,8 +21,8 @@ _RANGES = {
     ("minimum", "maximum"): "{} to {}",
     ("minItems", "maxItems"): "{} to {} items",
 }
-_DESCRIBED_ELSEWHERE = ("details",)
-"""Fields that all kinds share. The reference of advice lists their parts."""
+_DESCRIBED_ELSEWHERE = ("details", "conditions")
+"""Fields whose parts are not listed. The reference of advice has those of details, and conditions are standard."""
 STATUS_TITLES = ["Field", "Type", "Description"]
 COLUMN_TITLES = ["Column", "Field", "Shown"]
 

@@ -66,7 +66,11 @@ def _row(remedy: Remedy) -> str:
     )
     advice = advice.replace("{{", "{").replace("}}", "}")
     warning = "**Destroys data.** " * remedy.destroys_data
-    return "| " + " | ".join((f"`{remedy.name}`", remedy.when, warning + advice.replace("|", "\\|"))) + " |\n"
+    return (
+        "| "
+        + " | ".join((f"`{remedy.name}`", remedy.when.removesuffix("."), warning + advice.replace("|", "\\|")))
+        + " |\n"
+    )
 
 
 def main() -> None:

@@ -50,8 +50,6 @@ class Situation(NamedTuple):
     """A part of the message, to wait for if the reason alone does not identify the situation."""
     within: float = 60.0
     options: Mapping[str, Any] = MappingProxyType({})
-    listed: bool = True
-    """False if the page has a similar message."""
 
 
 class Report(NamedTuple):

@@ -223,5 +223,4 @@ def _reason(title: str) -> str:
     return "TenantMismatch" if title in MISMATCHES else INVALID
 
 
-EXAMPLES = ("The name is invalid in the cloud", "The CIDR is invalid", "The tenant differs from the Project's")
-VALIDATION = [Situation(title, _reason(title), play, names, listed=title in EXAMPLES) for title, names, play in RULES]
+VALIDATION = [Situation(title, _reason(title), play, names) for title, names, play in RULES]

@@ -6,8 +6,7 @@ import re
 
 import pytest
 
-from tests.docs.messages import CHAPTERS, PAGE, SHARED, Entry, page, read_rows
-from tests.docs.situation import Situation, play
+from tests.docs.messages import CHAPTERS, PAGE, group_rows, page, play_one
 
 ALL = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
 ABOUT_OTHERS = (
@@ -35,21 +34,13 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize(("chapter", "situation"), ALL, ids=[f"{chapter}: {one.title}" for chapter, one in ALL])
-async def test_the_page_shows_the_message(chapter: str, situation: Situation) -> None:
+def test_the_page_is_fresh_and_each_message_has_a_next_step() -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
-    report = await play(situation)
-    sections, entry = read_rows(PAGE.read_text()), Entry(chapter, report)
-    assert not situation.listed or any(row.shows(entry) for row in (*sections[chapter], *sections[SHARED])), report
-    assert situation.names in report.message
-    assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
-
-
-def test_the_page_has_the_reasons_of_the_situations_and_no_others() -> None:
-    text = PAGE.read_text()
-    sections = read_rows(text)
-    assert {row.reason for rows in sections.values() for row in rows} == {situation.reason for _, situation in ALL}
-    assert page(sections) == text
+    entries = [play_one(chapter, situation) for chapter, situation in ALL]
+    for (_, situation), (_, report) in zip(ALL, entries, strict=True):
+        assert situation.names in report.message, situation.title
+        assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
+    assert page(group_rows(entries)) == PAGE.read_text()
 
 
 def test_messages_about_others_name_them() -> None:

@@ -64,7 +64,7 @@ def schedule_page(kind: ServedKind) -> str:
         if "properties" not in node or path.endswith("Reference")
         if not path.endswith("Reference.name")
     )
-    status_rows = (row for row in pages.status_rows(kind) if "conditions[]" not in row[0])
+    status_rows = pages.status_rows(kind)
     sections = {
         "Spec": pages.markdown_table(pages.STATUS_TITLES, spec_rows),
         "Status": pages.markdown_table(pages.STATUS_TITLES, status_rows),

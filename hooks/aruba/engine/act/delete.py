@@ -8,7 +8,8 @@ from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.delete_leftovers import delete_innermost
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.deletion_guards import find_objections, strongest
+from hooks.aruba.engine.decide.deletion_guards import find_objections
+from hooks.aruba.engine.decide.objections import strongest
 from hooks.aruba.engine.observe.leftovers import find_presets
 from hooks.aruba.engine.observe.name_checks import check_name_not_reused
 from hooks.aruba.engine.observe.not_found import confirm_not_found

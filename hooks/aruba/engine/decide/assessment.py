@@ -3,7 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from hooks.aruba.engine.decide.deletion_guards import Objection, find_objections, strongest
+from hooks.aruba.engine.decide.deletion_guards import find_objections
+from hooks.aruba.engine.decide.objections import Objection, strongest
 from hooks.aruba.engine.decide.resize import ResizeRequest, decide_resize, find_request
 from hooks.aruba.engine.decide.step import Situation, Step, classify_situation, decide, find_violations
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState

@@ -5,87 +5,36 @@ that claim the same resource. `act.delete` deletes a resource or a child only if
 """
 
 from collections.abc import Iterator
-from datetime import datetime
-from enum import IntEnum, auto
-from typing import NamedTuple
 
+from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect, ask_consent, wait_for
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
 from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
 from hooks.aruba.engine.observe.shared_advice import (
     advise_deletion,
+    advise_resumption,
     advise_take_over,
 )
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor
-from hooks.aruba.engine.read.policies import ALLOWED_VALUES, own_deletion_policy
-from hooks.aruba.engine.read.remembered import BLOCKED, WAITING_FOR_SOURCE
+from hooks.aruba.engine.read.policies import own_deletion_policy
+from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, MOVED_FROM, PROTECTION, SUSPEND
 from hooks.aruba.model.by_name import unstamped
-from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
-from hooks.common.advice import Advice, Message, ObjectName, Subject
+from hooks.common.advice import Advice
 from hooks.common.text import MAX_LISTED, list_first
 
 DELAYED = "DeletionDelayed"
 
 
-class ObjectionEffect(IntEnum):
-    """What an objection does to the deletion. If there are several, the lowest value decides."""
-
-    ORPHAN = auto()
-    """The object is released, and its resource is kept."""
-    BLOCK = auto()
-    """The deletion waits until a person acts, or until the cause ends."""
-    DELAY = auto()
-    """The deletion waits until a certain time."""
-    WAIT = auto()
-    """The deletion waits for that of another object, whose status says whether a person must act."""
-
-
-class Objection(NamedTuple):
-    """A reason not to destroy anything now. `text` is a clause with the cause."""
-
-    text: str
-    effect: ObjectionEffect = ObjectionEffect.BLOCK
-    reason: str = BLOCKED
-    """The reason of the condition Ready."""
-    until: datetime | None = None
-    failure: Failure | None = None
-    """The failed read, if the objection is that something is unknown."""
-    advice: tuple[Advice, ...] = ()
-    objects: tuple[ObjectName, ...] = ()
-    """The objects that the deletion waits for."""
-    needs_consent: bool = False
-    """The block protects data, so it remains until `allow-delete` if the object of an owner disappears."""
-
-    @property
-    def message(self) -> Message:
-        return Message(self.text, self.advice, self.objects)
-
-
 def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
     """Returns nothing if the deletion may continue."""
     return tuple(dict.fromkeys(objection for guard in GUARDS for objection in guard(ctx, facts)))
-
-
-def strongest(objections: tuple[Objection, ...]) -> tuple[Objection, ...]:
-    """Returns the first objections of those whose effect decides."""
-    effect = min((objection.effect for objection in objections), default=None)
-    return tuple(objection for objection in objections if objection.effect is effect)[:MAX_LISTED]
-
-
-def _ask_consent(ctx: Context, cause: str, target: OtherObject, *safe: Advice, reason: str = BLOCKED) -> Objection:
-    return Objection(cause, reason=reason, advice=(*safe, advise_deletion(ctx, target)), needs_consent=True)
-
-
-def _wait_for(ctx: Context, other: OtherObject, cause: str, reason: str) -> Objection:
-    advice = (remedies.KEEP_RESOURCE.advise(ctx.subject), advise_deletion(ctx, ctx.as_object))
-    return Objection(cause, ObjectionEffect.WAIT, reason, advice=advice, objects=(other.object_name,))
 
 
 def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:
@@ -133,7 +82,7 @@ def check_data_of_unknown_owner(ctx: Context, facts: DeletionFacts) -> Iterator[
         at_risk = not owner.verified and (was_blocked or _is_data_of(ctx.as_object, owner))
         if at_risk and _owner_policies_apply(ctx, facts):
             cause = f"the {owner.object.kind} that contains it has no object, and may have been protected"
-            yield _ask_consent(ctx, cause, ctx.as_object)
+            yield ask_consent(ctx, cause, ctx.as_object)
 
 
 def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -156,16 +105,16 @@ def check_deleted_together(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
     """Keeps what is deleted together with an owner or a source until that one has found nothing to wait for."""
     if (owner := awaited_owner(ctx)) and _owner_policies_apply(ctx, facts):
         cause = f"It was deleted together with {owner.object}, whose deletion has not begun: see that object's message"
-        yield _wait_for(ctx, owner.object, cause, WAITING_FOR_OWNER)
+        yield wait_for(ctx, owner.object, cause, WAITING_FOR_OWNER)
     if facts.awaited_source is None:
         return
     source, user = facts.awaited_source
     if source is None:
         cause = "it was deleted together with its source, whose resource was then kept"
-        yield _ask_consent(ctx, cause, ctx.as_object, reason=WAITING_FOR_SOURCE)
+        yield ask_consent(ctx, cause, ctx.as_object, reason=WAITING_FOR_SOURCE)
     else:
         wait = f"which is still used by {user}" if user else "whose deletion has not begun: see that object's message"
-        yield _wait_for(ctx, source, f"It was deleted together with its source {source}, {wait}", WAITING_FOR_SOURCE)
+        yield wait_for(ctx, source, f"It was deleted together with its source {source}, {wait}", WAITING_FOR_SOURCE)
 
 
 def _owner_policies_apply(ctx: Context, facts: DeletionFacts) -> bool:
@@ -183,7 +132,7 @@ def _inherit_owner_policy(ctx: Context, owner: Ancestor, inner: OtherObject) -> 
             f"it is inside {owner.object}, whose {DELETE_POLICY} is orphan{remark}", ObjectionEffect.ORPHAN
         )
     cause = f"it is inside {owner.object}, which is protected{owner.policies.invalid_remark(PROTECTION)}"
-    return _ask_consent(ctx, cause, inner)
+    return ask_consent(ctx, cause, inner)
 
 
 def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -202,7 +151,7 @@ def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Object
         consent = claim.target.allows_deletion or ctx.as_object.allows_deletion
         if claim.basis is not ClaimBasis.MOVE and claim.target.kind.may_contain_data and not consent:
             cause, advice = _explain_claim(claim)
-            yield _ask_consent(ctx, cause, claim.target, advice)
+            yield ask_consent(ctx, cause, claim.target, advice)
 
 
 def _explain_claim(claim: ResourceClaim) -> tuple[str, Advice]:
@@ -267,11 +216,6 @@ def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Ob
             )
 
 
-def advise_resumption(subject: Subject, key: str) -> Advice:
-    """Returns how to let a deletion continue. A value on the object overrides its Namespace and the settings."""
-    return remedies.RESUME_DELETION.advise(subject, key=key, value=ALLOWED_VALUES[key][0])
-
-
 def _object_to_users(
     ctx: Context, facts: DeletionFacts, used: OtherObject, users: tuple[OtherObject, ...]
 ) -> Iterator[Objection]:
@@ -294,7 +238,7 @@ def check_copies_at_risk(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
         subject = "" if hold.target.uid == ctx.parent.metadata.uid else f"{hold.target} cannot be deleted: "
         if hold.rows:
             text = f"{subject}{hold.describe()}. Delete them first, if you no longer need their data"
-            consent = _ask_consent(ctx, text, hold.target, reason=hold.reason)
+            consent = ask_consent(ctx, text, hold.target, reason=hold.reason)
             yield consent if hold.is_uncertain else Objection(text, reason=hold.reason)
         elif hold.failure is not None and facts.deletes_others_first:  # otherwise it counts as a failure of the DELETE
             text = f"{subject}cannot list its {hold.collection}: {hold.failure.text}. Wait for the next attempt"
@@ -308,7 +252,7 @@ def check_endangered_references(ctx: Context, facts: DeletionFacts) -> Iterator[
             state = "is protected" if used.policies.protected else "must be kept"
             state = state if used.object.raw is not None else "no longer has an object"
             cause = f"the resource of {used.object} {state}, and nothing confirms that it outlives this {ctx.kind}"
-            yield _ask_consent(ctx, f"{cause}: copy its data first", ctx.as_object)
+            yield ask_consent(ctx, f"{cause}: copy its data first", ctx.as_object)
 
 
 def _losing(facts: DeletionFacts) -> list[Descendant]:

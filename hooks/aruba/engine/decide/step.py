@@ -8,7 +8,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide import failures
-from hooks.aruba.engine.decide.deletion_guards import Objection, ObjectionEffect
+from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect
 from hooks.aruba.engine.observe.dependents import Dependents, DependentState
 from hooks.aruba.engine.observe.diff import Diff, DiffKind, PendingChange
 from hooks.aruba.engine.observe.observation import Observation, ResourceState

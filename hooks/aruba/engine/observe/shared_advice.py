@@ -2,6 +2,7 @@
 
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.policies import ALLOWED_VALUES
 from hooks.aruba.model import remedies
 from hooks.aruba.model.naming import unused_name
 from hooks.common.advice import Advice, Message, ObjectName, Subject
@@ -33,3 +34,8 @@ def with_other_name(ctx: Context, message: Message) -> Message:
     if by_name := ctx.kind.collection.by_name:
         return message.with_cause(f"{message.cause}. To create a new, empty resource, change spec.{by_name.field}")
     return message.with_advice(advise_new_resource(ctx, name_is_taken=True))
+
+
+def advise_resumption(subject: Subject, key: str) -> Advice:
+    """Returns how to let a deletion continue. A value on the object overrides its Namespace and the settings."""
+    return remedies.RESUME_DELETION.advise(subject, key=key, value=ALLOWED_VALUES[key][0])

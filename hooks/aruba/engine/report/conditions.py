@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Any
 
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.deletion_guards import ObjectionEffect
+from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.read.remembered import (
     BLOCKED,
     CONSENT_REQUIRED,

@@ -3,7 +3,8 @@
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.deletion_guards import DELAYED, ObjectionEffect
+from hooks.aruba.engine.decide.deletion_guards import DELAYED
+from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deleted_together import awaited_owner
 from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at

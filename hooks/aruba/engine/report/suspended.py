@@ -2,8 +2,8 @@
 
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.deletion_guards import advise_resumption
 from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.shared_advice import advise_resumption
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport

@@ -1,0 +1,63 @@
+"""`Objection`, the result of a deletion guard that does not let the deletion continue."""
+
+from datetime import datetime
+from enum import IntEnum, auto
+from typing import NamedTuple
+
+from hooks.aruba.engine.observe.shared_advice import advise_deletion
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.remembered import BLOCKED
+from hooks.aruba.model import remedies
+from hooks.aruba.model.failure import Failure
+from hooks.common.advice import Advice, Message, ObjectName
+from hooks.common.text import MAX_LISTED
+
+
+class ObjectionEffect(IntEnum):
+    """What an objection does to the deletion. If there are several, the lowest value decides."""
+
+    ORPHAN = auto()
+    """The object is released, and its resource is kept."""
+    BLOCK = auto()
+    """The deletion waits until a person acts, or until the cause ends."""
+    DELAY = auto()
+    """The deletion waits until a certain time."""
+    WAIT = auto()
+    """The deletion waits for that of another object, whose status says whether a person must act."""
+
+
+class Objection(NamedTuple):
+    """A reason not to destroy anything now. `text` is a clause with the cause."""
+
+    text: str
+    effect: ObjectionEffect = ObjectionEffect.BLOCK
+    reason: str = BLOCKED
+    """The reason of the condition Ready."""
+    until: datetime | None = None
+    failure: Failure | None = None
+    """The failed read, if the objection is that something is unknown."""
+    advice: tuple[Advice, ...] = ()
+    objects: tuple[ObjectName, ...] = ()
+    """The objects that the deletion waits for."""
+    needs_consent: bool = False
+    """The block protects data, so it remains until `allow-delete` if the object of an owner disappears."""
+
+    @property
+    def message(self) -> Message:
+        return Message(self.text, self.advice, self.objects)
+
+
+def strongest(objections: tuple[Objection, ...]) -> tuple[Objection, ...]:
+    """Returns the first objections of those whose effect decides."""
+    effect = min((objection.effect for objection in objections), default=None)
+    return tuple(objection for objection in objections if objection.effect is effect)[:MAX_LISTED]
+
+
+def ask_consent(ctx: Context, cause: str, target: OtherObject, *safe: Advice, reason: str = BLOCKED) -> Objection:
+    return Objection(cause, reason=reason, advice=(*safe, advise_deletion(ctx, target)), needs_consent=True)
+
+
+def wait_for(ctx: Context, other: OtherObject, cause: str, reason: str) -> Objection:
+    advice = (remedies.KEEP_RESOURCE.advise(ctx.subject), advise_deletion(ctx, ctx.as_object))
+    return Objection(cause, ObjectionEffect.WAIT, reason, advice=advice, objects=(other.object_name,))
