@@ -19,12 +19,14 @@ from tests.e2e.controlplane.cluster import CONTROLLERS, Cluster
 from tests.e2e.controlplane.kubelet import kubelet
 from tests.e2e.programs import binary
 from tests.e2e.waiting import PATIENCE, until
+from tests.fakes.kubernetes.real_kubectl import KUBECTL
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.runs import helm
 from tests.support.component.upgrades import (
     PVC,
     autoscaler,
+    changed_database,
     claim_spec,
     database,
     scale,
@@ -80,6 +82,11 @@ class Release:
         process = await asyncio.create_subprocess_exec(binary("helm"), *words, "-n", self.namespace, env=own, **quiet)
         error = (await process.communicate())[1].decode()
         return error if process.returncode else ""
+
+    async def run(self, line: str) -> None:
+        own = {"HOME": str(self._folder), "KUBECONFIG": str(self._cluster.admin), "PATH": str(KUBECTL.parent)}
+        process = await asyncio.create_subprocess_shell(line, env=own)
+        assert await process.wait() == 0, line
 
     def _next_chart(self, manifests: tuple[str, ...]) -> Object:
         self._count += 1
@@ -240,6 +247,18 @@ async def advised_replacement(release: Release) -> None:
     assert (claims, (await release.get("StatefulSet", "db"))["spec"]["replicas"]) == (before, 3)
 
 
+async def advised_replacement_with_pods(release: Release) -> None:
+    """The volumes grow, and the selector no longer matches the Pods."""
+    small, large = (database(size, "expands", replicas=2, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
+    assert not await release.deploy(small)
+    before, old = await _with_bound_claims(release, 2), await release.get("StatefulSet", "db")
+    message = await release.deploy(changed_database(large, {"tier": "data"}))
+    assert "changed: spec.selector, the size of data in spec.volumeClaimTemplates;" in message
+    await release.run(message.split("`")[-2])
+    assert await _claims_of_successor(release, old["metadata"]["uid"]) == before
+    assert size_of(await release.get(PVC, "data-db-1")) == "2Gi"
+
+
 async def rollback_during_a_growth(release: Release) -> None:
     """A finalizer holds the old StatefulSet until the rollback is requested."""
     user, namespace = release.user, release.namespace
@@ -265,7 +284,7 @@ async def rollback_during_a_growth(release: Release) -> None:
     assert (claims, spec["replicas"], size_of(spec["volumeClaimTemplates"][0])) == (before, 4, "2Gi")
 
 
-REPLACEMENTS = (advised_replacement, rollback_during_a_growth)
+REPLACEMENTS = (advised_replacement, advised_replacement_with_pods, rollback_during_a_growth)
 """Cases that Helm does not have."""
 CASES = {
     random_triggers: ((2, True), (2, True)),

@@ -38,11 +38,11 @@ class Advisor(NamedTuple):
         """Returns advice that is about the Component itself."""
         return Message(advice=(remedy.advise(self._subject, patch=_compact(patch), **values),))
 
-    def for_dependent(self, remedy: Remedy, key: Key, patch: object = None) -> Message:
+    def for_dependent(self, remedy: Remedy, key: Key, patch: object = None, **values: object) -> Message:
         """Returns advice that is about a live object in the target cluster."""
         secret = ((self._spec.get("kubeConfig") or {}).get("secretRef") or {}).get("name")
         cluster = f"the cluster of the Secret {self._subject.key.namespace}/{secret}" if secret else ""
-        advice = remedy.advise(Subject(key.object_name, cluster=cluster), patch=_compact(patch))
+        advice = remedy.advise(Subject(key.object_name, cluster=cluster), patch=_compact(patch), **values)
         return Message(advice=(advice,), objects=(key.object_name,))
 
     def confirm(self, remedy: Remedy, tokens: Sequence[str], **values: object) -> Message:

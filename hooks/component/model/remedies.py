@@ -167,6 +167,18 @@ REPLACE_STATEFUL_SET = Remedy(
     "To replace the StatefulSet and keep its Pods and PersistentVolumeClaims",
     "kubectl delete {object} --cascade=orphan",
 )
+REPLACE_WITH_PODS = Remedy(
+    "replace-statefulset-and-pods",
+    "Its Pods cannot be kept",
+    "To replace the StatefulSet, stop all its Pods at once, and keep its PersistentVolumeClaims",
+    "kubectl delete {object} --cascade=orphan && kubectl delete pod {pods} -n {namespace} --ignore-not-found",
+)
+EXPAND_AND_REPLACE = Remedy(
+    "expand-and-replace",
+    "Its volumes grow too",
+    "To expand the PersistentVolumeClaims, replace the StatefulSet, and {effect}",
+    "kubectl patch pvc {claims} -n {namespace} --type=merge -p {patch} && {replacement}",
+)
 DELETE_OBJECT = Remedy(
     "delete-object",
     "An object that may hold data is in the way",

@@ -24,7 +24,7 @@ from tests.support.component.commands import Commands
 from tests.support.component.runs import helm, hook_job
 from tests.support.component.scenarios_protection import namespace
 from tests.support.component.scenarios_transitions import as_flux, lose_lease, marked
-from tests.support.component.upgrades import PVC, claim_spec, database, scale, workload
+from tests.support.component.upgrades import PVC, changed_database, claim_spec, database, scale, size_of, workload
 from tests.support.component.user import User, blueprint, component, config_map, definition, secret
 from tests.support.shop import MERGE
 
@@ -33,6 +33,7 @@ PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {
 GENERATED = PASSWORD % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
 VOLUME = manifest(PVC, "files", spec=claim_spec())
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
+SMALL, LARGE = (database(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
 HISTORY = {"rollback": {"history": 3}}
 OLD, NEW = config_map("a", text="old"), config_map("a", text="new")
 
@@ -164,6 +165,50 @@ async def scaled_database(problem: Problem, **spec: object) -> None:
 async def changed_service_name(problem: Problem) -> None:
     await scaled_database(problem)
     await problem.provide(database(**DELETES_CLAIMS, serviceName="other"))
+
+
+async def refused_database(problem: Problem, text: str, changed: str) -> list[str]:
+    """Returns the names of the advice."""
+    await scaled_database(problem)
+    pod = {"containers": [{"name": "main", "image": "db:1"}]}
+    await problem.user.apply(*(manifest("Pod", f"db-{number}", spec=pod) for number in range(2)))
+    await problem.provide(changed)
+    await problem.user.until_shown("Error", text)
+    return [advice.name for advice in (await problem.message()).advice]
+
+
+async def longer_selector(problem: Problem) -> None:
+    await refused_database(problem, "changed: spec.selector; the new", changed_database(SMALL, {"tier": "data"}))
+
+
+async def added_claim(problem: Problem) -> None:
+    await refused_database(problem, "new volumes for logs would be empty", changed_database(SMALL, claims="data logs"))
+
+
+async def renamed_claim(problem: Problem) -> None:
+    shown = await refused_database(problem, "no longer have the data", changed_database(SMALL, claims="pgdata"))
+    assert shown == [remedies.KEEP_LIVE_VALUE.name]
+
+
+async def larger_annotated_claim(problem: Problem) -> None:
+    changed = changed_database(LARGE, annotations={"chart": "v2"})
+    text = "changed: spec.volumeClaimTemplates[data].metadata.annotations, the size of data in"
+    assert remedies.REPLACE_STATEFUL_SET.name not in await refused_database(problem, text, changed)
+
+
+async def larger_claim_and_longer_selector(problem: Problem) -> None:
+    await refused_database(problem, "stop all its Pods", changed_database(LARGE, {"tier": "data"}))
+
+
+def is_replaced(size: str, keeps_pods: bool):
+    """No controller creates the deleted Pods again."""
+
+    async def solved(problem: Problem) -> bool:
+        sizes = {size_of(await problem.user.live(PVC, f"data-db-{number}")) for number in range(3)}
+        pods = {bool(await problem.user.get("Pod", f"db-{number}")) for number in range(2)}
+        return (sizes, pods) == ({size}, {keeps_pods}) and await has_replicas(3)(problem)
+
+    return solved
 
 
 def has_replicas(count: int):
@@ -464,6 +509,11 @@ CASES = as_cases(
         Row(remedies.KEEP_LIVE_VALUE, kept_replicas, provides(database(**DELETES_CLAIMS, replicas=3)), has_replicas(3)),
         Row(remedies.SCALE_DOWN, kept_replicas, solved=has_replicas(1)),
         Row(remedies.REPLACE_STATEFUL_SET, changed_service_name, solved=has_replicas(3)),
+        Row(remedies.REPLACE_WITH_PODS, longer_selector, solved=is_replaced("1Gi", keeps_pods=False)),
+        Row(remedies.REPLACE_WITH_PODS, added_claim, solved=is_replaced("1Gi", keeps_pods=False)),
+        Row(remedies.EXPAND_AND_REPLACE, larger_annotated_claim, solved=is_replaced("2Gi", keeps_pods=True)),
+        Row(remedies.EXPAND_AND_REPLACE, larger_claim_and_longer_selector, solved=is_replaced("2Gi", keeps_pods=False)),
+        Row(remedies.KEEP_LIVE_VALUE, renamed_claim, provides(SMALL), is_replaced("1Gi", keeps_pods=True)),
         Row(remedies.DELETE_OBJECT, shrinking_widget),
         Row(remedies.DELETE_OBJECT, foreign_widget, solved=GONE),
         Row(remedies.SKIP_CRDS, dropped_version_in_crds, solved=has_text("new")),

@@ -49,6 +49,16 @@ def database(size: str = "1Gi", storage_class: str = "", **spec: Any) -> str:
     return manifest("StatefulSet", "db", "apps/v1", body)
 
 
+def changed_database(base: str, labels: Object | None = None, claims: str = "data", **meta: Any) -> str:
+    """Returns a `database` with more labels in its selector, and with other names and metadata of its claims."""
+    body = yaml.safe_load(base)
+    spec, labels = body["spec"], {"app": "db"} | (labels or {})
+    spec["selector"], spec["template"]["metadata"] = {"matchLabels": labels}, {"labels": labels}
+    (claim,) = spec["volumeClaimTemplates"]
+    spec["volumeClaimTemplates"] = [claim | {"metadata": {"name": name} | meta} for name in claims.split()]
+    return yaml.safe_dump(body)
+
+
 def autoscaler(name: str, kind: str = "Deployment") -> str:
     target = {"apiVersion": "apps/v1", "kind": kind, "name": name}
     spec = {"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": 9}

@@ -13,6 +13,8 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.dry_run import try_update
+from hooks.component.engine.act.replacement_advice import explain_replacement
+from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -91,10 +93,17 @@ class RefusalExplainer(NamedTuple):
             if not isinstance(replaced, KubeFailure) or replaced.code != 422:
                 return Message()
         keep = self.advisor.for_dependent(remedies.KEEP_LIVE_VALUE, dependent.key)
-        if dependent.key[:2] == STATEFUL_SET:
-            keep = Message.join((keep, self.advisor.for_dependent(remedies.REPLACE_STATEFUL_SET, dependent.key)))
+        change = await self._explain_stateful_set(dependent, live, resource)
         recreate = step.consent or self._recreation(step, live)
-        return Message.join((Message("a field cannot be changed"), keep, recreate), ". ")
+        return Message.join((keep, change or Message("a field cannot be changed"), recreate), ". ")
+
+    async def _explain_stateful_set(self, dependent: Dependent, live: Raw, resource: ApiResource) -> Message:
+        if dependent.key[:2] != STATEFUL_SET:
+            return Message()
+        created = await self.client.try_create(resource, dependent.body, self.deadline)
+        can_create = not isinstance(created, KubeFailure) or created.code != 422  # a quota counts the live one too
+        resizer = VolumeResizer(self.client, self.owner, self.deadline)
+        return await explain_replacement(dependent, live, can_create, resizer, self.advisor)
 
     async def _is_valid(self, dependent: Dependent, resource: ApiResource) -> bool:
         """The API server says that an object exists only after all its other checks."""

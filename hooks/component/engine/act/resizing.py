@@ -1,6 +1,6 @@
 """Expands the PVCs of a StatefulSet, and deletes the StatefulSet without its Pods. See `decide.volume_growth`."""
 
-from collections.abc import Container
+from collections.abc import Callable, Container
 from typing import Any
 
 from hooks.common.deadline import Deadline
@@ -52,7 +52,7 @@ class VolumeResizer:
         if with_live_values(manifest._replace(ignored=tuple(lost)), live).body != manifest.body:
             text = "it must be replaced for that, which would reset a field in spec.ignoreFields"
             return _refusal(key, f"{text}: put the live value of that field into the manifest")
-        claims = await self._check_claims(update, live, wanted)
+        claims = await self.check_claims(update, live, lambda pvc: Key.of(pvc) in wanted)
         if not isinstance(claims, list):
             return claims
         for result in (
@@ -63,8 +63,8 @@ class VolumeResizer:
                 return _refusal(key, f"it cannot be replaced: {result.text}") if result.permanent else result
         return VolumeGrowth(carried=carried_fields(manifest.body, updated), claims=tuple(claims))
 
-    async def _check_claims(
-        self, update: Dependent, live: Raw, wanted: Container[Key]
+    async def check_claims(
+        self, update: Dependent, live: Raw, has_manifest: Callable[[Raw], bool]
     ) -> list[tuple[Key, Any]] | VolumeGrowth | KubeFailure:
         """Returns the PVCs to expand. A PVC that has a manifest of its own gets its size from that manifest."""
         key = update.key
@@ -73,10 +73,10 @@ class VolumeResizer:
             return (
                 _refusal(key, f"its PersistentVolumeClaims cannot be listed: {pvcs.text}") if pvcs.permanent else pvcs
             )
-        own = [pvc for pvc in pvcs if not (Key.of(pvc) in wanted or is_foreign(pvc, self._owner) or is_deleting(pvc))]
+        own = [pvc for pvc in pvcs if not (has_manifest(pvc) or is_foreign(pvc, self._owner) or is_deleting(pvc))]
         claims = []
         for pvc, size in claims_to_expand(live, size_changes(update.body, live), own):
-            result = await self._client.try_patch(PVCS, pvc, _size_patch(size), self._deadline)
+            result = await self._client.try_patch(PVCS, pvc, size_patch(size), self._deadline)
             if isinstance(result, KubeFailure):
                 return _refusal(key, _describe_claim_error(pvc, result)) if result.permanent else result
             claims.append((Key.of(pvc), size))
@@ -94,7 +94,7 @@ class VolumeResizer:
                 "kind": PVCS.kind,
                 "metadata": {"namespace": key.namespace, "name": key.name},
             }
-            result = await self._client.patch(PVCS, pvc, _size_patch(size), self._deadline)
+            result = await self._client.patch(PVCS, pvc, size_patch(size), self._deadline)
             if isinstance(result, KubeFailure):
                 return result._replace(text=f"cannot expand {key}: {result.text}")
         meta = live["metadata"]
@@ -107,7 +107,7 @@ class VolumeResizer:
         return await self._client.delete(resource, live, self._deadline, orphan=True)
 
 
-def _size_patch(size: Any) -> Raw:
+def size_patch(size: Any) -> Raw:
     return {"spec": {"resources": {"requests": {"storage": size}}}}
 
 
