@@ -20,13 +20,19 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of
 from hooks.component.model.helm import ROLLBACK_EVENTS, annotations_of
-from hooks.component.model.kinds import CRD, DATA_KINDS, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
-from hooks.component.model.names import MOVED
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, DATA_KINDS, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
+from hooks.component.model.names import GROUP, MOVED
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key, Phase
 
 _VERBS = ("delete", "keep", "create", "restore", "run", "skip")
+_REMARKS = {
+    PVC: "it keeps its size and its data",
+    CRD: "it keeps its newer schema",
+    COMPONENT_KIND: "its data is kept, as in a rollback of its own",
+    (GROUP, "Blueprint"): "the child Components that use it keep their data",
+}
 
 
 class Effect(NamedTuple):
@@ -102,8 +108,7 @@ class _Preview:
             return Effect("run", str(key), "it runs again, with its older manifest")
         if is_secret(body):
             return Effect("restore", str(key), _describe_secret(body, live))
-        remarks = {PVC: "it keeps its size and its data", CRD: "it keeps its newer schema"}
-        return Effect("restore", str(key), remarks.get(key[:2], kept))
+        return Effect("restore", str(key), _REMARKS.get(key[:2], kept))
 
     async def _describe_kept(self, key: Key, body: Raw, item: Item | None, live: Raw | None) -> str:
         """Says what a StatefulSet keeps, although the revision has other values."""

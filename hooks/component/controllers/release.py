@@ -15,6 +15,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled
+from hooks.component.engine.decide.ignored_fields import ignore_irreversible
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
@@ -52,6 +53,8 @@ async def roll_out(
     rollout = Rollout(target.client, ports.kube, deadline, attempt_id, listener, readiness, evaluate_readiness)
     rollout = rollout._replace(absent_cache=ports.absent_cache.setdefault(component.uid, set()))
     rollout = rollout._replace(sees_other_namespaces=ports.options().cross_namespace_dependencies)
+    if desired.operation.rollback or desired.operation.parentRollback:
+        desired = desired._replace(objects={key: ignore_irreversible(obj) for key, obj in desired.objects.items()})
     admitted = await _admit_new_objects(component, desired, rollout)
     if isinstance(admitted, Outcome | KubeFailure):
         return admitted

@@ -15,6 +15,7 @@ CLOUD_GROUP = "arubacloud.com"
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
 API_SERVICE = ("apiregistration.k8s.io", "APIService")
+COMPONENT_KIND = (GROUP, "Component")
 CONFIG_MAP, SECRET = ("", "ConfigMap"), ("", "Secret")
 DEPLOYMENT, STATEFUL_SET, DAEMON_SET = ("apps", "Deployment"), ("apps", "StatefulSet"), ("apps", "DaemonSet")
 SERVING_KINDS = frozenset({DEPLOYMENT, STATEFUL_SET, DAEMON_SET})
@@ -29,7 +30,7 @@ CONTAINER_KINDS = frozenset({NAMESPACE, CRD, (CLOUD_GROUP, "Project")})
 """Kinds whose deletion deletes other objects too."""
 DATA_KINDS = CONTAINER_KINDS | {
     STATEFUL_SET,
-    (GROUP, "Component"),
+    COMPONENT_KIND,
     PVC,
     ("", "PersistentVolume"),
     ("snapshot.storage.k8s.io", "VolumeSnapshot"),

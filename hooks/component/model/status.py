@@ -218,6 +218,8 @@ class Item(ApiModel):
     """The object is no longer needed, and no earlier request can create it again."""
     vanished: bool = False
     """The object left the manifests although no values or files changed. If it holds data, pruning needs confirmation."""  # noqa: E501 - one text, shown whole by kubectl explain
+    rolledBack: bool = False
+    """A rollback restored or dropped the object. Pruning its data needs confirmation."""
     hook: HookRun | None = None
     """Set for a Helm hook, which is neither repaired nor pruned."""
     failedIn: str | None = None
@@ -364,6 +366,8 @@ class Operation(ApiModel):
     """Retries of this upgrade so far."""
     rollback: Rollback | None = None
     """Set in a rollback; digest then refers to the abandoned values and files."""
+    parentRollback: bool = False
+    """A parent's rollback caused this operation."""
     rulesVersion: int = 0
     """Version of the operator's rules when the operation began. Newer rules apply from the next operation on."""
 

@@ -645,6 +645,9 @@ spec:
                           type: string
                       required:
                         - to
+                    parentRollback:
+                      description: A parent's rollback caused this operation.
+                      type: boolean
                     rulesVersion:
                       description: Version of the operator's rules when the operation began. Newer rules apply from the
                         next operation on.
@@ -955,6 +958,9 @@ spec:
                       vanished:
                         description: The object left the manifests although no values or files changed. If it holds data,
                           pruning needs confirmation.
+                        type: boolean
+                      rolledBack:
+                        description: A rollback restored or dropped the object. Pruning its data needs confirmation.
                         type: boolean
                       hook:
                         description: Set for a Helm hook, which is neither repaired nor pruned.

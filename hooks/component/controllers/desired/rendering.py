@@ -18,7 +18,6 @@ from hooks.component.controllers.desired.created_once import find_created_once, 
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import QueryResolver, ReadSeed
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.ignored_fields import ignore_irreversible
 from hooks.component.engine.decide.operation import current_operation, expected_inputs, last_operation, next_operation
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component
@@ -87,7 +86,8 @@ async def render_and_validate(
         if isinstance(fresh_render, KubeFailure):
             return fresh_render
         rendered = with_created_once(component, rendered, fresh_render, once_keys)
-    operation = current_operation(_status_without_inventory(component.raw["status"]), rendered.inputs)
+    status = _status_without_inventory(component.raw["status"])
+    operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
     parts = split_hooks(rendered.objects, chart=rendered.crds is not None)
     stored = await _read_stored_hooks(component, operation, ports, deadline)
     if isinstance(stored, KubeFailure):
@@ -143,8 +143,7 @@ async def validate_stored(
     validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
     if isinstance(validated, Fault | KubeFailure):
         return validated
-    objects = {key: ignore_irreversible(dependent) for key, dependent in validated[0].items()}
-    return Desired(rendered, operation, objects, validated[1], _kinds_and_names(parts.hooks), hooks_from_store=False)
+    return Desired(rendered, operation, *validated, _kinds_and_names(parts.hooks), hooks_from_store=False)
 
 
 def _kinds_and_names(hooks: Sequence[Raw]) -> frozenset[tuple[str, str]]:

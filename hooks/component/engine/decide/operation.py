@@ -34,9 +34,14 @@ def expected_inputs(last: Operation, status: ComponentStatus) -> str:
     return "" if last.processingDigest == status.processingDigest else last.digest or "unknown"
 
 
-def current_operation(status: ComponentStatus, inputs: str) -> Operation:
-    """Returns the operation of a render whose values and files have this digest."""
+def current_operation(status: ComponentStatus, inputs: str, parent_is_rolled_back: bool = False) -> Operation:
+    """Returns the operation of a render whose values and files have this digest.
+
+    An operation that a parent's rollback has caused keeps its guards after that rollback, until the next one begins.
+    """
     last = last_operation(status)
     continues = last is not None and expected_inputs(last, status) in ("", inputs)
     operation = last if last and continues else next_operation(status)
+    if parent_is_rolled_back and operation.processingDigest != status.processingDigest:
+        operation = operation.model_copy(update={"parentRollback": True})
     return operation.model_copy(update={"digest": inputs, "processingDigest": status.processingDigest})

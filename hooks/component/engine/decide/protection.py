@@ -58,6 +58,11 @@ class DeletePolicies(NamedTuple):
     tokens: frozenset[str] = frozenset()
     keeps_history: bool = False
     rolls_back: bool = False
+    """The operation is a rollback, or the rollback of a parent has caused it."""
+    follows_parent: bool = False
+    """The latter is the case."""
+    guards_children: bool = False
+    """A change that reaches a child Component now belongs to a rollback."""
     finished: bool = False
     """The stored status shows that the current operation has succeeded."""
     current_rules: bool = False
@@ -67,6 +72,8 @@ class DeletePolicies(NamedTuple):
 def delete_policies(component: Component) -> DeletePolicies:
     """Reads the policies from the raw Component, so that a fault elsewhere in the spec does not hide them."""
     annotations, operation = component.annotations, component.status.operation
+    own_rollback, follows_parent = bool(operation and operation.rollback), bool(operation and operation.parentRollback)
+    finished = bool(operation and operation.stage is OperationStage.DONE)
     return DeletePolicies(
         orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
         created=parse_time(component.raw["metadata"].get("creationTimestamp")),
@@ -74,8 +81,10 @@ def delete_policies(component: Component) -> DeletePolicies:
         not in ("", "default", to_kebab(PrunePolicy.AUTOMATIC)),
         tokens=frozenset(confirmed_tokens(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
-        rolls_back=bool(operation and operation.rollback),
-        finished=bool(operation and operation.stage is OperationStage.DONE),
+        rolls_back=own_rollback or follows_parent,
+        follows_parent=follows_parent,
+        guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
+        finished=finished,
         current_rules=bool(operation and operation.rulesVersion >= RULES_VERSION),
     )
 
@@ -147,7 +156,7 @@ def _passes_data_rule(
     if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
         return True
     if reason is DeleteReason.PRUNE:
-        return not policies.rolls_back and not item.vanished
+        return not (policies.rolls_back or item.vanished or item.rolledBack)
     # The annotation names the object that has it, but not the PVCs which that object owns.
     return explicit and not (policies.confirms_pruning or policies.rolls_back or _deletes_pvcs(live, pvcs))
 

@@ -82,6 +82,8 @@ class PrunePlanner(PlanBuilder):
                 f"{item.key} disappeared from the manifests although no values or files changed: check the lookups in "
                 "the templates"
             )
+        if item.rolledBack and not (self._snapshot.deleting or self._snapshot.policies.rolls_back):
+            yield f"{item.key} is not in the source, but may have received data before or during a rollback"
         if text := describe_pvcs(live, self._snapshot.pvcs_of(item.key)):
             yield text
 

@@ -3,9 +3,11 @@
 from collections.abc import Sequence
 from datetime import datetime
 
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.protection import DeletePolicies
 from hooks.component.engine.decide.stateful_sets import record_stateful_set
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.observe.ownership import is_owned_by
+from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.policies import DeletePolicy
@@ -23,6 +25,8 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
                 records[key] = records[key].model_copy(update={"settled": True})
             if item.is_needed and snapshot.policies.finished and not snapshot.deleting:
                 records[key] = records[key].model_copy(update={"vanished": True})
+            if item.is_needed and snapshot.policies.follows_parent:  # the parent's next change can arrive in parts
+                records[key] = records[key].model_copy(update={"rolledBack": True})
             if key in snapshot.given_up:  # recorded, so that it outlasts the manifest with the annotation `moved`
                 records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     for key, dependent in snapshot.dependents.items():
@@ -31,9 +35,21 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
         adopts = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
         item = records[key] = build_record(dependent, previous.get(key), adopts)
         seen = record_stateful_set(item.statefulSet, dependent, snapshot.live.get(key), snapshot.policies.rolls_back)
-        if seen != item.statefulSet:
-            records[key] = item.model_copy(update={"statefulSet": seen})
+        rolled_back = item.rolledBack or _is_brought_back(previous.get(key), snapshot.live.get(key), snapshot.policies)
+        if (seen, rolled_back) != (item.statefulSet, item.rolledBack):
+            records[key] = item.model_copy(update={"statefulSet": seen, "rolledBack": rolled_back})
     return records
+
+
+def _is_brought_back(previous: Item | None, live: Raw | None, policies: DeletePolicies) -> bool:
+    """Says whether a rollback creates an object that the source lacks. Nobody has asked to delete its new data."""
+    return policies.rolls_back and not (previous and previous.is_needed) and (live is None or is_deleting(live))
+
+
+def without_rollback_marks(records: dict[Key, Item]) -> dict[Key, Item]:
+    """Returns the records after a successful upgrade. Its objects are in the source again, and are pruned as usual."""
+    marked = (item for item in records.values() if item.rolledBack and item.is_needed)
+    return records | {item.key: item.model_copy(update={"rolledBack": False}) for item in marked}
 
 
 def mark_unneeded(item: Item, now: datetime) -> Item:
@@ -68,5 +84,6 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
         carried=previous.carried if previous else None,
         statefulSet=previous.statefulSet if previous else None,
         adopted=adopts or bool(previous and previous.adopted),
+        rolledBack=bool(previous and previous.rolledBack),
     )
     return previous if previous == item else item

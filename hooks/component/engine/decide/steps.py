@@ -27,7 +27,7 @@ class WriteAction(Enum):
     DELETE = "delete"
     RELEASE = "remove the finalizer of"
     RESIZE = "resize"
-    MARK = "change the owners of"
+    MARK = "change the metadata of"
 
 
 class Step(NamedTuple):

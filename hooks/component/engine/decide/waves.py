@@ -12,6 +12,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
+from hooks.component.engine.decide.children import label_children, with_rollback_label
 from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
 from hooks.component.engine.decide.early_pruning import with_early_pruning
 from hooks.component.engine.decide.ignored_fields import drops_stored_version
@@ -28,7 +29,7 @@ from hooks.component.engine.decide.protection import (
     may_delete,
 )
 from hooks.component.engine.decide.pruning import PrunePlanner
-from hooks.component.engine.decide.records import update_records
+from hooks.component.engine.decide.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.restarts import has_new_config
 from hooks.component.engine.decide.shared_crds import is_shared_with, join_patch, uses_shared_crd, with_users
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
@@ -79,13 +80,15 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     planner = _WavePlanner(records, snapshot)
     if new:
         return planner.build(store=True)
+    if labels := tuple(label_children(records.values(), snapshot)):
+        return planner.build()._replace(steps=labels)
     if unfinished := planner.plan_next_wave():
         only_waits = unfinished.waits and not (unfinished.steps or unfinished.faults or unfinished.must_store)
         before_hooks = snapshot.last_wave is not None and snapshot.last_wave < 0
         return with_early_pruning(unfinished, snapshot) if only_waits and not before_hooks else unfinished
     if planner.stops_for_hooks:
         return planner.build()._replace(waves_ready=True)
-    pruner = PrunePlanner(records, snapshot)
+    pruner = PrunePlanner(records if snapshot.policies.rolls_back else without_rollback_marks(records), snapshot)
     pruner.remarks += planner.remarks
     return pruner.plan_pruning()._replace(waves_ready=True)
 
@@ -180,7 +183,7 @@ class _WavePlanner(PlanBuilder):
             return
         dependent, remarks = with_kept_fields(dependent, self._records[dependent.key], self._snapshot)
         self.remarks += remarks
-        self._plan_object(dependent)
+        self._plan_object(with_rollback_label(dependent, self._snapshot))
 
     def _plan_object(self, dependent: Dependent) -> None:
         """Plans the next step of one object that the manifests ask for, or says what it waits for."""

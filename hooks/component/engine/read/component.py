@@ -15,7 +15,7 @@ from hooks.component.engine.read.legacy_status import infer_operation
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.engine.read.sap_status import convert_sap_status
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.names import SAP_OPERATOR_NAME, TEST_AT
+from hooks.component.model.names import PARENT_ROLLBACK, SAP_OPERATOR_NAME, TEST_AT
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
@@ -63,6 +63,10 @@ class Component(NamedTuple):
     @property
     def annotations(self) -> dict[str, str]:
         return self.raw["metadata"].get("annotations") or {}
+
+    @property
+    def parent_is_rolled_back(self) -> bool:
+        return PARENT_ROLLBACK in (self.raw["metadata"].get("labels") or {})
 
     @property
     def advisor(self) -> Advisor:

@@ -1,0 +1,91 @@
+"""Data outlasts the rollback of a parent Component, and the end of a rollback."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+import yaml
+
+from hooks.component.model.names import PARENT_ROLLBACK
+from tests.component.test_rollback import BACK, LONG, ask, claim, rolled_back
+from tests.component.test_stateful_sets import db, spec_of
+from tests.support.component.app import AppUser, confirm
+from tests.support.component.commands import Commands
+from tests.support.component.running import running_user
+from tests.support.component.upgrades import PVC, size_of
+from tests.support.component.user import blueprint, component, config_map
+
+
+def child(name: str, *manifests: str, **spec: object) -> list[str]:
+    return [yaml.safe_dump(obj) for obj in (blueprint(name, *manifests), component(name, skipTemplates=True, **spec))]
+
+
+def in_blueprint(*manifests: str) -> list[str]:
+    return child("db", *manifests)
+
+
+def in_spec(*manifests: str) -> list[str]:
+    """The Blueprint has all versions, and the spec selects one."""
+    files = {f"{number}/all.yaml": "---\n".join(texts) for number, texts in enumerate(VERSIONS)}
+    source = blueprint("db") | {"spec": {"files": files}}
+    return [yaml.safe_dump(source), yaml.safe_dump(component("db", path=str(VERSIONS.index(manifests))))]
+
+
+def in_grandchild(*manifests: str) -> list[str]:
+    return child("middle", *in_blueprint(*manifests))
+
+
+VERSIONS = (
+    (db(2), claim("grown"), claim("old"), config_map("a", text="0")),
+    (db(4), claim("grown", "2Gi"), claim("new"), config_map("a", text="1")),
+    (db(3), claim("grown", "3Gi"), config_map("a", text="2")),
+)
+
+
+async def until_applied(user: AppUser, version: int) -> None:
+    await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == str(version), within=LONG)
+    await asyncio.sleep(1)
+    await user.until_state("Ready", "db", within=LONG)
+
+
+@pytest.mark.parametrize("wrap", [in_spec, in_blueprint, in_grandchild])
+async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(wrap) -> None:
+    async with running_user() as user:
+        for version in (0, 1):
+            await user.deploy(*wrap(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
+            await until_applied(user, version)
+            await user.until_ready(version + 1)
+        assert await user.get(PVC, "old") is None
+        added = (await user.live(PVC, "new"))["metadata"]["uid"]
+        preview = await Commands(user)("component rollback app --no-wait")
+        assert ("its data is kept" if wrap is in_spec else "keep their data") in preview
+        await until_applied(user, 0)
+        await rolled_back(user, state="Pending")
+        assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (4, "2Gi")
+        await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
+
+        await ask(user, None)
+        await until_applied(user, 1)
+        assert (await user.live(PVC, "new"))["metadata"]["uid"] == added
+        await user.until_state("Ready", "db", "PersistentVolumeClaim/default/old@")
+        assert PARENT_ROLLBACK not in (await user.live("Component", "db"))["metadata"]["labels"]
+
+        await user.provide(*wrap(*VERSIONS[2]))
+        await until_applied(user, 2)
+        assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (3, "3Gi")
+        assert await user.get(PVC, "new") is None
+
+
+async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation_after_it() -> None:
+    async with running_user() as user:
+        for revision, manifests in enumerate(([claim("files"), config_map("old")], []), 1):
+            await user.deploy(config_map("a"), *manifests, **BACK)
+            await user.until_ready(revision)
+        await ask(user, "1")
+        await rolled_back(user, state="Pending")
+        await ask(user, None)
+        message = await user.until_shown("Ready", "PersistentVolumeClaim/default/files@")
+        assert await user.get("ConfigMap", "old") is None
+        await confirm(user, message)
+        await user.until_gone(PVC, "files")
