@@ -12,7 +12,7 @@ from hooks.cli.shared.live_edits import LiveEdit, LiveEditFinder
 from hooks.cli.shared.object_client import ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectView
 from hooks.common.advice import Message
-from hooks.component.engine.decide.edits import describe_edits
+from hooks.component.engine.decide.edits import FieldEdit, describe_edits
 
 EXAMPLES = """
 %(prog)s component/shop
@@ -35,21 +35,22 @@ async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespa
     finder, components = LiveEditFinder(objects.cluster), [obj for obj in active if obj.key.is_component]
     edits = {} if args.no_wait else {obj.key: (await finder.find(obj.raw)).edits for obj in components}
     await operator_requests.patch_and_wait(objects, active, is_reconciled, args)
-    finder = LiveEditFinder(objects.cluster)
+    later_finder = LiveEditFinder(objects.cluster)
     for key, before in edits.items():
         if before and (live := await objects.get(key)):
-            after = await finder.find(live.raw)
-            for line in (*(() if after.unread else _describe_repairs(before, after.edits)), *after.unread):
+            after = await later_finder.find(live.raw)
+            changed = {edit: await finder.find_changed(edit) for edit in before}
+            for line in (*(() if after.unread else _describe_repairs(changed, after.edits)), *after.unread):
                 print_message(line)
     return 1 if suspended else 0
 
 
-def _describe_repairs(before: tuple[LiveEdit, ...], after: tuple[LiveEdit, ...]) -> Iterator[str]:
-    """Says which edits were reverted, and what happens to the others."""
+def _describe_repairs(changed: dict[LiveEdit, list[FieldEdit]], after: tuple[LiveEdit, ...]) -> Iterator[str]:
+    """Says which edits were reverted, and what happens to the others. `changed` has the fields with new values."""
     remaining = {(edit.key, field.path) for edit in after for field in edit.fields}
     missing = {edit.key for edit in after if edit.deleted}
-    for edit in before:
-        if reverted := [field for field in edit.fields if (edit.key, field.path) not in remaining]:
+    for edit, fields in changed.items():
+        if reverted := [field for field in fields if (edit.key, field.path) not in remaining]:
             yield f"Reverted in {edit.key}: {describe_edits(reverted)}"
         elif edit.deleted and edit.key not in missing:
             yield f"Created again: {edit.key}"

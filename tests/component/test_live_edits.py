@@ -16,7 +16,8 @@ from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
 from tests.support.component.running import running_user
-from tests.support.component.user import Object, User, config_map, secret
+from tests.support.component.upgrades import changed_database, database
+from tests.support.component.user import Object, User, blueprint, config_map, secret
 
 HISTORY = {"rollback": {"history": 2, "automatic": False}}
 WEB = "/apis/apps/v1/namespaces/default/deployments/web"
@@ -180,3 +181,29 @@ async def test_scaling_by_hand_is_reverted_unless_an_autoscaler_decides() -> Non
             await kubectl("component reconcile app")
             assert (await user.live("Deployment", "web"))["spec"]["replicas"] == (1 if reverted else replicas)
             await user.apply(autoscaler)
+
+
+async def test_replicas_that_are_kept_for_their_volumes_are_not_called_reverted() -> None:
+    async with running_user() as user:
+        kubectl = Commands(user)
+        await user.deploy(
+            database(replicas=1, persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete"}), **HISTORY
+        )
+        await user.until_ready()
+        await as_manager(user, "kubectl").patch("StatefulSet", "db", {"spec": {"replicas": 5}})
+        predicted, text = await fates(kubectl), await kubectl("component reconcile app")
+        assert ("keeps its 5 replicas" in unwrapped(text), "Reverted" in text) == (True, False)
+        assert (predicted, await repairs(user)) == ({"db spec.replicas": False}, [])
+
+
+@pytest.mark.parametrize("cause", ["refused", "too small", "paused"])
+async def test_what_a_plan_proposes_but_does_not_write_is_no_edit(cause: str) -> None:
+    async with running_user() as user:
+        await user.deploy(database())
+        await user.until_ready()
+        if cause == "paused":
+            pause = {"metadata": {"annotations": {"kustomize.toolkit.fluxcd.io/reconcile": "disabled"}}}
+            await as_manager(user, "flux-controller").patch("StatefulSet", "db", pause)
+        proposed = changed_database(database("1Mi" if cause == "too small" else "1Gi"), {"tier": "data"})
+        shown = await plan(user, blueprint("app", proposed))
+        assert (shown.code, shown.says("was edited")) == (int(cause != "paused"), False), shown.text

@@ -7,11 +7,13 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_duration, format_time
 from hooks.component.engine.decide.edits import FieldChange, FieldEdit
+from hooks.component.engine.decide.stateful_sets import find_protected_fields
 from hooks.component.engine.read.annotations import AnnotationReader
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.gitops_annotations import ignores_drift, is_create_only, is_paused
 from hooks.component.engine.read.ignore_rules import pointers_for
 from hooks.component.engine.read.validation import read_defaults
+from hooks.component.engine.read.workloads import REPLICAS
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import DIGEST, DRIFT, REAPPLY_INTERVAL
 from hooks.component.model.policies import DriftPolicy, ReconcilePolicy, UpdatePolicy
@@ -59,11 +61,21 @@ def _reason_to_keep(component: Component, item: Item, live: Raw, edit: FieldEdit
     pointers = pointers_for(item.key, (component.spec and component.spec.ignoreFields) or ())
     if edit.change is not FieldChange.REMOVED and any(edit.is_within(pointer, live) for pointer in pointers):
         return "spec.ignoreFields has these fields"
+    if edit.field == "spec.replicas" and _keeps_replicas(item, live):
+        return "Kubernetes would delete the PersistentVolumeClaims of the added replicas"
     if item.reconcilePolicy is ReconcilePolicy.ONCE:
         return "the object has the reconcile policy once"
     if is_paused(live) or is_create_only(live) or ignores_drift(live):
         return "a Flux annotation on the object turns that off"
     return "the manifest does not have these fields" if edit.change is FieldChange.ADDED and not removes_field else ""
+
+
+def _keeps_replicas(item: Item, live: Raw) -> bool:
+    wanted = item.statefulSet.manifestReplicas if item.statefulSet else None
+    if wanted is None or "spec" not in live:
+        return False
+    manifest = live | {"spec": live["spec"] | {"replicas": wanted}}
+    return REPLICAS in find_protected_fields(manifest, live, item.statefulSet, rolls_back=False)
 
 
 def _revert_time(

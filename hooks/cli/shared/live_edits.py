@@ -22,7 +22,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.autoscaling import scale_targets
-from hooks.component.engine.decide.edits import FieldEdit, describe_edits, find_edits
+from hooks.component.engine.decide.edits import FieldEdit, describe_edits, find_edits, may_differ
 from hooks.component.engine.observe.ownership import owner_of
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.digest import ONCE_DIGEST
@@ -122,6 +122,7 @@ class LiveEditFinder:
         self._cluster = cluster
         self._reader = OwnedObjectReader(cluster)
         self._reads_history = reads_history
+        self._edited: dict[ObjectKey, tuple[Item, Raw]] = {}
 
     async def find(self, raw: Raw, manifests: Mapping[Key, Raw] | None = None) -> LiveEdits:
         """`manifests` are those that were applied. By default, they are read from the history."""
@@ -145,6 +146,14 @@ class LiveEditFinder:
         unknown = [f"Live edits are unknown ({cause}): {list_first(names)}." for cause, names in unread.items()]
         caveat = f"Whether somebody removed a field is unknown, because {known}." if isinstance(known, str) else ""
         return LiveEdits(component, tuple(edits), tuple(unknown), caveat)
+
+    async def find_changed(self, edit: LiveEdit) -> list[FieldEdit]:
+        """Returns the fields that have another value than when this finder found the edit."""
+        if edit.deleted:
+            return []
+        item, before = self._edited[edit.key]
+        after = await self._reader.read(item.key, item.version)
+        return [field for field in edit.fields if isinstance(after, dict) and may_differ(before, after, field)]
 
     async def _read_manifests(self, component: Component) -> Mapping[Key, Raw] | str:
         """Returns the manifests of the revision in use, or why they are not available."""
@@ -177,6 +186,7 @@ class LiveEditFinder:
             is_autoscaled = edit.field == "spec.replicas" and await self._is_autoscaled(item.key, live, manifest)
             fate = AUTOSCALED if is_autoscaled else fate_of_edit(component, item, live, edit, now)
             by_fate.setdefault(fate, []).append(edit)
+            self._edited[key] = item, live
         return [LiveEdit(key, tuple(edits), fate, describe_edits(edits)) for fate, edits in by_fate.items()]
 
     async def _is_autoscaled(self, key: Key, live: Raw, manifest: Raw | None) -> bool:

@@ -80,7 +80,7 @@ class ComponentPlan:
     possible: bool = True
     """If not, the obstacle says why there is no plan."""
     unchanged: dict[Key, Raw] | None = None
-    """The manifests that the plan does not apply again. None if it does not apply the source."""
+    """The manifests that are applied already, and that the plan does not write. None unless it applies all others."""
 
 
 class _NoDependencies(DependencyChecker):
@@ -231,12 +231,12 @@ class ComponentPlanner:
             planned.changes += [change async for change in self._find_orphans(planned.name, dropped, observed.target)]
         planned.notes += [outcome.kept_data] if outcome.kept_data else []
         changed = {change.key for change in planned.changes if change.verb is not ChangeVerb.ADOPT or change.differs}
-        if observed.rendered and outcome.reason is not Reason.ROLLED_BACK:
+        if observed.rendered and outcome.state is State.READY and outcome.reason is not Reason.ROLLED_BACK:
             namespace = raw["spec"].get("namespace") or planned.name.namespace
             rendered = StoredManifests(observed.rendered.objects, observed.rendered.crds, namespace)
             bodies = rendered.bodies({key[:2] for key in items if not key.namespace})
-            written = {write.key for write in state.writes}
-            planned.unchanged = {key: body for key, body in bodies.items() if key not in written}
+            same = _keys_with_same_digest(raw, items) - {write.key for write in state.writes}
+            planned.unchanged = {key: body for key, body in bodies.items() if key in same}
         unready = observed.unready
         waits = (f"{key}, which does not change: {text}" for key, text in unready.items() if key not in changed)
         planned.obstacles += [Message(f"Would wait for {text}") for text in waits]
@@ -312,6 +312,13 @@ class ComponentPlanner:
 
     def _deadline(self) -> Deadline:
         return Deadline(self._kube.monotonic() + PASS_TIMEOUT)
+
+
+def _keys_with_same_digest(raw: Raw, planned: dict[Key, Item]) -> set[Key]:
+    """Returns the objects whose manifests the plan does not change. A paused object is not written even if it does."""
+    component = read_component(raw)
+    stored = component.status.inventory if isinstance(component, Component) else ()
+    return {item.key for item in stored if item.key in planned and planned[item.key].digest == item.digest}
 
 
 def _with_consent(component: Component, raw: Raw, value: str) -> Raw:

@@ -50,8 +50,7 @@ def drift_correction(dependent: Dependent, live: Raw) -> Dependent | None:
     manifest = {name: value for name, value in dependent.body.items() if name != "status"}
     body = detector.compare(manifest, live, own, foreign)
     merges = dependent.update is UpdatePolicy.SSA_MERGE
-    drifted = [path for path in detector.drifted if f"f:{WANTED_REPLICAS}" not in path]  # it is only a note
-    if not drifted and (merges or not any(map(_is_added_by_hand, entries))):
+    if not _without_notes(detector.drifted) and (merges or not any(map(_is_added_by_hand, entries))):
         return None
     return dependent._replace(body=body, update=dependent.update if merges else UpdatePolicy.SSA_OVERRIDE)
 
@@ -76,7 +75,12 @@ def find_removed_fields(manifest: Raw, live: Raw) -> list[FieldPath]:
     detector, owned = _DriftDetector(), merged_fields(live["metadata"].get("managedFields") or [])
     content = {name: value for name, value in manifest.items() if name not in ("apiVersion", "kind", "status")}
     detector.compare(content, live, owned or {}, None)
-    return detector.drifted
+    return _without_notes(detector.drifted)
+
+
+def _without_notes(paths: list[FieldPath]) -> list[FieldPath]:
+    """Leaves out the annotation that the operator adds to a manifest when it keeps the replicas."""
+    return [path for path in paths if f"f:{WANTED_REPLICAS}" not in path]
 
 
 def fills_in_fields(entry: Raw) -> bool:

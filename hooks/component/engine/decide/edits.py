@@ -103,10 +103,11 @@ def find_overwritten(before: Raw, after: Raw, manifest: Raw, applied_at: datetim
     applied = manifest if len(digests) == 1 else None
     remaining = {edit.path for edit in find_edits(after, applied, applied_at)}
     ended = (edit for edit in find_edits(before, applied, applied_at) if edit.path not in remaining)
-    return [edit for edit in ended if _may_differ(before, after, edit)]
+    return [edit for edit in ended if may_differ(before, after, edit)]
 
 
-def _may_differ(before: Raw, after: Raw, edit: FieldEdit) -> bool:
+def may_differ(before: Raw, after: Raw, edit: FieldEdit) -> bool:
+    """An apply that keeps the value of a field also ends its edit, because the operator then manages the field."""
     was_not_read = edit.change is not FieldChange.REMOVED and edit.path[0][2:] not in before
     return was_not_read or bool(_value_at(before, edit.path) != _value_at(after, edit.path))
 
