@@ -8,6 +8,7 @@ import json
 import pytest
 
 from hooks.cli.shared.object_client import CommandError
+from hooks.component.model.names import OWNER_ID
 from tests.support.component.app import manifest
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, manifests
@@ -94,3 +95,21 @@ async def test_what_another_component_needs_is_not_deleted():
         run.forbidden = ("v1alpha1/components",)
         assert "cannot check whether other Namespaces use it" in await run("component remove app")
         assert "deletionTimestamp" not in (await user.live("Blueprint", "app"))["metadata"]
+
+
+@pytest.mark.parametrize(
+    ("metadata", "source"),
+    [
+        ({"labels": {"kustomize.toolkit.fluxcd.io/name": "shop"}}, "the Flux Kustomization shop"),
+        ({"annotations": {OWNER_ID: "cluster/default/parent"}}, "Component default/parent"),
+    ],
+)
+async def test_deploy_and_remove_name_the_tool_that_applies_the_component(metadata, source, capsys):
+    async with running_user() as user:
+        assert await deploy(user, manifests(config_map("a"))) == 0
+        assert "comes from" not in capsys.readouterr().err
+        await user.patch("Component", "app", {"metadata": metadata})
+        assert await deploy(user, manifests(config_map("b"))) == 0
+        assert f"{source}, and the next apply from there can undo" in " ".join(capsys.readouterr().err.split())
+        before, _ = " ".join((await Commands(user)("component remove app")).split()).split("app is deleted", 1)
+        assert f"{source}, and the next apply from there creates it again" in before

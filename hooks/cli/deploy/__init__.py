@@ -168,7 +168,8 @@ async def deploy_inputs(inputs: DeployInputs, args: Namespace, cluster: ApiClien
             bundle = inputs.with_secret_files()
         _report_secrets(inputs.secrets, bundle)
         if args.diff:
-            return await _print_plan(await preview_bundle(bundle, namespace, cluster, args.templates is not None), args)
+            objects = await preview_bundle(bundle, namespace, cluster, args.templates is not None, _print_stderr)
+            return await _print_plan(objects, args)
         component = await apply_bundle(bundle, namespace, cluster, args.templates is not None, _print_stderr)
     except DeployError as error:
         _print_stderr(for_cluster(error.message, args))

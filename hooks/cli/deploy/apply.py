@@ -15,7 +15,7 @@ from hooks.cli.deploy.writes import (
     send_write,
 )
 from hooks.cli.shared.cluster import ApiClient, dig
-from hooks.cli.shared.deployed import GIT_REPOSITORY
+from hooks.cli.shared.deployed import GIT_REPOSITORY, note_appliers
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -37,9 +37,11 @@ async def has_secret_files(name: str, namespace: str, cluster: ApiClient) -> boo
     return bool(dig(await get_named(cluster, BLUEPRINT, namespace, name), "spec", "secretFilesDigest"))
 
 
-async def preview_bundle(bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool) -> list[Raw]:
+async def preview_bundle(
+    bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool, notify: Notify
+) -> list[Raw]:
     """Returns the objects as `apply_bundle` would store them, and writes nothing. Raises `DeployError`."""
-    _, component = await _read_live(bundle, namespace, cluster, templates_chosen)
+    _, component = await _read_live(bundle, namespace, cluster, templates_chosen, notify)
     objects = [bundle.secret(namespace), bundle.objects(namespace)[0], _desired_component(bundle, namespace, component)]
     return [item for item in objects if item]
 
@@ -51,7 +53,7 @@ async def apply_bundle(
 
     `templates_chosen` is true if the user has passed --templates or --no-templates.
     """
-    source, component = await _read_live(bundle, namespace, cluster, templates_chosen)
+    source, component = await _read_live(bundle, namespace, cluster, templates_chosen, notify)
     desired = _desired_component(bundle, namespace, component)
     write = build_write(collection_path(COMPONENT, namespace), desired, component, (*MANAGED_FIELDS, "rollback"))
     if "rollback" in bundle.component:
@@ -68,7 +70,7 @@ async def apply_bundle(
 
 
 async def _read_live(
-    bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool
+    bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool, notify: Notify
 ) -> tuple[Raw | None, Raw | None]:
     """Returns the live source and the live Component, if the bundle may replace them."""
     component = await get_named(cluster, COMPONENT, namespace, bundle.name)
@@ -78,6 +80,8 @@ async def _read_live(
         raise DeployError(
             "the last run rendered the files as templates: add --templates, or --no-templates to apply {{ literally"
         )
+    for note in note_appliers("can undo this deployment", component, source):
+        notify(note)
     return source, component
 
 

@@ -14,7 +14,7 @@ from hooks.cli.shared.arguments import add_timeout, run_with_objects
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, path_name
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, is_component_kind
-from hooks.cli.shared.deployed import source_kind
+from hooks.cli.shared.deployed import note_appliers, source_kind
 from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.remedies import EXPLAIN
@@ -79,6 +79,8 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
     _print_forecasts([*forecasts, *([Forecast(live.key, deleted=True)] if live else []), *source_forecasts])
     for entry in (entry for entry in source_forecasts if entry.advice):
         print(*wrap_message(for_cluster(Message("", entry.advice), args), ""), sep="\n")
+    for note in note_appliers("creates it again", *(item.raw for item in (live, *to_delete) if item)):
+        print_message(note)
     if args.dry_run:
         print_message("Nothing was deleted, because of --dry-run")
         return 0
@@ -138,10 +140,12 @@ def _print_forecasts(forecasts: Sequence[Forecast]) -> None:
 def _refuse_data_loss(component: Component, forecasts: Sequence[Forecast]) -> None:
     if keys := [entry.key for entry in forecasts if entry.loses_data]:
         cluster = "the target cluster" if dig(component.raw, "spec", "kubeConfig") else ""
+        obj = parse_component(component.raw)
+        is_applied = obj.subject.applier.tool is not Tool.HAND
         raise CommandError(
             f"nothing was deleted, because data would be lost with {list_first(list(map(str, keys)))}",
             *(ORPHAN.advise(Subject(key.object_name, cluster=cluster)) for key in keys[:MAX_LISTED]),
-            component_key(component.namespace, component.name).advise(remedies.REMOVE_WITH_DATA),
+            remedies.REMOVE_AT_SOURCE.advise(obj.subject) if is_applied else obj.key.advise(remedies.REMOVE_WITH_DATA),
         )
 
 

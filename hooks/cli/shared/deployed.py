@@ -1,6 +1,9 @@
 """Recognizes the sources that `deploy` has created. They have the name of their Component, and a label."""
 
+from collections.abc import Iterator
+
 from hooks.cli.shared.cluster import dig
+from hooks.common.advice import Subject, Tool
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import PREFIX
@@ -25,3 +28,11 @@ def source_kind(component: Raw, namespace: str, name: str) -> ApiResource | None
         if (ref.get("namespace") or component["metadata"]["namespace"], ref.get("name")) == (namespace, name):
             return resource
     return None
+
+
+def note_appliers(effect: str, *objects: Raw | None) -> Iterator[str]:
+    """Yields a note for each live object that a tool applies. `effect` is what its next apply does after a command."""
+    for live in filter(None, objects):
+        subject = Subject.of("", live["kind"], live["metadata"])
+        if subject.applier.tool is not Tool.HAND and not subject.deleting:
+            yield f"note: {subject.key} comes from {subject.applier.manifests}, and the next apply from there {effect}"

@@ -26,7 +26,7 @@ from hooks.common.advice import Advice, Message, Tool
 from hooks.common.http import Response
 from hooks.component.model import remedies as component_operator
 from tests.advice import cloud
-from tests.advice.component import ComponentProblem, Row
+from tests.advice.component import MARKS, ComponentProblem, Row
 from tests.advice.follow.test_component import HISTORY, NEW, OLD, VOLUME, has_text
 from tests.advice.follow.test_operating import output_of
 from tests.advice.harness import Case, follow, parameters
@@ -255,6 +255,11 @@ async def removal_of_applied(problem: Problem) -> None:
     problem.line = "component remove app"
 
 
+async def removal_of_applied_with_data(problem: Problem) -> None:
+    await problem.deploy_by_command(VOLUME)
+    await problem.user.patch("Component", "app", {"metadata": MARKS[Tool.FLUX]})
+
+
 async def take_out_of_source(problem: Problem) -> None:
     problem.manifest = None
     if problem.tool is Tool.COMPONENT:
@@ -297,6 +302,7 @@ ROWS = [
     Row(remove.REMOVE_WITH_DATA, removal_with_data, solved=lacks(PVC, "files")),
     Row(component_operator.DELETE_OBJECT, removal_of_applied, forget_manifest, Problem.is_gone),
     Row(remove.REMOVE_AT_SOURCE, removal_of_applied, take_out_of_source, Problem.is_gone),
+    Row(remove.REMOVE_AT_SOURCE, removal_of_applied_with_data, Problem.delete, Problem.is_gone),
     Row(remove.DELETE_SOURCE, removal_with_one_namespace, solved=lacks("Blueprint", "app")),
 ]
 ONLY_WAYS = (why.RELEASE_VOLUME, component_operator.DELETE_OBJECT, remove.REMOVE_AT_SOURCE)
