@@ -21,8 +21,8 @@ from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of
 from hooks.component.model.helm import ROLLBACK_EVENTS, annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, DATA_KINDS, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
-from hooks.component.model.names import GROUP, MOVED
-from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.names import GROUP, MOVED, UPDATE_POLICY
+from hooks.component.model.policies import UpdatePolicy, read_policy
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key, Phase
 
@@ -30,6 +30,7 @@ _VERBS = ("delete", "keep", "create", "restore", "run", "skip")
 _REMARKS = {
     PVC: "it keeps its size and its data",
     CRD: "it keeps its newer schema",
+    **dict.fromkeys(RUN_KINDS, "if Kubernetes refuses the change, the rollback waits until you delete it"),
     COMPONENT_KIND: "its data is kept, as in a rollback of its own",
     (GROUP, "Blueprint"): "the child Components that use it keep their data",
 }
@@ -92,7 +93,7 @@ class _Preview:
         return Effect("keep", str(key), "it is protected, shared or adopted")
 
     async def _apply(self, key: Key, body: Raw, item: Item | None) -> Effect | None:
-        unchanged = item is not None and item.digest.partition("@")[0] in (digest(body), ONCE_DIGEST)
+        unchanged = item is not None and _has_applied(item, body)
         if unchanged and item and (item.phase is Phase.COMPLETED or has_ttl(body)):
             return None
         whole = key[:2] == STATEFUL_SET or (is_secret(body) and not unchanged)
@@ -104,11 +105,16 @@ class _Preview:
             return Effect("skip", str(key), "it now belongs to another Component")
         if unchanged or is_create_only(body):
             return None
-        if key[:2] in RUN_KINDS and (has_ttl(body) or (item and item.updatePolicy is UpdatePolicy.RECREATE)):
+        if key[:2] in RUN_KINDS and (has_ttl(body) or self._is_recreated(body)):
             return Effect("run", str(key), "it runs again, with its older manifest")
         if is_secret(body):
             return Effect("restore", str(key), _describe_secret(body, live))
         return Effect("restore", str(key), _REMARKS.get(key[:2], kept))
+
+    def _is_recreated(self, body: Raw) -> bool:
+        """The record has the policy of the newer manifest, which does not count."""
+        own, spec = read_policy(UpdatePolicy, annotations_of(body).get(UPDATE_POLICY, "")), self._component.spec
+        return (own or (spec and spec.updatePolicy)) == UpdatePolicy.RECREATE
 
     async def _describe_kept(self, key: Key, body: Raw, item: Item | None, live: Raw | None) -> str:
         """Says what a StatefulSet keeps, although the revision has other values."""
@@ -133,6 +139,12 @@ class _Preview:
     def _belongs_to_another(self, live: Raw) -> bool:
         name = f"/{self._component.namespace}/{self._component.name}"
         return bool(live) and has_owner(live) and not owner_of(live).endswith(name)
+
+
+def _has_applied(item: Item, body: Raw) -> bool:
+    """A record gets the digest of a manifest before the write, which the API server may then refuse."""
+    is_written = item.phase is not Phase.SCHEDULED_FOR_APPLICATION
+    return item.digest == ONCE_DIGEST or (is_written and item.digest.partition("@")[0] == digest(body))
 
 
 def _describe_creation(key: Key, kept: str, *, is_certain: bool) -> Effect:

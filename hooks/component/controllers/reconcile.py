@@ -65,6 +65,7 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.engine.report.status import build_reply
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK
+from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import SourceStatus
 from hooks.component.sources.resolve import source_objects
@@ -226,6 +227,8 @@ async def _render_and_apply(
         result = await roll_out(component, desired, target, ports, deadline)
         if isinstance(result, Outcome):
             result = await record_revision(component, desired, inputs, result, ports, deadline)
+            if desired.operation.parentRollback and component.parent_is_rolled_back:
+                result = result.without_advice(*MANIFEST_EDITS)
     else:
         result = fault_result(desired)
     if isinstance(result, KubeFailure):

@@ -25,6 +25,8 @@ class Advisor(NamedTuple):
     """The raw Component, whose spec may be invalid."""
     timeout_at: datetime | None = None
     """When the current wait for the objects times out."""
+    has_stored_manifests: bool = False
+    """The manifests are those of a rollback, which no edit of the source and no patch can change."""
 
     @property
     def _subject(self) -> Subject:

@@ -200,3 +200,9 @@ MINIFY_KUBECONFIG = Remedy(
     "kubectl config view --minify --flatten",
     first="switch kubectl to that cluster",
 )
+
+MANIFEST_EDITS = (
+    *(SET_UPDATE_POLICY, SET_ORDER, ADOPT, KEEP_OWN_NAMESPACE, CHANGE_WAVE),
+    *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS),
+)
+"""The advice that a rollback omits: a stored revision cannot be edited, and a patch would end the rollback instead."""

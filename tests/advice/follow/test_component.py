@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import tempfile
 from pathlib import Path
 
@@ -411,6 +412,45 @@ async def failed_rollback_hook(problem: Problem) -> None:
     await rolled_back(problem, hook_job("undo", "pre-rollback", takes="failed"))
 
 
+async def job_of_an_older_revision(problem: Problem) -> None:
+    """The stored revision lacks the patch with which the upgrade has replaced the Job."""
+    await problem.install(job("migrate"), **HISTORY)
+    await problem.provide(job("migrate", "example.org/job:2"))
+    await problem.user.until_shown("Error", "update-policy")
+    await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
+    await problem.until(problem.is_ready)
+    problem.manifest, line = None, "component rollback app --to-revision 1"
+    assert "until you delete it" in await Commands(problem.user)(f"{line} --no-wait")
+    await problem.user.until_shown("Error", "Rolling back")
+    assert [advice.name for advice in (await problem.message()).advice] == [remedies.REPLACE_OBJECT.name]
+    assert "until you delete it" in await Commands(problem.user)(f"{line} --dry-run")
+
+
+async def job_of_a_rolled_back_parent(problem: Problem) -> None:
+    async def deploy_parent(manifest: str) -> None:
+        child = map(yaml.safe_dump, (blueprint("app", manifest), component("app")))
+        await problem.user.apply(blueprint("parent", *child), component("parent", skipTemplates=True, **HISTORY))
+        await asyncio.sleep(20)
+
+    problem.manifest = None
+    await deploy_parent(job("migrate"))
+    await deploy_parent(job("migrate", "example.org/job:2", update_policy="recreate"))
+    await Commands(problem.user)("component rollback parent --no-wait")
+    await problem.user.until_shown("Error")
+    assert [advice.name for advice in (await problem.message()).advice] == [remedies.REPLACE_OBJECT.name]
+
+
+async def volume_of_an_older_revision(problem: Problem) -> None:
+    """No step lets this rollback finish."""
+    await problem.install(OLD, VOLUME, **HISTORY)
+    await problem.provide(OLD)
+    await problem.user.until_gone(PVC, "files")
+    await problem.provide(NEW, manifest(PVC, "files", spec=claim_spec() | {"accessModes": ["ReadWriteMany"]}))
+    await problem.until(lambda: has_text("new")(problem))
+    await Commands(problem.user)("component rollback app --to-revision 1 --no-wait")
+    await problem.user.until_shown("Error", "Rolling back")
+
+
 async def unknown_revision(problem: Problem) -> None:
     await problem.install(OLD, **HISTORY)
     request = {"metadata": {"annotations": {ROLLBACK: "7"}}}
@@ -562,6 +602,9 @@ CASES = as_cases(
         Row(remedies.SKIP_HOOKS, failed_rollback_hook, solved=has_state("Pending/RolledBack")),
         Row(remedies.SKIP_HOOKS, failed_delete_hook, solved=GONE),
         Row(remedies.UNDO_ROLLBACK, rolled_back, solved=has_text("new")),
+        Row(remedies.UNDO_ROLLBACK, volume_of_an_older_revision, solved=has_text("new")),
+        Row(remedies.REPLACE_OBJECT, job_of_an_older_revision, solved=has_state("Pending/RolledBack")),
+        Row(remedies.REPLACE_OBJECT, job_of_a_rolled_back_parent),
         Row(remedies.CANCEL_ROLLBACK, unknown_revision),
         Row(remedies.CONFIRM_MOVE, other_cluster, solved=has_text("old")),
         Row(remedies.MINIFY_KUBECONFIG, large_kubeconfig, run=store_output),

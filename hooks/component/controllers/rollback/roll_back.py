@@ -23,12 +23,10 @@ from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outc
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
-from hooks.component.model.messages import explain, sentences, without_advice
+from hooks.component.model.messages import explain, sentences
 from hooks.component.model.status import HookResult, Operation, Reason, Rollback, State
 
 FetchResult = Inputs | Fault | KubeFailure
-_PATCH_REMEDIES = (remedies.SET_UPDATE_POLICY, remedies.SET_ORDER, remedies.CHANGE_WAVE, remedies.ADOPT)
-"""No patch applies to a stored revision. It would end the rollback instead."""
 
 
 def wants_rollback(component: Component) -> bool:
@@ -127,17 +125,18 @@ def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Compo
     requested = not rollback.is_automatic
     cause = "" if requested else f"The upgrade failed: {rollback.failure}".rstrip(": ")
     target = f"revision {rollback.to}{', as requested' if requested else ''}"
+    undo = component.advisor.for_component(remedies.UNDO_ROLLBACK) if requested else Message()
+    outcome = outcome.without_advice(*remedies.MANIFEST_EDITS, *(() if requested else (remedies.RETRY,)))
     if outcome.state is not State.READY:
         reason = Reason.ROLLING_BACK if outcome.state is State.PROCESSING else outcome.reason
         failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
         hook_failed = any(run.event in ROLLBACK_EVENTS for run in failed_runs)
         patch = {"spec": {"skipHooks": True}}
         advice = component.advisor.for_component(remedies.SKIP_HOOKS, patch, verb="roll back") if hook_failed else ""
-        ends_rollback = (*_PATCH_REMEDIES, *(() if requested else (remedies.RETRY,)))
-        outcome = outcome._replace(message=without_advice(outcome.message, *ends_rollback))
+        if outcome.state is State.ERROR and all(step.destroys_data for step in outcome.message.advice):
+            advice = sentences(advice, undo)
         outcome = outcome.with_sentences(before=sentences(cause, f"Rolling back to {target}"), after=advice)
         return outcome._replace(reason=reason)
-    undo = component.advisor.for_component(remedies.UNDO_ROLLBACK) if requested else Message()
     advice = explain("Correct the source or the values to upgrade again", undo)
     return outcome._replace(
         state=State.PENDING if requested else State.ERROR,

@@ -125,6 +125,7 @@ class RefusalExplainer(NamedTuple):
             key[:2] in RUN_KINDS
             and step.item.updatePolicy is not UpdatePolicy.RECREATE
             and is_owned_by(live, self.owner)
+            and not self.advisor.has_stored_manifests
         ):
             goal = "run it again after each change"
             return self.advisor.annotate_manifests(

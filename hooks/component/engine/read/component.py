@@ -69,9 +69,15 @@ class Component(NamedTuple):
         return PARENT_ROLLBACK in (self.raw["metadata"].get("labels") or {})
 
     @property
+    def is_rolled_back(self) -> bool:
+        """A rollback of the Component or of its parent is in effect."""
+        operation = self.status.operation
+        return bool(operation and (operation.rollback or (operation.parentRollback and self.parent_is_rolled_back)))
+
+    @property
     def advisor(self) -> Advisor:
         since = self.status.processingSince
-        return Advisor(self.raw, since and since + self.timeout)
+        return Advisor(self.raw, since and since + self.timeout, self.is_rolled_back)
 
     @property
     def test_request(self) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.common.advice import Message
+from hooks.common.advice import Message, Remedy
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.component.engine.decide.operation import NO_OPERATION
@@ -14,7 +14,7 @@ from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import ClusterLocation, check_move, has_moved
 from hooks.component.model.faults import Fault, FaultCause
-from hooks.component.model.messages import ObjectWait, first_listed, join_messages, sentences
+from hooks.component.model.messages import ObjectWait, first_listed, join_messages, sentences, without_advice
 from hooks.component.model.status import (
     ExistingObjects,
     Item,
@@ -95,6 +95,10 @@ class Outcome(NamedTuple):
     follows_config: bool = False
     """A workload is restarted when its ConfigMaps or Secrets change."""
     has_stale_source: bool = False
+
+    def without_advice(self, *omitted: Remedy) -> Outcome:
+        message, kept_data = (without_advice(part, *omitted) for part in (self.message, self.kept_data))
+        return self._replace(message=message, kept_data=kept_data)
 
     def with_sentences(self, *, before: Message | str = "", after: Message | str = "") -> Outcome:
         """Returns the outcome with a longer message."""
