@@ -77,6 +77,22 @@ async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(wrap
         assert await user.get(PVC, "new") is None
 
 
+async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_rollback_has_kept() -> None:
+    async with running_user() as user:
+        for version in (0, 1):
+            await user.deploy(*in_spec(*VERSIONS[version]), rollback={"history": 3}, skipTemplates=True)
+            await until_applied(user, version)
+        await ask(user, "1")
+        await until_applied(user, 0)
+        entries = (await user.live("Component", "db"))["metadata"]["managedFields"]
+        assert any(entry["operation"] == "Apply" and PARENT_ROLLBACK in str(entry) for entry in entries), (
+            "the write that restores the spec must itself have the label"
+        )
+        await user.provide(*in_spec(*VERSIONS[2]))
+        await until_applied(user, 2)
+        await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
+
+
 async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation_after_it() -> None:
     async with running_user() as user:
         for revision, manifests in enumerate(([claim("files"), config_map("old")], []), 1):

@@ -14,7 +14,7 @@ from hooks.component.engine.observe.ownership import has_owner, owner_of
 from hooks.component.engine.observe.remains import UNKNOWN_REMAINS, find_remains
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import ONCE_DIGEST, digest
-from hooks.component.engine.read.gitops_annotations import is_create_only, is_skipped
+from hooks.component.engine.read.gitops_annotations import is_create_only, is_skipped, update_policy
 from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
@@ -114,7 +114,7 @@ class _Preview:
     def _is_recreated(self, body: Raw) -> bool:
         """The record has the policy of the newer manifest, which does not count."""
         own, spec = read_policy(UpdatePolicy, annotations_of(body).get(UPDATE_POLICY, "")), self._component.spec
-        return (own or (spec and spec.updatePolicy)) == UpdatePolicy.RECREATE
+        return (own or update_policy(body) or (spec and spec.updatePolicy)) == UpdatePolicy.RECREATE
 
     async def _describe_kept(self, key: Key, body: Raw, item: Item | None, live: Raw | None) -> str:
         """Says what a StatefulSet keeps, although the revision has other values."""
