@@ -43,14 +43,19 @@ class Upgrader(User):
                 await self._request(name, None)
             if status["conditions"][0]["reason"] not in ("Ready", "RolledBack"):
                 return False
-            # A rollback prunes Namespaces and CRDs only with consent.
-            if status["conditions"][0]["reason"] == "RolledBack" and (value := asked_confirmation(status)):
-                await self._kubectl.patch("Component", name, {"metadata": {"annotations": {CONFIRM: value}}})
+            await self._confirm(name, status)
             manifests = self._versions[name][(generation_in_use(live) or 0) - 1]
             recorded = {(item["kind"], item["name"]) for item in status["inventory"]}
             if self._differences(name, manifests) or recorded != {key_of(manifest)[1::2] for manifest in manifests}:
                 return False
         return True
+
+    async def _confirm(self, name: str, status: Object) -> None:
+        """Namespaces and CRDs need consent if a rollback prunes them, or has brought them back."""
+        is_rolled_back = "rollback" in status.get("operation", ())
+        has_returned = any(item.get("rolledBack") for item in status.get("inventory", ()))
+        if (is_rolled_back or has_returned) and (value := asked_confirmation(status)):
+            await self._kubectl.patch("Component", name, {"metadata": {"annotations": {CONFIRM: value}}})
 
     def _draw(self, name: str, final: bool) -> list[Object]:
         manifests = [item for item in draw(name, self._chance) if item["metadata"]["name"] != SHARED]
@@ -73,7 +78,10 @@ class Upgrader(User):
         await self._kubectl.apply(component(name, **self._setup.access[name], **spec))
 
     async def all_ready(self) -> bool:
-        applied = {name: (await self._cluster.status(name)).get("lastAppliedRevision") for name in self._wanted}
+        statuses = {name: await self._cluster.status(name) for name in self._wanted}
+        for name, status in statuses.items():
+            await self._confirm(name, status)
+        applied = {name: status.get("lastAppliedRevision") for name, status in statuses.items()}
         return (
             all(one == f"generation:{len(self._versions[name])}" for name, one in applied.items())
             and not self.missing()

@@ -96,6 +96,8 @@ class Story:
         await scene.until(scene.is_ready, "the Component becomes Ready")
         # A PVC that the switch has removed from the render waits for consent.
         removed = {name for name, part in scene.known.items() if part.unless != SWITCH} - scene.version.parts.keys()
+        if any(item.get("rolledBack") for item in scene.component()["status"]["inventory"]):
+            await scene.confirm()  # the data that a rollback has brought back
         await scene.until(lambda: not scene.leftovers(removed, deleting=False), f"{sorted(removed)} are pruned")
         self._observer.problems += await check_reapply(scene.cluster, NAMESPACE, "app")
         await self._sleep(IN_FLIGHT)
