@@ -164,7 +164,7 @@ async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and
         assert shown.says('data.text: "21600000" → 2.16e+07')
         await user.apply(*objects)
         message = await user.until_shown("Error/TakeoverBlocked")
-        assert shown.says(message.split()[-1])
+        assert shown.says(message.split()[-1].rstrip("`"))
         assert await text_of(user, "a") == "21600000"
 
 

@@ -232,10 +232,11 @@ async def _start_metacontroller(
 
 def _metacontroller_client(cluster: LocalCluster) -> AsyncClient:
     """Connects one fake to the other without a socket, which would cost more than the call."""
+    manager = "metacontroller"  # like the real program, so that its finalizers do not count as a person's edit
     if cluster.builtin is None:
-        return connect(cluster.kubeconfig, cluster.name)
+        return connect(cluster.kubeconfig, manager)
     net = Loopback({"kubernetes": cluster.builtin.app})
-    return LeanClient(transport=net, base_url="http://kubernetes", headers={"User-Agent": cluster.name}, timeout=None)
+    return LeanClient(transport=net, base_url="http://kubernetes", headers={"User-Agent": manager}, timeout=None)
 
 
 async def _cancel(task: asyncio.Task[None]) -> None:

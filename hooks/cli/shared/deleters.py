@@ -2,7 +2,7 @@
 
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.inventory import inventory_of
-from hooks.cli.shared.views import ObjectView, component_key
+from hooks.cli.shared.views import ObjectKey, ObjectView, component_key
 from hooks.common.advice import Tool
 
 
@@ -19,3 +19,9 @@ async def find_deleter(reader: CachedReader, obj: ObjectView) -> ObjectView:
         if isinstance(found, ObjectView) and found.deleting and member.key in (e.key for e in inventory_of(found)):
             return found
     return deleting[-1]
+
+
+async def is_namespace_deleting(reader: CachedReader, obj: ObjectView) -> bool:
+    """Whether the object cannot be created again. A Namespace that cannot be read is assumed to remain."""
+    found = await reader.get(ObjectKey("Namespace", "", obj.key.namespace, ""))
+    return isinstance(found, dict) and bool(found["metadata"].get("deletionTimestamp"))

@@ -206,7 +206,7 @@ def _is_failing(status: Raw, conditions: Mapping[str, Raw]) -> bool:
     reason = conditions.get("Ready", {}).get("reason")
     if reason in IN_PROGRESS_REASONS:
         return False
-    needs_person = conditions.get("Stalled", {}).get("status") == "True" or reason == "DeletionBlocked"
+    needs_person = conditions.get("Stalled", {}).get("status") == "True" or reason in ("DeletionBlocked", "InUse")
     is_repeated = bool(status.get("nextAttemptTime") or status.get("readFailure"))
     return needs_person or is_repeated or status.get("phase") in (Phase.FAILED, Phase.ACTIVE)
 

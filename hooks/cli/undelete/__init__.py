@@ -11,7 +11,10 @@ from pathlib import Path
 
 from hooks.aruba.model.annotations import MODE, SUSPEND
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.shared.arguments import NAME_FORMS, add_scope, add_timeout, run_with_objects, select_cloud_objects
+from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.deleters import is_namespace_deleting
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectKey, ObjectView, format_state
@@ -104,6 +107,12 @@ async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectV
         for old in on_hold:
             await _relabel_users(objects, old)
     except CommandError as error:
+        if on_hold and await is_namespace_deleting(CachedReader(objects), on_hold[0]):
+            cause = f"the deletion of {on_hold[0].key} is paused, but its Namespace is being deleted"
+            keep = KEEP_RESOURCE.advise(on_hold[0].subject)
+            raise CommandError(
+                f"{cause}, so the object cannot be created again. Import its resource elsewhere", keep
+            ) from None
         raise error.followed_by(f"Run the command again to finish; the objects are saved in {file}") from None
     UndeleteJournal.remove(file)
     results = [await _wait_and_report(objects, old) for old in on_hold]

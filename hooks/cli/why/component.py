@@ -166,7 +166,8 @@ async def _deletion_blockers(context: SearchContext, obj: ObjectView) -> list[Ca
 
 async def _dependent_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
     """Returns the dependents that the Component waits for. After an error such as a bad template, they are no cause."""
-    waiting = [entry for entry in inventory_of(obj) if entry.started and not entry.ready and entry.key != obj.key]
+    waiting = [entry for entry in inventory_of(obj) if not entry.ready and entry.key != obj.key]
+    waiting = [entry for entry in waiting if entry.started or entry.message]
     if obj.deleting:
         waiting = [entry for entry in waiting if entry.phase == Phase.DELETING or entry.reason == "Hook"]
     busy = obj.phase in (State.PROCESSING, State.DELETING) or obj.reason == Reason.TIMEOUT

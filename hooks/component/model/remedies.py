@@ -1,6 +1,7 @@
 """The advice of the Component operator. `Advisor` fills it in for a Component."""
 
 from hooks.common.advice import Remedy, Tool
+from hooks.component.model.kinds import CLOUD_GROUP
 from hooks.component.model.names import CLUSTER, CONFIRM, DELETE_POLICY, MOVED, RESTORED_PREFIX, ROLLBACK
 
 _MERGE = "kubectl patch {object} --type=merge -p {patch}"
@@ -155,6 +156,13 @@ ORPHAN = Remedy(
     annotations={DELETE_POLICY: "orphan"},
     shown_for=(Tool.HAND,),  # no manifest has the object any more
 )
+ORPHAN_CLOUD_OBJECT = Remedy(
+    "orphan-cloud-object",
+    "The same, for a cloud object",
+    "To keep {target} and its cloud resource",
+    annotations={DELETE_POLICY: "orphan", f"{CLOUD_GROUP}/delete-policy": "orphan"},
+    shown_for=(Tool.HAND,),
+)
 CREATE_NAMESPACE = Remedy(
     "create-namespace", "A Namespace is missing", "To create {target}", "kubectl create namespace {name}"
 )
@@ -206,3 +214,8 @@ MANIFEST_EDITS = (
     *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS),
 )
 """The advice that a rollback omits: a stored revision cannot be edited, and a patch would end the rollback instead."""
+
+
+def orphaning(group: str) -> Remedy:
+    """Returns how to keep an object of this API group. A Project would delete a cloud object that is only orphaned."""
+    return ORPHAN_CLOUD_OBJECT if group == CLOUD_GROUP else ORPHAN

@@ -193,6 +193,38 @@ async def misspelt_move(system):
     return "BlockStorage"
 
 
+def seen_from_files(produce):
+    """The advice on the new object must not end the wait of the deleted one."""
+
+    async def seen(system):
+        await produce(system)
+        await databases.until_reason(system, "BlockStorage", "DeletionBlocked")
+        return "BlockStorage", "files"
+
+    return seen
+
+
+async def old_volume_still_waits(problem: CloudProblem) -> bool:
+    await asyncio.sleep(400)
+    return await has_resources("BlockStorage", 2)(problem)
+
+
+async def lost_server_with_deleted_volume(system):
+    server = await kinds.active(system, "CloudServer")
+    await system.admin("DELETE", f"resources/{server}")
+    await annotate(system, "CloudServer", "shop", reconcile_at="1")
+    await databases.until_reason(system, "CloudServer", "ExternallyDeleted")
+    await system.delete("BlockStorage", "shop")
+    await databases.until_reason(system, "BlockStorage", "InUse")
+    await asyncio.sleep(10)
+    assert "recreate" not in (await system.status("CloudServer", "shop"))["message"]
+    return "CloudServer"
+
+
+async def can_get_new_server(problem: CloudProblem) -> bool:
+    return [advice.name for advice in (await problem.message()).advice] == [remedies.RECREATE.name]
+
+
 async def move_to_other_namespace(system):
     await kinds.active(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files", "other", moved_from="default/shop"))
@@ -453,6 +485,9 @@ ROWS = [
         remedies.NEW_RESOURCE, "misspelt move", adopting.moves("shpo", "files"), has_resources("BlockStorage", 2)
     ),
     CloudCase(remedies.NEW_RESOURCE, "may not adopt", may_not_adopt, has_resources("VPC", 2), environ=BY_NAMESPACE),
+    CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_files(misspelt_move), old_volume_still_waits),
+    CloudCase(remedies.NEW_RESOURCE, "namesake waits", seen_from_files(adopting.asked_for), old_volume_still_waits),
+    CloudCase(remedies.UNDELETE, "volume of a lost server", lost_server_with_deleted_volume, can_get_new_server),
     CloudCase(remedies.CORRECT_ID, "other resource", adopting.another_is_named, has_no_message),
     CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.asked_for, files_have_the_volume),
     CloudCase(remedies.TAKE_OVER, "misspelt move", misspelt_move, files_have_the_volume),

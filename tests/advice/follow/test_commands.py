@@ -42,7 +42,7 @@ from tests.support.component.commands import Commands
 from tests.support.component.running import HOOKS, running_components
 from tests.support.component.runs import hook_job
 from tests.support.component.user import User, blueprint, component, config_map
-from tests.support.manifests import project, vpc
+from tests.support.manifests import make, project, vpc
 from tests.support.running_system import running_system
 from tests.unit.cli.test_plan_report import plan
 
@@ -359,7 +359,40 @@ async def project_with_protected_volume(system):
     return "Project"
 
 
+async def volume_in_deleted_namespace(system):
+    volume = make("BlockStorage", "shop", {"projectReference": {"name": "shop"}}, "team", **shop.PROTECTED)
+    await system.apply(make("Project", "shop", {}, "team"), volume)
+    await shop.until_ready(system)
+    await system.kube.delete("/api/v1/namespaces/team")
+    await asyncio.sleep(30)
+    assert "undelete" not in await Commands(User(system.kube, system.clock))("aruba why blockstorage/shop -n team")
+    return "BlockStorage", "shop", "team"
+
+
+async def volume_in_use_below_project(system):
+    await kinds.active(system, "CloudServer")
+    await system.delete("BlockStorage", "shop")
+    await asyncio.sleep(30)
+    said = await Commands(User(system.kube, system.clock))("aruba why project/shop")
+    assert "No action is needed" not in said
+    return "BlockStorage"
+
+
+async def is_released(problem: cloud.CloudProblem) -> bool:
+    return await problem.live() is None
+
+
 CLOUD_ROWS = [
+    cloud.CloudCase(
+        cloud_operator.UNDELETE, "in use", volume_in_use_below_project, is_ready, read=asks("why project/shop")
+    ),
+    cloud.CloudCase(
+        cloud_operator.KEEP_RESOURCE,
+        "deleted Namespace",
+        volume_in_deleted_namespace,
+        is_released,
+        read=asks("why blockstorage/shop -n team"),
+    ),
     cloud.CloudCase(shared.RESUME, "VPC", suspended_vpc, is_ready, read=asks("why vpc/shop")),
     cloud.CloudCase(shared.RECONCILE, "refused create", refused_create, is_ready, read=asks("why vpc/shop")),
     cloud.CloudCase(
@@ -400,6 +433,34 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[Scripted]:
             data=resources,
             check=is_back,
         )
+
+
+@asynccontextmanager
+async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[Scripted]:
+    async with both() as (user, system):
+        manifests = [yaml.safe_dump(item) for item in (shop.network()[0], shop.volume()[0])]
+        assert await deploying.deploy(user, deploying.manifests(*manifests)) == 0
+        kubectl, followed = Commands(user), []
+
+        async def refusal() -> Message:
+            if followed:
+                return Message()
+            with pytest.raises(CommandError) as raised:
+                await kubectl("component remove app")
+            return Message("", tuple(item for item in raised.value.message.advice if "BlockStorage" in item.action))
+
+        async def keep_and_remove(line: str) -> None:
+            followed.append(await run_line(line, user.client))
+            await user.delete("Component", "app")
+
+        async def project_waits() -> bool:
+            await asyncio.sleep(120)
+            return "must be kept" in (await system.status("Project", "shop")).get("message", "")
+
+        async def volumes() -> set[str]:
+            return {row["id"] for row in await system.resources("BlockStorage")}
+
+        yield Scripted(refusal, keep_and_remove, data=volumes, check=project_waits)
 
 
 @asynccontextmanager
@@ -498,6 +559,7 @@ CASES = [
     *cloud.as_cases(CLOUD_ROWS),
     cloud.as_cases([APPLIED_VPC])[0]._replace(tools=(Tool.FLUX,)),
     Case(cloud_operator.UNDELETE_APPLIED, "pruned", pruned_by_component, (Tool.COMPONENT,)),
+    Case(component_operator.ORPHAN_CLOUD_OBJECT, "remove", removal_with_cloud_data),
     Case(ADOPT_AGAIN, "orphaned", orphaned_volume),
     Case(MARK_RENAME, "volume", renamed_volume),
     Case(RESUME_SOURCE, "deploy", suspended_repository),

@@ -25,11 +25,13 @@ from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, MOVED_FROM, PROTECTION, SUSPEND
 from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS
 from hooks.aruba.model.live import Live
 from hooks.common.advice import Advice
 from hooks.common.text import MAX_LISTED, list_first
 
 DELAYED = "DeletionDelayed"
+_LASTING_CLAIMS = (ClaimBasis.UNRESOLVED_MOVE, ClaimBasis.ID, ClaimBasis.NAME)
 
 
 def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
@@ -146,12 +148,21 @@ def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
 
 
 def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Blocks the deletion of data that another object claims, because that object would get an empty resource."""
-    for claim in facts.claims if _would_destroy(ctx, facts) else ():
-        consent = claim.target.allows_deletion or ctx.as_object.allows_deletion
-        if claim.basis is not ClaimBasis.MOVE and claim.target.kind.may_contain_data and not consent:
+    """Blocks the deletion of data that another object claims, because that object would get an empty resource.
+
+    The block outlasts the claim. Otherwise a correction of the other object would delete data of which it says nothing.
+    """
+    if not _would_destroy(ctx, facts) or ctx.as_object.allows_deletion:
+        return
+    claims = [claim for claim in facts.claims if claim.target.kind.may_contain_data]
+    owners = {owner.object.uid for owner in ctx.ancestors}
+    for claim in claims:
+        if claim.basis is not ClaimBasis.MOVE and not claim.target.allows_deletion:
             cause, advice = _explain_claim(claim)
-            yield ask_consent(ctx, cause, claim.target, advice)
+            is_claim = claim.basis in _LASTING_CLAIMS and claim.target.uid not in owners
+            yield ask_consent(ctx, cause, claim.target, advice)._replace(is_claim=is_claim)
+    if ctx.previous.remembered.was_claimed and facts.may_exist and not claims:
+        yield ask_consent(ctx, "another object had asked for its data, and has not taken it over", ctx.as_object)
 
 
 def _explain_claim(claim: ResourceClaim) -> tuple[str, Advice]:
@@ -281,7 +292,7 @@ def check_unmanaged_data(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
             )
         elif contents.failure is not None:
             text = f"cannot list the {collection} of {target}: {contents.failure.text}"
-            yield Objection(text, failure=contents.failure, advice=advice)
+            yield Objection(text, failure=contents.failure, advice=advice if _is_only_listing(contents) else ())
 
 
 def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -305,7 +316,12 @@ def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
             yield Objection(f"{cause}: detach it in the cloud", advice=advice)
         elif found.failure is not None and (has_data or ctx.previous.remembered.blocked):
             text = f"cannot list the contents of {found.container}: {found.failure.text}. Wait for the next attempt"
-            yield Objection(text, failure=found.failure, advice=advice)
+            yield Objection(text, failure=found.failure, advice=advice if _is_only_listing(found) else ())
+
+
+def _is_only_listing(contents: UnmanagedContents) -> bool:
+    """Whether a DELETE may work although the listing has failed, so that skipping the check would help."""
+    return contents.failure is not None and contents.failure.cause not in AFFECT_ALL_REQUESTS
 
 
 def _is_data(contents: UnmanagedContents) -> bool:

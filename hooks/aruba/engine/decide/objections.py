@@ -42,6 +42,8 @@ class Objection(NamedTuple):
     """The objects that the deletion waits for."""
     needs_consent: bool = False
     """The block protects data, so it remains until `allow-delete` if the object of an owner disappears."""
+    is_claim: bool = False
+    """Another object asks for the data, so the block remains until `allow-delete` or a takeover."""
 
     @property
     def message(self) -> Message:

@@ -15,12 +15,14 @@ BLOCKED, WAITING_FOR_SOURCE, MAY_HAVE_RUN = "DeletionBlocked", "WaitingForSource
 """The types of the conditions. They also are reasons of the condition Ready."""
 CONSENT_REQUIRED = "ConsentRequired"
 """The reason of the condition DeletionBlocked if the annotation allow-delete would end the block."""
+DATA_CLAIMED = "DataClaimed"
+"""Like `CONSENT_REQUIRED`, if another object has asked for the data."""
 UNKNOWN_OUTCOME_REASONS = ("CreateOutcomeUnknown", MAY_HAVE_RUN)
 
 _OLD_CONSENT_COMMAND = re.compile(r"--overwrite \S+ \S+ -n \S+ arubacloud\.com/allow-delete=")
 _OLD_OBJECT = re.compile(r"([A-Z]\w+) ([a-z0-9.-]+)/([a-z0-9.-]*[a-z0-9])")
-_CONCEALING_REASONS = ("Suspended", "Observing", "KubernetesRefused", "ManagedElsewhere")
-"""With these reasons, the status of an earlier release does not show whether the deletion was blocked before."""
+CONCEALING_REASONS = ("Suspended", "Observing", "KubernetesRefused", "ManagedElsewhere")
+"""With these reasons, only the condition DeletionBlocked shows whether a deletion was blocked. Old releases lack it."""
 
 
 class Remembered(NamedTuple):
@@ -28,6 +30,8 @@ class Remembered(NamedTuple):
     """The deletion was blocked, and no pass has since found that it may continue."""
     needs_consent: bool = False
     """That block asked for the annotation allow-delete."""
+    was_claimed: bool = False
+    """Another object has asked for the data. If that object gives up, the data must not be lost as a side effect."""
     awaits_source: bool = False
     """This copy was deleted together with its source, and no pass has since found that it may be deleted."""
     may_have_run: bool = False
@@ -39,12 +43,13 @@ def read_remembered(status: Raw) -> Remembered:
     conditions = conditions_by_type(status.get("conditions"))
     true = {name: item for name, item in conditions.items() if item.get("status") == "True"}
     ready = conditions.get("Ready", {})
-    reason = ready.get("reason")
-    concealed = reason in _CONCEALING_REASONS and Phase.DELETING in conditions and BLOCKED not in conditions
+    reason, block = ready.get("reason"), true.get(BLOCKED, {}).get("reason")
+    concealed = reason in CONCEALING_REASONS and Phase.DELETING in conditions and BLOCKED not in conditions
     old_consent = concealed or (reason == BLOCKED and bool(_OLD_CONSENT_COMMAND.search(str(ready.get("message")))))
     return Remembered(
         blocked=BLOCKED in true or reason == BLOCKED or old_consent,
-        needs_consent=true.get(BLOCKED, {}).get("reason") == CONSENT_REQUIRED or old_consent,
+        needs_consent=block in (CONSENT_REQUIRED, DATA_CLAIMED) or old_consent,
+        was_claimed=block == DATA_CLAIMED,
         awaits_source=WAITING_FOR_SOURCE in true,
         may_have_run=MAY_HAVE_RUN in true or reason in UNKNOWN_OUTCOME_REASONS,
     )

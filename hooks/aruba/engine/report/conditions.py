@@ -7,7 +7,9 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.read.remembered import (
     BLOCKED,
+    CONCEALING_REASONS,
     CONSENT_REQUIRED,
+    DATA_CLAIMED,
     MAY_HAVE_RUN,
     UNKNOWN_OUTCOME_REASONS,
     WAITING_FOR_SOURCE,
@@ -105,9 +107,11 @@ def with_remembered(assessment: Assessment, report: PassReport, status: Raw, end
     facts, previous = _facts_after(assessment, report, status), assessment.previous
     conditions = []
     if facts.blocked:
-        reason = CONSENT_REQUIRED if facts.needs_consent else "Blocked"
+        reason = DATA_CLAIMED if facts.was_claimed else CONSENT_REQUIRED if facts.needs_consent else "Blocked"
         conditions.append(Condition(BLOCKED, "True", reason, "The deletion has been blocked, and has not continued"))
-    elif BLOCKED in previous.conditions or (assessment.parent.metadata.deleting and report.unchanged_status is None):
+    elif BLOCKED in previous.conditions or (
+        assessment.parent.metadata.deleting and report.ready_reason in CONCEALING_REASONS
+    ):
         conditions.append(Condition(BLOCKED, "False", "NotBlocked", ""))
     if facts.awaits_source:
         conditions.append(Condition(WAITING_FOR_SOURCE, "True", "DeletedTogether", "It was deleted with its source"))
@@ -128,6 +132,7 @@ def _facts_after(assessment: Assessment, report: PassReport, status: Raw) -> Rem
     return Remembered(
         blocked=before.blocked or any(item.effect is ObjectionEffect.BLOCK for item in objections),
         needs_consent=before.needs_consent or any(item.needs_consent for item in objections),
+        was_claimed=before.was_claimed or any(item.is_claim for item in objections),
         awaits_source=before.awaits_source or any(item.reason == WAITING_FOR_SOURCE for item in objections),
         may_have_run=may_have_run,
     )

@@ -32,7 +32,7 @@ from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
-from hooks.common.text import capitalize
+from hooks.common.text import MAX_LISTED, capitalize, list_first
 from hooks.common.webhook_api.replies import RetryLater
 
 _NON_SPEC_REASONS = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN, CANNOT_MOVE, NOT_RESTORED)
@@ -251,12 +251,22 @@ def _report_lost(assessment: Assessment) -> PassReport:
         else ("it would contain the current data instead of the original data")
     )
     cause = "it may still appear" if never_seen else loss
-    text = (
-        f"The resource {assessment.previous.resource_id} {event}. The operator does not create a new one, because "
-        f"{cause}. If you no longer need it, delete the object"
+    text = f"The resource {assessment.previous.resource_id} {event}"
+    text += f". The operator does not create a new one, because {cause}"
+    report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, "", "ExternallyDeleted", stalled=True)
+    return report._replace(requeue_after=requeue.MAX_WAIT).with_message(_advise_on_loss(assessment, text))
+
+
+def _advise_on_loss(assessment: Assessment, text: str) -> Message:
+    """A new resource is not advised while the deletion of a referenced object waits only for this object's record."""
+    if held := [other for other in assessment.references.objects if other.deleting]:
+        text += f". If this object is deleted or gets a new resource, {list_first(list(map(str, held)))} is deleted too"
+        return Message(text, tuple(remedies.advise_undelete(other.subject) for other in held[:MAX_LISTED]))
+    if any(user.source for user in assessment.catalog.users(assessment.kind)):
+        text += ". If it has a backup, restore the data from there"
+    return Message(
+        f"{text}. If you no longer need it, delete the object", (remedies.RECREATE.advise(assessment.subject),)
     )
-    report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, "ExternallyDeleted", stalled=True)
-    return report._replace(requeue_after=requeue.MAX_WAIT, advice=(remedies.RECREATE.advise(assessment.subject),))
 
 
 def _report_invalid(assessment: Assessment, message: Message, reason: str) -> PassReport:

@@ -49,7 +49,7 @@ async def check_namespace(
         cause = reason.rstrip(".")
         return Blocked(
             f"{key} is kept while the operator cannot check what is in it: {cause}",
-            advisor.for_dependent(remedies.ORPHAN, key),
+            advisor.for_dependent(remedies.orphaning(key.group), key),
         )
 
     resources = await client.resources(deadline, fresh=True)
@@ -95,7 +95,7 @@ async def check_crd(
     item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: DynamicClient, deadline: Deadline
 ) -> Blocked | KubeFailure | None:
     """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
-    orphan = advisor.for_dependent(remedies.ORPHAN, item.key)
+    orphan = advisor.for_dependent(remedies.orphaning(item.key.group), item.key)
     if item.key[:2] == CRD and _may_have_objects(live):
         (managed,) = item.managedTypes
         if resources.find(managed.group, managed.kind) is None:

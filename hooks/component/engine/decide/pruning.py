@@ -68,7 +68,7 @@ class PrunePlanner(PlanBuilder):
         given = sorted(self._snapshot.policies.tokens.intersection(map(consent_token, filter(None, live))))
         consent = explain(
             f"Objects with data need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",
-            advisor.for_dependent(remedies.ORPHAN, keys[0]),
+            advisor.for_dependent(remedies.orphaning(keys[0].group), keys[0]),
             advisor.confirm(
                 remedies.CONFIRM_DELETION, (*given, *tokens), objects="these objects" if keys[1:] else keys[0]
             ),
