@@ -101,7 +101,7 @@ async def _without_all_rights(here: Site) -> None:
     await here.sh("kubectl -n shop wait --for=jsonpath='{.status.observedGeneration}'=2 component/shop --timeout=60s")
     asked = "kubectl -n shop get component shop -o jsonpath='{.status.conditions[0].message}' | sed -n /new-key/p"
     await here.until(lambda: here.sh(asked))
-    await here.sh(f"kubectl -n shop annotate component shop {(await here.sh(asked)).split()[-1]}")
+    await here.sh((await here.sh(asked)).split("`")[-2])  # the last command of the message
     await here.sh("kubectl -n shop wait --for=condition=Ready component/shop --timeout=60s")
     assert await here.sh(PASSWORD) not in ("", before)
 
