@@ -116,8 +116,8 @@ async def test_a_refused_change_of_a_claim_loses_nothing(cluster: Cluster, tmp_p
         await user.until_state("Processing", "claims", "not ready")
         before = await uid(user, "PersistentVolumeClaim", "data")
         for changed, text in (
-            (claim("ReadWriteMany"), "To delete it with its data"),
-            (claim("ReadWriteMany", update_policy="recreate", delete_policy="orphan"), "never re-created"),
+            (claim("ReadWriteMany"), "default/data with all data"),
+            (claim("ReadWriteMany", update_policy="recreate", delete_policy="orphan"), "give the field its live value"),
             (claim("Sometimes", update_policy="recreate"), "failed a dry run"),
         ):
             await change(user, "claims", changed, state="Error", text=text)

@@ -10,10 +10,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.aruba.engine.read.secrets import retype_command
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds, samples
 from hooks.aruba.model.marks import PASSWORD
+from hooks.aruba.model.remedies import RETYPE_SECRET
+from hooks.common.advice import ObjectName, Subject
 from hooks.component.render.sandbox import kubectl_path
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.test_whole_status import Stored, define
@@ -55,9 +56,9 @@ async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_va
     }
     async with cluster.client() as kube:
         assert (await kube.post(path, json={"metadata": {"name": "opaque-password"}, "data": data})).is_success
-        shell = await asyncio.create_subprocess_shell(
-            retype_command("default", "opaque-password", PASSWORD), env=environ
-        )
+        subject = Subject(ObjectName("Secret", "default", "opaque-password"))
+        advice = RETYPE_SECRET.advise(subject, patch=f'{{"type":"{PASSWORD}"}}')
+        shell = await asyncio.create_subprocess_shell(advice.command_line, env=environ)
         assert await shell.wait() == 0
         secret = (await kube.get(f"{path}/opaque-password")).json()
         assert (secret["type"], secret["data"]) == (PASSWORD, data)

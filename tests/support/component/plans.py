@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from contextlib import aclosing
 from copy import deepcopy
 from typing import Any, NamedTuple
@@ -11,6 +12,7 @@ import yaml
 from hooks.cli.plan.components import build_report, find_planned_edits
 from hooks.cli.plan.output import as_json, as_text, exit_code
 from hooks.cli.shared.cluster import ApiClient
+from hooks.common.advice.details import read_message
 from hooks.common.http import AsyncClient
 from hooks.component.engine.read.manifest import read_manifest
 from hooks.component.engine.report.diff import comparable_content
@@ -44,7 +46,9 @@ class Shown(NamedTuple):
         return {change.key.name: change.verb for change in self.changes}
 
     def says(self, words: str) -> bool:
-        return words in " ".join(self.text.split())
+        """Ignores the punctuation around advice, which a plan prints in lines of its own."""
+        printed, wanted = (re.sub(r"`|[.:](?=\s|$)", "", text) for text in (self.text, words))
+        return wanted in " ".join(printed.split())
 
 
 async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = None, **settings: Any) -> Shown:
@@ -104,7 +108,11 @@ async def predicts(user: AppUser, manifests: list[str], revision: int, fails: st
     assert await _snapshot(user) == before
     await user.apply(*objects)
     if fails:
-        assert shown.says(f"Would stop in the state Error: {await user.until_shown('Error', fails)}")
+        await user.until_shown("Error", fails)
+        status = (await user.get("Component", "app"))["status"]
+        message = read_message(status, status["conditions"][0]["message"])
+        assert shown.says(f"Would stop in the state Error: {message.cause}")
+        assert all(shown.says(advice.action) for advice in message.advice)
     else:
         await user.until_ready(revision)
     assert shown.code == bool(fails)

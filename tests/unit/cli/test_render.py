@@ -112,4 +112,4 @@ def test_kubernetes_reads_the_same_values_back():
 def test_without_the_extra_the_command_says_what_to_install():
     done = subprocess.run([sys.executable, "-c", WITHOUT_EXTRA], capture_output=True, text=True, check=False)
     assert done.returncode == 2, done.stderr
-    assert done.stderr.endswith(f"run: {install_command('component')}\n")
+    assert done.stderr.endswith(f"run `{install_command('component')}`\n")
