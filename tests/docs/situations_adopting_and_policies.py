@@ -190,7 +190,7 @@ ADOPTION = [
     ),
     Situation("A new object has taken over the resource", "Moved", moves("shop", "shop"), "default/files", "has taken"),
     Situation("The old object of a rename does not exist", "CannotMove", moves("shpo", "files"), "default/shpo"),
-    Situation("A restore finds no resource", "NotRestored", nothing_to_restore, "resource-id"),
+    Situation("A restore finds no resource", "NotRestored", nothing_to_restore, "resource-name"),
     Situation("The object was restored from a backup", "AlreadyExists", restored, "adoption-policy=restore"),
     Situation("The named resource is being deleted", "NameTaken", adoptee_leaves),
     Situation(
