@@ -38,7 +38,7 @@ This page has an example of `status.message` for each reason of a cloud object. 
 and the reason of the condition `Ready`. **Stalled** means that the condition `Stalled` is True: waiting does not help,
 and you must act.
 
-A name in braces stands for the [advice](advice.md) that follows the text. `<id>` is the ID of a cloud resource,
+Braces give the name of the [advice](advice.md) that follows the text. `<id>` is the ID of a cloud resource,
 `<error>` the text of the API's response, and `<trace>` the trace ID that Aruba's support asks for. The tables omit
 `(seen at <time>)` after a failed read. A message that is shown with `[Rule]` first begins with `validation failed:`
 and ends with `Nothing was sent to the cloud`.

@@ -1,6 +1,6 @@
 """The facts that protect data across passes. Each is a condition of its own, so that no other status erases it.
 
-`report.conditions` writes them. This module also is the only reader of what earlier releases left in messages.
+`report.conditions` writes them. Only this module parses the messages that earlier releases wrote.
 """
 
 import re
@@ -12,7 +12,7 @@ from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 
 BLOCKED, WAITING_FOR_SOURCE, MAY_HAVE_RUN = "DeletionBlocked", "WaitingForSource", "MayHaveRun"
-"""The types of the conditions. They also are reasons of the condition Ready."""
+"""The types of the conditions. They are also reasons of the condition Ready."""
 CONSENT_REQUIRED = "ConsentRequired"
 """The reason of the condition DeletionBlocked if the annotation allow-delete would end the block."""
 DATA_CLAIMED = "DataClaimed"

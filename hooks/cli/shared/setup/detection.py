@@ -97,7 +97,7 @@ def _applier_of(item: Raw) -> Applier:
 async def _read_release(cluster: ApiClient, chart: OperatorChart, marked: Raw) -> tuple[ReleaseRecord, bool] | None:
     """Returns the release, and whether `install` has marked it.
 
-    None also stands for the release of a parent chart: an upgrade with our chart would delete its other objects.
+    It is also None if a parent chart made the release: an upgrade with our chart would delete its other objects.
     """
     name, namespace = release_of(marked) or ("", "")
     if not (OBJECT_NAME.fullmatch(name) and OBJECT_NAME.fullmatch(namespace)):
