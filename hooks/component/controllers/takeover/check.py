@@ -10,12 +10,13 @@ from collections.abc import Iterable, Mapping
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE, HELM_RELEASE
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.rollout import NewDependents, Rollout
 from hooks.component.engine.decide.drift import without_fields_of_controllers
 from hooks.component.engine.decide.ignored_fields import with_live_values
-from hooks.component.engine.decide.managed_fields import FLUX_NAME_LABEL, RELEASE_NAME, is_managed_by_other_tool
+from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.observe.concurrency import gather_or_fail
@@ -32,17 +33,7 @@ from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
 from hooks.component.render.process import RenderResult
 
-_TOOL_METADATA = frozenset(
-    {
-        RELEASE_NAME,
-        "meta.helm.sh/release-namespace",
-        "app.kubernetes.io/managed-by",
-        FLUX_NAME_LABEL,
-        "kustomize.toolkit.fluxcd.io/namespace",
-        "helm.toolkit.fluxcd.io/name",
-        "helm.toolkit.fluxcd.io/namespace",
-    }
-)
+_TOOL_METADATA = frozenset((*HELM_RELEASE, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, "app.kubernetes.io/managed-by"))
 """The labels and annotations with which Helm and Flux mark their objects. A takeover removes them."""
 _MAX_ERROR_LENGTH = 300
 

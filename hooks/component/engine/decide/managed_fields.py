@@ -15,6 +15,7 @@ from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
 from hooks.component.engine.decide.exclusive_fields import FieldPath, find_displaced
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -27,13 +28,13 @@ KUBECTL_PREFIX = "kubectl"
 HELM_MANAGERS = ("helm", "helm-controller")
 FLUX_MANAGER = "kustomize-controller"
 """Helm and Flux lose their fields when a Component adopts the object, whatever its update policy is."""
-RELEASE_NAME = "meta.helm.sh/release-name"
+_, RELEASE_NAME = HELM_RELEASE
 """Marks an object of a Helm release. On any other, Helm's fields are kept, as with SAP's operator."""
-PROTECTION_MANAGER = "kept-by-hand"
+PROTECTION_MANAGER = KEPT_MANAGER
 """The manager that receives the protecting labels and annotations of an entry that is taken over."""
 PRE_TAKEOVER_MANAGER = "before-takeover"
 """The manager that preserves the fields of `kubectl scale` and `kubectl rollout restart` in a takeover."""
-FLUX_NAME_LABEL = "kustomize.toolkit.fluxcd.io/name"
+_, FLUX_NAME_LABEL = FLUX_KUSTOMIZATION
 """The label on the objects of a Kustomization."""
 REMOVED_VERSION_ERROR = "invalid group/version"
 """Part of the error that every apply gets while an entry names a version that the CRD no longer has."""
