@@ -72,8 +72,8 @@ OTHERS: dict[str, tuple[int, str, bytes, str]] = {
     "short": (404, "text/html", b"<h1>404", "404"),
 }
 """Unusual bodies, with the text that the message must contain."""
-LINE = 1024 + 200
-"""The cloud's text with at most 1024 characters, and the operator's own."""
+LINE = 1024 + 400
+"""The cloud's text with at most 1024 characters, and the operator's own with its advice."""
 
 
 def answers() -> dict[str, Object]:

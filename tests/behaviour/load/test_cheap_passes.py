@@ -47,7 +47,7 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
             if before["phase"] == after["phase"]:
                 assert before.get("phaseStartTime") == after.get("phaseStartTime"), key
         # After a minute, the server's message drops what it no longer waits for.
-        for words, most in (("Waiting until", 1 + ("CloudServer" in str(key))), ("these are deleted", 1)):
+        for words, most in ((" Active", 1 + ("CloudServer" in str(key))), ("these are deleted", 1)):
             assert len({repr(status) for status in statuses if words in status.get("message", "")}) <= most, key
 
 

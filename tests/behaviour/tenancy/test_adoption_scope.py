@@ -45,12 +45,16 @@ async def test_no_metadata_reaches_or_reveals_an_existing_project(way: str) -> N
         values = {"id": theirs, "uid": uid, "past": format_time(system.clock.now() - timedelta(minutes=5))}
         await tell(system, "Project", suspend=None, **{key: text.format(**values) for key, text in WAYS[way].items()})
         status = (await until_ready(system, "Project", DENIED))["status"]
-        assert theirs not in json.dumps(status)
+        named = any(
+            "{id}" in text for text in WAYS[way].values()
+        )  # the advice repeats that ID, whether it exists or not
+        assert theirs not in json.dumps(status).replace(f"allow-adoption-in={theirs}" * named, "")
         await tell(system, "Project", mode=None)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         assert await system.writes() == []
-        assert way == "created-id" or theirs not in json.dumps(await system.events())
+        events = json.dumps(await system.events())
+        assert way == "created-id" or theirs not in events.replace(f"allow-adoption-in={theirs}" * named, "")
 
 
 async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted() -> None:

@@ -60,7 +60,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         await protect(system, where, field, "true")
         await edit(system, SERVER, field, [ref("third")] if field == DATA else None)
         named = f"{TARGETS[field]} default/{dropped(field)} is protected, so it is not detached"
-        await system.until(lambda: says(system, named, f"or add it to spec.{field} again"), within=5)
+        await system.until(lambda: says(system, named, f"add it to spec.{field} again"), within=5)
         await asyncio.sleep(700)
         item = await system.get(SERVER, "shop") or {}
         ready = condition(item, "Ready")
