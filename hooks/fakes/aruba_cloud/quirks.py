@@ -2,7 +2,17 @@
 
 The default is what live runs report, or else the most likely reading of the API. Each doubt is a quirk.
 
-Tests set them with `POST quirks`, so their JSON names must not change.
+The simulator also assumes the following:
+
+- A group with rules and a key pair in use cannot be deleted (400). Aruba's clients delete the rules first.
+- A key pair is `Active` and shows its `value`. A server is `Stopped` after `poweroff`.
+- Another key's project gives 403, and an expired token 401.
+- A password has at least 8 characters, of all four classes.
+- No backup expires. A scheduled upgrade of a KaaS never starts, and a PUT without the date cancels it.
+
+Tests set quirks with `POST quirks`, so their JSON names must not change. Most tests turn `unsafeDefaults` on
+(api §8.10). They turn `uniqueNames` off, because its refusal would hide a repeated create. With `putIgnoresDhcp`, the
+operator sends the change once, and the Subnet shows `Timeout`.
 """
 
 from typing import Literal

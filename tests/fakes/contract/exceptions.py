@@ -2,6 +2,11 @@
 
 The files are generated and incomplete (api §12). Where clients have seen other responses from the real cloud, the
 simulator returns those.
+
+The error schema lacks `errors` and `traceId`. No field is declared as required, and names, tags and sizes have no
+limits. Every operation has a member `APIDOC`, which OpenAPI does not allow. The schemas forbid unknown members, but the
+live API accepts them: the whole body in a PUT on a subnet, security rule or volume, `properties.properties` in the
+create of a VPC, and `billingPlan` in that of a CloudServer.
 """
 
 from __future__ import annotations
@@ -53,7 +58,7 @@ DEPARTURES = (
         ".*/securityRules.*",
         200,
         r"(values/)?properties/target/kind: enum",
-        "`Ip` comes back as `IP` (api §12.1, api §3.2)",
+        "`Ip` comes back as `IP` (api §3.2)",
     ),
     Departure("POST .*/securityRules", 201, "properties/target/kind: enum", "likewise"),
     Departure("PUT .*/securityRules/.*", 200, "properties/port: type", "the PUT's port is an object (api §8.5)"),

@@ -1,4 +1,4 @@
-"""The local Metacontroller with the local Kubernetes API, as in local mode (protocol §15.3)."""
+"""The local Metacontroller with the local Kubernetes API, as in local mode."""
 
 from __future__ import annotations
 
