@@ -724,6 +724,13 @@ spec:
                 keyFingerprint:
                   description: Identifies the random key and UID used to generate passwords. Not secret; needed for a restore.
                   type: string
+                createdAt:
+                  description: 'After an undelete: when the first Component was created.'
+                  type: string
+                  format: date-time
+                beforeDeletion:
+                  description: The compressed inventory and operation, for an undelete.
+                  type: string
                 conditions:
                   description: The Ready condition.
                   type: array

@@ -7,8 +7,7 @@ from hooks.cli.shared.arguments import add_scope, add_timeout, run_with_objects
 from hooks.cli.shared.cluster import ApiClient, dig, meta
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
 from hooks.cli.shared.formatting import print_message, wrap_message
-from hooks.cli.shared.object_client import CommandError, ObjectClient
-from hooks.cli.shared.operator_requests import FIELD_MANAGER
+from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.shared.setup.remedies import READ_LOG
 from hooks.cli.shared.views import component_key, message_of
 from hooks.common.advice import Message, Subject

@@ -231,7 +231,7 @@ async def test_more_objects_need_no_more_requests() -> None:
         assert counts[0] == counts[1]
 
 
-async def test_a_deleting_component_shows_its_cause_and_gets_no_undelete() -> None:
+async def test_a_deleting_component_shows_its_cause_and_is_undeleted_as_a_whole() -> None:
     async with both() as (user, system):
         kubectl = Commands(user)
         await user.apply(blueprint("app", yaml.safe_dump(project()), yaml.safe_dump(vpc())), component("app"))
@@ -240,7 +240,8 @@ async def test_a_deleting_component_shows_its_cause_and_gets_no_undelete() -> No
         await user.delete("Component", "app")
         await asyncio.sleep(20)
         text = await kubectl("component why app")
-        assert ("undelete" in text, text.count("deletion-protection=false")) == (False, 1)
+        assert ("aruba undelete" in text, text.count("component undelete app")) == (False, 1)
+        assert text.count("deletion-protection=false") == 1
         assert text.endswith("deletion-protection=false\n")
         with pytest.raises(CommandError, match="Component default/app is being deleted, and would delete VPC"):
             await kubectl("aruba undelete vpc/net-a")

@@ -11,6 +11,7 @@ from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.marks import PASSWORD, SECRETS_ROLE
 from hooks.aruba.settings import Settings
 from hooks.cli.shared.cluster import dig
+from hooks.common.advice import Subject
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 
@@ -66,7 +67,9 @@ def _annotate_commands(grant: Grant, namespaces: Namespaces) -> Iterator[str]:
     if grant.namespace not in namespaces:
         yield f"# If the Namespace has this annotation already, add ,{grant.entry} to its value instead."
     value = shlex.quote(f"{grant.annotation}={','.join([*entries, grant.entry])}")
-    yield f"kubectl annotate namespace {grant.namespace} {value}{' --overwrite' if old_value else ''}"
+    applier = Subject.of("", "Namespace", dig(namespaces.get(grant.namespace), "metadata") or {}).applier
+    flags = (*["--overwrite"] * bool(old_value), *applier.kubectl_flags)
+    yield " ".join(("kubectl annotate namespace", grant.namespace, value, *flags))
 
 
 def secret_notes(result: ImportResult) -> Iterator[str]:

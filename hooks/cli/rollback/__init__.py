@@ -12,8 +12,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
 from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message
-from hooks.cli.shared.object_client import CommandError, ObjectClient
-from hooks.cli.shared.operator_requests import FIELD_MANAGER
+from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, read_revision, require_history
 from hooks.cli.shared.views import component_key, message_of, parse_component
 from hooks.common.kube_types.results import KubeFailure, Stale

@@ -21,7 +21,8 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason, State
 from hooks.kube.transport import path_of
 
-FIELD_MANAGER = "kubectl-aruba"
+FIELD_MANAGER = "aruba-hooks"
+"""It must not begin with `kubectl`: Flux and a Component remove what such a manager has written."""
 POLL_INTERVAL = 0.25
 MAX_ATTEMPTS = 10
 ACCESS_FAILURE_GRACE = 5.0

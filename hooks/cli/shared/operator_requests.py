@@ -11,14 +11,11 @@ from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.lookup import find_named_objects, list_installed
-from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.shared.object_tree import sort_owners_first
 from hooks.cli.shared.views import ObjectView, format_state
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.resources import COMPONENT
-
-FIELD_MANAGER = "aruba-hooks"
-"""Not `kubectl`: a Component removes that manager's changes from its objects, so a suspension would not last."""
 
 
 def add_arguments(parser: ArgumentParser) -> None:

@@ -1,38 +1,32 @@
-"""`undelete`: takes back a deletion whose DELETE has not been sent to the cloud.
+"""`undelete`: takes back the deletion of a Component (`component`) or of a cloud object (`cloud`).
 
-It first pauses the deletion (`pause_deletion`), saves the objects (`journal`), and recreates them (`recreate`).
+Kubernetes cannot remove a deletionTimestamp, so both replace the object, and keep a copy in the `journal` meanwhile.
 """
-
-from __future__ import annotations
 
 import os
 from argparse import ArgumentParser, Namespace
-from pathlib import Path
 
-from hooks.aruba.model.annotations import MODE, SUSPEND
-from hooks.aruba.model.phases import Phase
-from hooks.aruba.model.remedies import KEEP_RESOURCE
-from hooks.cli.shared.arguments import NAME_FORMS, add_scope, add_timeout, run_with_objects, select_cloud_objects
-from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.deleters import is_namespace_deleting
-from hooks.cli.shared.formatting import print_message, wrap_message
-from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
-from hooks.cli.shared.views import ObjectKey, ObjectView, format_state
-from hooks.cli.undelete.journal import UndeleteJournal
-from hooks.cli.undelete.pause_deletion import (
-    annotations_before_hold,
-    check_can_undelete,
-    hold_deletions,
-    list_visible_objects,
-    too_late_message,
-    try_hold,
+from hooks.cli.shared.arguments import (
+    NAME_FORMS,
+    add_scope,
+    add_timeout,
+    is_component_plugin,
+    parse_object_names,
+    run_with_objects,
+    select_cloud_objects,
 )
-from hooks.cli.undelete.recreate import check_replaceable, recreate_object, relabel_user
-from hooks.common.text import capitalize
+from hooks.cli.shared.components import find_component
+from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.shared.views import ObjectKey, parse_component
+from hooks.cli.undelete.cloud import undelete_cloud_object
+from hooks.cli.undelete.component import undelete_component
+from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.component.model.resources import COMPONENT
 
 EXAMPLES = """
+%(prog)s component/shop
 %(prog)s blockstorage/web1-data
-%(prog)s project shop -n shop
+%(prog)s project/shop -n shop
 """
 
 
@@ -43,105 +37,32 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(args: Namespace) -> int:
-    """Returns 0 if every object has its resource back, else 1."""
+    """Returns 0 if every object is back with its resource or its dependents, else 1."""
     return run_with_objects("undelete", args, undelete_objects)
 
 
 async def undelete_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     journal = UndeleteJournal(objects.cluster.server, os.environ)
-    saved = {obj.key: obj for on_hold in journal.load_unfinished(objects.catalog).values() for obj in on_hold}
-    candidates = saved | (await objects.list_cloud_objects(namespace)).by_key
-    selected = select_cloud_objects(objects.catalog, candidates.values(), args.names, namespace, unique=True)
-    results = [await _undelete(objects, journal, obj.key) for obj in selected]
+    results = []
+    for key in await _select(objects, journal, namespace, args):
+        undelete = undelete_component if key.is_component else undelete_cloud_object
+        results.append(await undelete(objects, journal, key))
     return 0 if all(results) else 1
 
 
-async def _undelete(objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey) -> bool:
-    """Finishes an interrupted run, and takes back a deletion that is left."""
-    unfinished = journal.load_unfinished(objects.catalog).items()
-    interrupted = [(file, on_hold) for file, on_hold in unfinished if key in (obj.key for obj in on_hold)]
-    results = [await _resume_interrupted(objects, journal, file, on_hold) for file, on_hold in interrupted]
-    target = await objects.get(key)
-    if target is None:
-        raise CommandError(too_late_message(key))
-    if not target.deleting:
-        if not results:
-            print(f"{key} is not being deleted.")
-        return all(results)
-    await check_can_undelete(objects, target)
-    try:
-        on_hold, too_late = await hold_deletions(objects, target)
-        for obj in on_hold:
-            await check_replaceable(objects, obj)
-        file = journal.save(on_hold)
-    except CommandError as error:
-        advice = "Run the command again, or remove that annotation to delete them"
-        raise error.followed_by(f"Objects with {MODE}: observe remain on hold. {advice}") from None
-    for late_key in too_late:
-        print(*wrap_message(capitalize(too_late_message(late_key)), ""), sep="\n")
-    if target.reason == "ChildrenExist":
-        print_message("The deletion of its dependents had already begun. Apply your manifests again to recreate them.")
-    return await _replace_held(objects, file, on_hold) and not too_late
-
-
-async def _resume_interrupted(
-    objects: ObjectClient, journal: UndeleteJournal, file: Path, on_hold: list[ObjectView]
-) -> bool:
-    """Confirms the holds again, because anything may have happened since the interruption."""
-    remaining: list[ObjectView] = []
-    for old in on_hold:
-        live = await objects.get(old.key)
-        if live is None or live.uid != old.uid:
-            remaining.append(old)
-        elif await try_hold(objects, [live]):
-            remaining.append(live)  # with the edits since then
-        else:
-            print(*wrap_message(capitalize(too_late_message(old.key)), ""), sep="\n")
-    return await _replace_held(objects, journal.save(remaining, file), remaining) and len(remaining) == len(on_hold)
-
-
-async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectView]) -> bool:
-    try:
-        for old in on_hold:
-            await recreate_object(objects, old)
-        for old in on_hold:
-            await _relabel_users(objects, old)
-    except CommandError as error:
-        if on_hold and await is_namespace_deleting(CachedReader(objects), on_hold[0]):
-            cause = f"the deletion of {on_hold[0].key} is paused, but its Namespace is being deleted"
-            keep = KEEP_RESOURCE.advise(on_hold[0].subject)
-            raise CommandError(
-                f"{cause}, so the object cannot be created again. Import its resource elsewhere", keep
-            ) from None
-        raise error.followed_by(f"Run the command again to finish; the objects are saved in {file}") from None
-    UndeleteJournal.remove(file)
-    results = [await _wait_and_report(objects, old) for old in on_hold]
-    return all(results)
-
-
-async def _relabel_users(objects: ObjectClient, old: ObjectView) -> None:
-    """Relabels the users that are suspended or being deleted. The operator relabels all others."""
-    index = await list_visible_objects(objects, old.key.namespace)
-    for user in index.users(old.key):
-        if (user.suspended or user.deleting) and old.key in index.by_key:
-            await relabel_user(objects, user, old, index.by_key[old.key])
-
-
-async def _wait_and_report(objects: ObjectClient, old: ObjectView) -> bool:
-    """Waits until the new object shows the resource or a failure, and prints that."""
-    suspended = annotations_before_hold(old).get(SUSPEND) not in (None, "false")
-
-    def is_settled(new: ObjectView) -> bool:
-        has_result = bool(new.resource_id) or not old.resource_id or new.phase == Phase.FAILED
-        return new.suspended if suspended else is_reconciled(new) and has_result
-
-    if not suspended and (live := await objects.get(old.key)):
-        await objects.annotate(live, objects.reconcile_annotation(live.key))
-    new = await objects.wait_until(old.key, is_settled)
-    if new is None:
-        print_message(f"{old.key} was deleted again: stop the program that deletes it.")
-        return False
-    is_back = not new.deleting and new.phase != Phase.FAILED and (suspended or old.resource_id in ("", new.resource_id))
-    headline = f"{'Undeleted' if is_back else 'Needs attention'}: {format_state(new)}"
-    print(headline, *wrap_message(new.message), sep="\n", flush=True)
-    return is_back
+async def _select(objects: ObjectClient, journal: UndeleteJournal, namespace: str, args: Namespace) -> list[ObjectKey]:
+    """Returns the named objects, Components first. After an interruption, only the journal may have an object."""
+    saved = {obj.key: obj for on_hold in journal.load_unfinished(objects.catalog).values() for obj in on_hold}
+    names = list(parse_object_names(objects.catalog, args.names, COMPONENT.kind if is_component_plugin(args) else ""))
+    keys = []
+    for name in (name for kind, name in names if kind == COMPONENT.kind):
+        unfinished = [
+            key for key in saved if key.is_component and key.name == name and namespace in ("", key.namespace)
+        ]
+        keys += unfinished or [parse_component(await find_component(objects.cluster, [name], namespace)).key]
+    if others := [f"{kind}/{name}".lstrip("/") for kind, name in names if kind != COMPONENT.kind]:
+        candidates = {key: obj for key, obj in saved.items() if not key.is_component}
+        candidates |= (await objects.list_cloud_objects(namespace)).by_key
+        selected = select_cloud_objects(objects.catalog, candidates.values(), others, namespace, unique=True)
+        keys += (obj.key for obj in selected)
+    return keys

@@ -10,9 +10,8 @@ from collections.abc import Iterator
 from types import MappingProxyType
 
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, SUSPEND, UNDELETE
-from hooks.aruba.model.remedies import KEEP_RESOURCE, advise_undelete
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.deleters import find_deleter
+from hooks.cli.shared.deleters import advise_cancellation, find_deleter, find_pruner
 from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex
 from hooks.cli.undelete import remedies
@@ -20,6 +19,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 
 HOLD_ANNOTATIONS = MappingProxyType({MODE: "observe", SUSPEND: "false"})
+SOURCE_GRACE = 10.0
+"""Seconds that a Component gets to notice a manifest that is back in its source."""
 
 
 async def list_visible_objects(objects: ObjectClient, namespace: str) -> OwnerIndex:
@@ -39,10 +40,24 @@ async def check_can_undelete(objects: ObjectClient, target: ObjectView) -> None:
             f"{target.key} has {DELETE_POLICY}: orphan, so its resource is kept and the deletion cannot be paused",
             *([remedies.ADOPT_AGAIN.advise(target.subject, id=target.resource_id)] if target.resource_id else ()),
         )
+    await check_not_deleted_again(objects, target)
+
+
+async def check_not_deleted_again(objects: ObjectClient, target: ObjectView) -> None:
+    """Refuses a cloud object or Component that its owner or its own Component would delete again."""
     deleter = await find_deleter(CachedReader(objects), target)
     if deleter is not target:
-        advice = KEEP_RESOURCE.advise(target.subject) if deleter.key.is_component else advise_undelete(deleter.subject)
-        raise CommandError(f"{deleter.key} is being deleted, and would delete {target.key} again", advice)
+        cause = f"{deleter.key} is being deleted, and would delete {target.key} again"
+        raise CommandError(cause, advise_cancellation(deleter))
+    clock = objects.cluster.clock
+    give_up_at = clock.monotonic() + min(SOURCE_GRACE, objects.timeout)
+    while pruner := await find_pruner(CachedReader(objects), target):
+        if clock.monotonic() >= give_up_at:
+            cause = f"{pruner.key} would delete {target.key} again, because the source that it has applied lacks it"
+            if target.key.is_component:
+                raise CommandError(f"{cause}. Put it back there first", advise_cancellation(target))
+            raise CommandError(cause, advise_cancellation(target))
+        await clock.sleep(1)
 
 
 def too_late_message(key: ObjectKey) -> str:

@@ -1,9 +1,12 @@
 """Finds the failures below an object that does not report a problem itself."""
 
+from typing import NamedTuple
+
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.inventory import inventory_of
-from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.cli.shared.views import ObjectKey, ObjectView, parse_object
+from hooks.common.kube_types.results import KubeFailure
 
 
 def last_copy_of(schedule: ObjectView) -> list[ObjectKey]:
@@ -12,37 +15,55 @@ def last_copy_of(schedule: ObjectView) -> list[ObjectKey]:
     return [schedule.key._replace(kind=kind, name=name)] if kind and name else []
 
 
+class Findings(NamedTuple):
+    failing: list[ObjectView]
+    """The highest failing objects."""
+    unread: list[str]
+    """What could not be read, and so may be failing too."""
+
+
 class FailureFinder:
-    """Follows inventories, the newest copy of a schedule, the children in the same Namespace, and what is awaited."""
+    """Follows inventories, the newest copy of a schedule, the children in any Namespace, and what is awaited."""
 
     def __init__(self, reader: CachedReader) -> None:
         self._reader = reader
-        self._children: dict[str, dict[ObjectKey | None, list[ObjectKey]]] = {}
+        self._by_owner: dict[ObjectKey, dict[ObjectKey | None, list[ObjectKey]] | None] = {}
 
-    async def find(self, top: ObjectView) -> list[ObjectView]:
-        """Returns the highest failing objects."""
+    async def find(self, top: ObjectView) -> Findings:
         failing: list[ObjectView] = []
+        unread: list[str] = []
         visited, todo = {top.key}, [top]
         while todo:
-            for key in await self._keys_below(todo.pop()):
+            for key in await self._keys_below(todo.pop(), unread):
                 if key not in visited and self._reader.objects.supports(key):
                     visited.add(key)
                     if isinstance(found := await self._reader.get_view(key), ObjectView):
                         (failing if found.failing else todo).append(found)
-        return sorted(failing, key=lambda obj: obj.key)
+                    elif found is not None:
+                        unread.append(str(key))
+        return Findings(sorted(failing, key=lambda obj: obj.key), list(dict.fromkeys(unread)))
 
-    async def _keys_below(self, obj: ObjectView) -> list[ObjectKey]:
-        awaited = [] if obj.ready else [ObjectKey(*name) for name in obj.message.objects]
+    async def _keys_below(self, obj: ObjectView, unread: list[str]) -> list[ObjectKey]:
+        keys = [] if obj.ready else [ObjectKey(*name) for name in obj.message.objects]
         if obj.key.is_component:
-            return [*awaited, *(entry.key for entry in inventory_of(obj))]
+            return [*keys, *(entry.key for entry in inventory_of(obj))]
         if obj.key.is_schedule:
-            return [*awaited, *last_copy_of(obj)]
+            return [*keys, *last_copy_of(obj)]
         catalog = self._reader.objects.catalog
-        return [*awaited, *(await self._children_of(obj.key) if catalog.children(catalog[obj.key.kind]) else ())]
+        for kind in catalog.children(catalog[obj.key.kind]):
+            by_owner = await self._list_by_owner(ObjectKey(str(kind), "", ""))
+            if by_owner is None:
+                by_owner = await self._list_by_owner(ObjectKey(str(kind), obj.key.namespace, ""))
+                unread.append(f"the kind {kind}" if by_owner is None else "other Namespaces")
+            keys += (by_owner or {}).get(obj.key, ())
+        return keys
 
-    async def _children_of(self, key: ObjectKey) -> list[ObjectKey]:
-        if key.namespace not in self._children:
-            by_owner = self._children[key.namespace] = {}
-            for obj in (await self._reader.list_all(key.namespace)).by_key.values():
-                by_owner.setdefault(obj.owner, []).append(obj.key)
-        return self._children[key.namespace].get(key, [])
+    async def _list_by_owner(self, collection: ObjectKey) -> dict[ObjectKey | None, list[ObjectKey]] | None:
+        """Returns None if the collection cannot be listed."""
+        if collection not in self._by_owner:
+            listed = await self._reader.list_collection(collection)
+            by_owner: dict[ObjectKey | None, list[ObjectKey]] = {}
+            for key, raw in listed.items() if isinstance(listed, dict) else ():
+                by_owner.setdefault(parse_object(self._reader.objects.catalog, key, raw).owner, []).append(key)
+            self._by_owner[collection] = None if isinstance(listed, KubeFailure) else by_owner
+        return self._by_owner[collection]

@@ -5,12 +5,12 @@ from hooks.aruba.engine.read.remembered import objects_in_old_message
 from hooks.aruba.model.annotations import DELETE_POLICY, UNDELETE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
-from hooks.aruba.model.remedies import KEEP_RESOURCE, UNDELETE_APPLIED, advise_undelete
+from hooks.aruba.model.remedies import KEEP_RESOURCE, UNDELETE_APPLIED
 from hooks.aruba.model.remedies import UNDELETE as UNDELETE_OBJECT
 from hooks.aruba.schedules.report import LAST_RUN_FAILED, OVERDUE
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import dig
-from hooks.cli.shared.deleters import find_deleter, is_namespace_deleting
+from hooks.cli.shared.deleters import advise_cancellation, find_deleter, is_namespace_deleting
 from hooks.cli.shared.views import IN_PROGRESS_REASONS, ObjectKey, ObjectView
 from hooks.cli.why.below import last_copy_of
 from hooks.cli.why.diagnosis import (
@@ -58,8 +58,7 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     if deleter.key.is_component:
         obj = obj._replace(message=without_advice(obj.message, UNDELETE_OBJECT, UNDELETE_APPLIED))
     steps = Message() if causes else _next_steps(obj, deleter)
-    is_undelete = any(advice.name in (UNDELETE_OBJECT.name, UNDELETE_APPLIED.name) for advice in steps.advice)
-    if is_undelete and await is_namespace_deleting(context.reader, obj):
+    if advise_cancellation(deleter) in steps.advice and await is_namespace_deleting(context.reader, obj):
         remark = "Its Namespace is being deleted, so the object cannot be kept. Its resource can be imported elsewhere."
         steps = Message(remark, (KEEP_RESOURCE.advise(obj.subject),))
     diagnosis = diagnosis_of(obj, steps, list(causes.values()))
@@ -110,8 +109,10 @@ def _next_steps(obj: ObjectView, deleter: ObjectView) -> Message:
 
 def _cancel_deletion(obj: ObjectView, deleter: ObjectView) -> Message:
     """Advises `undelete` only where that command would succeed."""
-    if deleter.key.is_component or deleter.annotations.get(DELETE_POLICY, "delete") != "delete":
+    if deleter.key.is_component:
+        return Message("", (advise_cancellation(deleter),))
+    if deleter.annotations.get(DELETE_POLICY, "delete") != "delete":
         return Message()
     if deleter.deletion_sent and UNDELETE not in obj.annotations:
         return Message()
-    return Message("", (advise_undelete(deleter.subject),))
+    return Message("", (advise_cancellation(deleter),))

@@ -13,6 +13,7 @@ from hooks.cli.why.below import FailureFinder
 from hooks.common.advice import Advice, Message, Subject, Tool
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
 
 NOT_FOUND, NOT_READY, UNREADABLE = "NotFound", "NotReady", "Unreadable"
 OUTDATED = "Outdated"
@@ -88,8 +89,12 @@ class SearchContext:
 
     async def with_failures_below(self, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
         """Continues the search below an object that is ready or in progress."""
-        below = [Candidate(other.key, other.raw) for other in await self._failures.find(obj)]
-        causes = (*diagnosis.causes, *below)
+        failing, unread = await self._failures.find(obj)
+        causes = (*diagnosis.causes, *(Candidate(other.key, other.raw) for other in failing))
+        if unread and not causes:
+            remark = f"Problems below it are unknown, because you cannot read {list_first(unread)}."
+            steps = diagnosis.steps.with_cause(f"{diagnosis.steps.cause} {remark}".lstrip())
+            return diagnosis._replace(steps=steps, is_fine=False)
         if not causes:
             return diagnosis
         summary = diagnosis.summary or obj.message.cause

@@ -60,11 +60,12 @@ from hooks.component.engine.report.outcome import (
     check_cluster_change,
     failed,
     fault_result,
+    undeleting,
     with_stale_source,
 )
 from hooks.component.engine.report.status import build_reply
 from hooks.component.model.faults import Fault
-from hooks.component.model.names import ROLLBACK
+from hooks.component.model.names import ROLLBACK, UNDELETE
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import SourceStatus
@@ -146,6 +147,8 @@ async def _apply_or_delete(
     call: SyncCall, component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None
 ) -> Result:
     """Applies or deletes the Component, and redacts secrets in the result and in any exception."""
+    if UNDELETE in component.annotations:
+        return undeleting(component)
     action = delete_component if call.finalizing else partial(apply_component, subscribe=subscribe)
     async with ports.recorder.redactor.redact_exceptions(component):
         # An API error can quote a live object or a Helm hook.

@@ -99,6 +99,12 @@ UNDO_ROLLBACK = Remedy(
     "To apply the unchanged source again",
     "kubectl component rollback {name} -n {namespace} --undo",
 )
+UNDELETE = Remedy(
+    "undelete-component",
+    "A deletion is blocked",
+    "To cancel the deletion of {target}",
+    "kubectl component undelete {name} -n {namespace}",
+)
 CANCEL_ROLLBACK = Remedy(
     "cancel-rollback", "A revision is not stored", "To cancel the rollback", annotations={ROLLBACK: None}, once=True
 )

@@ -44,6 +44,7 @@ class Reason(StrEnum):
     DELETION_RETRYING = "DeletionRetrying"
     DELETION_BLOCKED = "DeletionBlocked"
     DELETION_PROCESSING = "DeletionProcessing"
+    UNDELETING = "Undeleting"
 
 
 class Phase(StrEnum):
@@ -476,6 +477,10 @@ class ComponentStatus(ApiModel):
     """What charts see as .Release.Service; Helm by default. A Component taken over from SAP's operator keeps that operator's name."""  # noqa: E501 - one text, shown whole by kubectl explain
     keyFingerprint: str | None = None
     """Identifies the random key and UID used to generate passwords. Not secret; needed for a restore."""
+    createdAt: datetime | None = None
+    """After an undelete: when the first Component was created."""
+    beforeDeletion: str | None = None
+    """The compressed inventory and operation, for an undelete."""
     conditions: tuple[ComponentCondition, ...] = ()
     """The Ready condition."""
     details: Details | None = None

@@ -39,6 +39,11 @@ HISTORY = {"rollback": {"history": 3}}
 OLD, NEW = config_map("a", text="old"), config_map("a", text="new")
 
 
+@pytest.fixture(autouse=True)
+def _journal_of_undelete(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+
+
 def provides(*manifests: str):
     return lambda problem: problem.provide(*manifests)
 
@@ -615,6 +620,9 @@ CASES = as_cases(
         Row(remedies.ORPHAN, dropped_volume, solved=has_no_advice),
         Row(remedies.ORPHAN, dropped_crd_in_another_cluster),
         Row(remedies.ORPHAN, foreign_widget, solved=GONE),
+        Row(remedies.UNDELETE, widget_of_a_managed_type),
+        Row(remedies.UNDELETE, lost_lease),
+        Row(remedies.UNDELETE, failed_delete_hook),
         Row(remedies.IGNORE_TYPES, widget_of_a_managed_type, solved=GONE),
         Row(remedies.KEEP_OBJECTS, lost_lease, solved=GONE),
         Row(remedies.REMOVE_FINALIZER, lost_kubeconfig, solved=GONE),

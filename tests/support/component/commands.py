@@ -14,7 +14,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.common.http import Response
 from tests.support.component.user import User
-from tests.support.daily import entry_point
+from tests.support.daily import Before, entry_point
 
 
 class Commands:
@@ -25,6 +25,8 @@ class Commands:
         self.forbidden: tuple[str, ...] = ()
         self.requests: list[str] = []
         """The paths that the last command has asked for."""
+        self.before_write: Before | None = None
+        """Sees the method and the arguments of each write."""
 
     async def __call__(self, line: str, code: int = 0) -> str:
         """Runs a line such as `component why app`, and returns all that it prints."""
@@ -35,6 +37,8 @@ class Commands:
                 outer.requests.append(path)
                 if any(text in path for text in outer.forbidden):
                     return Response(403, json={"message": "not you"})
+                if outer.before_write and method != "GET":
+                    await outer.before_write(method, options)
                 return await super().request(method, path, **options)
 
         plugin, name, *words = line.split()

@@ -74,12 +74,12 @@ def test_examples_use_only_options_that_exist(name, capsys):
 
 def test_the_plugin_for_components_has_their_commands_and_their_operator(capsys, monkeypatch):
     monkeypatch.setattr("sys.argv", ["/bin/kubectl-component"])
-    for words in (["--help"], ["undelete", "--help"]):
+    for words in (["--help"], ["probe", "--help"]):
         with pytest.raises(SystemExit):
             main(words)
     said = capsys.readouterr()
-    assert [f"    {name} " in said.out for name in ("why", "render", "undelete", "probe")] == [True, True, False, False]
-    assert "invalid choice: 'undelete'" in said.err
+    assert [f"    {name} " in said.out for name in ("why", "render", "undelete", "probe")] == [True, True, True, False]
+    assert "invalid choice: 'probe'" in said.err
     monkeypatch.setattr("hooks.cli.controllers.run", lambda args: args.operator == "component")
     assert main(["controllers", "--base-url", "https://hooks.example"]) == 1
 

@@ -60,7 +60,7 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
             )
     result = await _delete_inventory(component, propagation, ports, deadline)
     if result is not DELETED:
-        return result
+        return await _with_undelete_advice(result, component, ports, deadline)
     failure = await ports.hook_store.clear(component, deadline) if operation and operation.storedHooks else None
     if failure is None or failure.permanent:
         failure = await ports.history.clear(component, deadline)
@@ -71,6 +71,18 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
         await ports.cascade.delete_lease(component, deadline)
     return DELETED
+
+
+async def _with_undelete_advice(result: Result, component: Component, ports: Ports, deadline: Deadline) -> Result:
+    """Offers to cancel a deletion that is blocked before it has deleted an object."""
+    if isinstance(result, KubeFailure) or not (result.reason is Reason.DELETION_BLOCKED or result.blockers):
+        return result
+    operation = _delete_operation(result.operation or component.status.operation)
+    inventory = component.status.inventory if result.inventory is None else result.inventory
+    is_intact = operation.stage is OperationStage.PRE_HOOKS or any(item.is_needed for item in inventory)
+    if not is_intact or await namespace_is_terminating(component, ports, deadline):
+        return result
+    return result._replace(message=Message.join((component.advisor.for_component(remedies.UNDELETE), result.message)))
 
 
 def _with_orphan_policy(records: Iterable[Item]) -> tuple[Item, ...]:

@@ -10,7 +10,6 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
-from hooks.common.times import parse_time
 from hooks.component.controllers.desired.random_seed import NEW_KEY
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
@@ -61,7 +60,7 @@ def find_unknown_seed_objects(component: Component, desired: Mapping[Key, Depend
     The fingerprint is missing after a restore, and if the key was lost before the status had this field.
     """
     status, meta = component.status, component.raw["metadata"]
-    created = parse_time(meta.get("creationTimestamp"))
+    created = component.created
     records = {item.key: item for item in status.inventory}
     applied = status.appliedGeneration, status.lastAppliedDigest
     edited = applied != (meta.get("generation"), status.lastAttemptedDigest)

@@ -12,7 +12,6 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.text import normalize_text
-from hooks.common.times import parse_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.created_once import find_created_once, with_created_once
 from hooks.component.controllers.desired.inputs import Inputs
@@ -20,7 +19,7 @@ from hooks.component.controllers.desired.lookups import QueryResolver, ReadSeed
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.operation import current_operation, expected_inputs, last_operation, next_operation
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
-from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.component import Component, creation_time
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import (
     DELETE_EVENTS,
@@ -244,7 +243,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
     """Returns the job for a Component with a valid spec. Raises BadInput if a path in it is wrong."""
     meta, status, spec = component["metadata"], component["status"], ComponentSpec.model_validate(component["spec"])
     folder, post_build = entry_folder(files, spec.path or ""), spec.postBuild or PostBuild()
-    created = parse_time(meta.get("creationTimestamp")) or now
+    created = creation_time(component) or now
     changes = post_build.model_dump(mode="json", include={"patches", "images"}, exclude_none=True)
     parsed = _status_without_inventory(status)
     last, upcoming = last_operation(parsed), next_operation(parsed)

@@ -76,7 +76,7 @@ def delete_policies(component: Component) -> DeletePolicies:
     finished = bool(operation and operation.stage is OperationStage.DONE)
     return DeletePolicies(
         orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
-        created=parse_time(component.raw["metadata"].get("creationTimestamp")),
+        created=component.created,
         confirms_pruning=to_kebab(annotations.get(PRUNE, "").strip())
         not in ("", "default", to_kebab(PrunePolicy.AUTOMATIC)),
         tokens=frozenset(confirmed_tokens(component)),

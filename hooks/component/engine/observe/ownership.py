@@ -6,14 +6,19 @@ from hashlib import sha256
 from typing import Any, NamedTuple
 
 from hooks.common.advice import Message
+from hooks.common.advice.details import read_message
+from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.kinds import is_custom
 from hooks.component.model.messages import ObjectWait, explain, object_wait
 from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
+
+_MAX_CAUSE_LENGTH = 300
 
 
 class OwnerId(NamedTuple):
@@ -118,9 +123,24 @@ def has_own_finalizer(live: Raw) -> bool:
 
 def describe_deletion(live: Raw, afterwards: str = "") -> ObjectWait:
     key, names = Key.of(live), live["metadata"].get("finalizers") or ()
-    state = "is being deleted" + (f" and waits for its finalizers {', '.join(names)}" if names else "")
+    finalizers = f" and waits for its finalizers {', '.join(names)}" if names else ""
+    state = "is being deleted" + (f" ({cause})" if (cause := _reported_cause(live)) else finalizers)
     state += f"; then {afterwards}" if afterwards else ""
     return object_wait(key, f"{key} {state}", f"it {state}")
+
+
+def _reported_cause(live: Raw) -> str:
+    """Returns what the Ready condition of a custom object says, if it was written after the deletion began.
+
+    A deletion increments the generation. The object's own advice is left to `why`, which knows who deletes the object.
+    """
+    status, generation = live.get("status"), live["metadata"].get("generation")
+    if not (is_custom(Key.of(live)) and isinstance(status, dict) and generation):
+        return ""
+    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    if ready.get("status") == "True" or ready.get("observedGeneration", status.get("observedGeneration")) != generation:
+        return ""
+    return one_line(read_message(status, str(ready.get("message") or "")).cause, _MAX_CAUSE_LENGTH).removesuffix(".")
 
 
 def _owner_value(live: Raw, part: str) -> Any:

@@ -9,7 +9,7 @@ from pydantic import ValidationError
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.common.times import parse_duration
+from hooks.common.times import parse_duration, parse_time
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.engine.read.legacy_status import infer_operation
 from hooks.component.engine.read.limits import check_spec_limits
@@ -59,6 +59,10 @@ class Component(NamedTuple):
     @property
     def owner_reference(self) -> Raw:
         return {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "name": self.name, "uid": self.uid}
+
+    @property
+    def created(self) -> datetime | None:
+        return creation_time(self.raw)
 
     @property
     def annotations(self) -> dict[str, str]:
@@ -129,6 +133,11 @@ class UnreadableComponent(NamedTuple):
 
     raw: Raw
     text: str
+
+
+def creation_time(raw: Raw) -> datetime | None:
+    """Returns when the Component was first created. `undelete` replaces the object, but keeps this time."""
+    return parse_time((raw.get("status") or {}).get("createdAt") or raw["metadata"].get("creationTimestamp"))
 
 
 def read_component(raw: Raw) -> Component | UnreadableComponent:

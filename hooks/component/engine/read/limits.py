@@ -76,6 +76,12 @@ def check_status_size(component: Raw, inventory: Sequence[Item], dependents: Seq
     )
 
 
+def has_room_for(component: Raw, size: int) -> bool:
+    """Says whether etcd would store the Component with this many more bytes."""
+    stored = {**component, "metadata": {**component["metadata"], "managedFields": None}}
+    return _json_size(stored) + size + RESERVED_BYTES <= ETCD_MAX_BYTES
+
+
 def _estimate_record(obj: Dependent) -> Raw:
     policies = {"adoption": obj.adoption, "reconcile": obj.reconcile, "update": obj.update, "delete": obj.delete}
     record = obj.key._asdict() | {f"{name}Policy": policy for name, policy in policies.items()} | _IN_PROGRESS_FIELDS

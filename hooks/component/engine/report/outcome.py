@@ -13,6 +13,7 @@ from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import ClusterLocation, check_move, has_moved
+from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.messages import ObjectWait, first_listed, join_messages, sentences, without_advice
 from hooks.component.model.status import (
@@ -164,6 +165,12 @@ def check_cluster_change(component: Component, location: ClusterLocation) -> Out
 def deletion_pending(message: Message | str, after: float) -> Outcome:
     """Returns the outcome of a deletion that waits for something outside of its own objects."""
     return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, sentences(message), after)
+
+
+def undeleting(component: Component) -> Outcome:
+    """Returns the outcome of a pass that does nothing, because the command `undelete` is replacing the Component."""
+    message = sentences("Paused until an undelete has finished", component.advisor.for_component(remedies.UNDELETE))
+    return Outcome(State.DELETION_PENDING if component.deleting else State.PENDING, Reason.UNDELETING, message)
 
 
 def rollout_outcome(plan: Plan) -> Outcome:

@@ -15,6 +15,7 @@ from hooks.common.reconcile.requeue import jitter
 from hooks.common.text import one_line
 from hooks.common.times import format_duration, format_precise, format_time, parse_time
 from hooks.common.webhook_api.replies import SyncReply
+from hooks.component.engine.read.before_deletion import pack_records
 from hooks.component.engine.read.component import MAX_REQUEST_LENGTH, Component, UnreadableComponent
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome
 from hooks.component.model.names import RECONCILE_AT
@@ -41,6 +42,7 @@ def build_reply(
     changes["processingSince"] = since = None if deleting else _processing_since({**stored, **changes}, outcome, now)
     if isinstance(component, Component):
         outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
+        changes["beforeDeletion"] = (component.status.beforeDeletion or pack_records(component)) if deleting else None
     changes["observedGeneration"] = component.raw["metadata"].get("generation", 0)
     changes |= {"state": str(outcome.state)} | _report_fields(stored, outcome, now)
     if outcome.fingerprint is not None:

@@ -1,0 +1,84 @@
+"""Says what the deletion of a Component has done already, and what could delete the Component again."""
+
+from collections import defaultdict
+
+from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.formatting import print_message
+from hooks.cli.shared.inventory import source_of
+from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.shared.views import ObjectKey, ObjectView, parse_component
+from hooks.cli.undelete.component_secrets import find_lost_revisions
+from hooks.cli.undelete.component_status import read_saved, status_before_deletion
+from hooks.cli.undelete.delete_hooks import started_delete_hooks
+from hooks.cli.undelete.replace_component import KUBERNETES_FINALIZERS
+from hooks.common.advice import Tool
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.kinds import RUN_KINDS, may_hold_data
+from hooks.component.model.status import Item, Phase
+
+_GONE = "Deleted already, and created again"
+_LOST = "Deleted already, and created again WITHOUT THEIR DATA, unless you restore it or a policy has kept it"
+_LEAVING = "Still being deleted, and created again afterwards"
+_LOSING = (
+    "Still being deleted, which cannot be cancelled. COPY THEIR DATA NOW, and do not stop the Pods that use them. "
+    "Afterwards they are created again without it"
+)
+_UNDELETED = "Being deleted, and undeleted too if that is still possible"
+_UNKNOWN = "Possibly deleted, and then created again without any data; they cannot be read from here"
+
+
+def can_undelete(objects: ObjectClient, key: ObjectKey) -> bool:
+    return objects.supports(key) and not key.is_schedule
+
+
+async def report_deletion(objects: ObjectClient, old: ObjectView) -> bool:
+    """Prints the consequences of the deletion so far. Returns False if data is lost, or is about to be."""
+    component, reader = read_saved(old), CachedReader(objects)
+    before = read_saved(parse_component(old.raw | {"status": status_before_deletion(component)}))
+    untouched = {item.key for item in component.status.inventory if item.is_needed}
+    groups: dict[str, list[str]] = defaultdict(list)
+    for item in before.status.inventory:
+        if item.is_needed and item.key not in untouched and item.phase is not Phase.COMPLETED:
+            groups[await _fate_of(reader, component, item)].append(str(item.key))
+    groups["These delete hooks have started. They are stopped, but what they have done remains"] += (
+        str(item.key) for item in started_delete_hooks(component)
+    )
+    groups["These revisions are no longer stored"] += map(str, await find_lost_revisions(objects.cluster, component))
+    groups["The new Component gets these finalizers of other controllers"] += (
+        name for name in component.foreign_finalizers if name not in KUBERNETES_FINALIZERS
+    )
+    for title, names in groups.items():
+        if title and names:
+            print_message(f"{title}:")
+            for name in names:
+                print_message(f"  {name}")
+    await _note_sources(reader, old)
+    return not (groups[_LOST] or groups[_LOSING])
+
+
+async def _fate_of(reader: CachedReader, component: Component, item: Item) -> str:
+    """Returns the title under which the dependent is listed, or an empty text if the deletion has not reached it."""
+    key, has_data = ObjectKey(item.kind, item.namespace, item.name, item.group), may_hold_data(item.key)
+    live = await reader.get(key) if component.status.cluster in (None, LOCAL) else KubeFailure("another cluster")
+    if isinstance(live, KubeFailure):
+        waiting = (other for other in component.status.inventory if other.phase is Phase.SCHEDULED_FOR_DELETION)
+        return "" if any(other.key == item.key for other in waiting) else _UNKNOWN
+    if live is None:
+        never_written = item.phase is Phase.SCHEDULED_FOR_APPLICATION and item.lastAppliedAt is None
+        return "" if never_written or item.key[:2] in RUN_KINDS else _LOST if has_data else _GONE
+    if not dig(live, "metadata", "deletionTimestamp"):
+        return ""
+    return _UNDELETED if can_undelete(reader.objects, key) else _LOSING if has_data else _LEAVING
+
+
+async def _note_sources(reader: CachedReader, old: ObjectView) -> None:
+    source = source_of(old)
+    found = await reader.get(source) if source else {}
+    if found is None or dig(found, "metadata", "deletionTimestamp"):
+        print_message(f"The source {source} was deleted too. Nothing is applied until you apply or deploy it again.")
+    applier = old.subject.applier
+    if applier.tool not in (Tool.HAND, Tool.COMPONENT):
+        print_message(f"If {old.key} is missing from {applier.manifests}, put it back, or it can be deleted again.")

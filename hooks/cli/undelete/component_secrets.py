@@ -1,0 +1,64 @@
+"""Hands the Secrets with the history and the Helm hooks of a Component to its replacement.
+
+Kubernetes would delete them with the old Component, so they have no owner in between. They never leave the cluster.
+"""
+
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.undelete.requests import write
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.controllers.stores.helm_hooks import hooks_secret_name
+from hooks.component.engine.read.component import Component
+from hooks.kube.transport import path_of
+
+
+async def release_secrets(cluster: ApiClient, old: Component, *, dry_run: bool = False) -> None:
+    for name in (*_history_names(old), *_hooks_names(old)):
+        await _set_owners(cluster, old, name, None, dry_run=dry_run)
+    for name in _hooks_names(old) if dry_run else ():
+        await _copy(cluster, old, name, name, dry_run=True)
+
+
+async def hand_over_secrets(cluster: ApiClient, old: Component, new: Component) -> None:
+    """The status names the Secrets of the history. The one with the hooks is found by the UID, so it is copied."""
+    for name in _history_names(old):
+        await _set_owners(cluster, old, name, [new.owner_reference])
+    for name in _hooks_names(old):
+        await _copy(cluster, old, name, hooks_secret_name(new.uid))
+        await write(cluster, "DELETE", _path(old, name), {}, f"delete the Secret {name}")
+
+
+async def find_lost_revisions(cluster: ApiClient, old: Component) -> list[int]:
+    """Returns the revisions whose Secret is gone, as after `--cascade=foreground`."""
+    stored = (entry for entry in old.status.history if entry.secret)
+    return [entry.revision for entry in stored if await cluster.get(_path(old, entry.secret)) is None]
+
+
+def _history_names(component: Component) -> list[str]:
+    return [entry.secret for entry in component.status.history if entry.secret]
+
+
+def _hooks_names(component: Component) -> list[str]:
+    operation = component.status.operation
+    return [hooks_secret_name(component.uid)] if operation and operation.storedHooks else []
+
+
+def _path(component: Component, name: str | None = None) -> str:
+    return path_of("/api/v1", "secrets", component.namespace, name)
+
+
+async def _set_owners(
+    cluster: ApiClient, old: Component, name: str, owners: list[Raw] | None, *, dry_run: bool = False
+) -> None:
+    change = {"metadata": {"ownerReferences": owners}}
+    await write(cluster, "PATCH", _path(old, name), change, f"keep the Secret {name}", dry_run=dry_run)
+
+
+async def _copy(cluster: ApiClient, old: Component, name: str, new_name: str, *, dry_run: bool = False) -> None:
+    found = await cluster.get(_path(old, name))
+    if isinstance(found, KubeFailure):
+        raise CommandError(f"cannot read the Secret {name}: {found.text}")
+    if found is not None:
+        copy = found | {"metadata": {"name": new_name, "namespace": old.namespace}}
+        await write(cluster, "POST", _path(old), copy, f"copy the Secret {name}", dry_run=dry_run)

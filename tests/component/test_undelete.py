@@ -1,0 +1,260 @@
+"""`undelete` turns a Component that is being deleted back into the one that it was."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, suppress
+from itertools import count
+
+import pytest
+import yaml
+
+from hooks.cli.shared.object_client import CommandError
+from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
+from tests.component.test_environment import both
+from tests.support.component.app import job, manifest
+from tests.support.component.commands import Commands
+from tests.support.component.runs import Runs, counted, expiring, hook_job
+from tests.support.component.upgrades import PVC, claim_spec
+from tests.support.component.user import User, blueprint, component, config_map
+from tests.support.daily import annotate
+from tests.support.manifests import project, vpc
+
+GENERATED = """
+apiVersion: v1
+kind: Secret
+metadata: {name: generated}
+stringData:
+  password: {{ randAlphaNum 20 | quote }}
+  release: "{{ .Release.Revision }} {{ .Release.IsInstall }} {{ now | unixEpoch }} {{ .Values.version }}"
+  authority: {{ (genCA "app" 365).Cert | b64enc }}
+"""
+TEMPLATES = (
+    GENERATED,
+    expiring(job("migrate"), 1),
+    hook_job("setup", "pre-install,pre-upgrade,pre-rollback"),
+    hook_job("cleanup", "pre-delete"),
+)
+SLOW = {"metadata": {"finalizers": ["example.com/slow"]}}
+
+
+@pytest.fixture(autouse=True)
+def _journal(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+
+
+def chart(*templates: str) -> dict:
+    files = {f"templates/{number}.yaml": text for number, text in enumerate(templates)}
+    return blueprint("app") | {"spec": {"files": files | {"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}"}}}
+
+
+@asynccontextmanager
+async def installed() -> AsyncIterator[tuple[User, Runs, Commands]]:
+    """The Component `app`, whose deletion the Component `user` blocks."""
+    async with counted() as (user, runs):
+        await user.apply(chart(*TEMPLATES), component("app", rollback={"history": 3}))
+        await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
+        await user.until_state("Ready", "user")
+        await asyncio.sleep(5)
+        yield user, runs, Commands(user)
+
+
+async def delete(user: User, runs: Runs) -> dict:
+    """Returns the Secret with the generated values."""
+    runs.taken()
+    await user.delete("Component", "app")
+    await user.until_state("DeletionPending", "app", "kubectl component undelete app -n default")
+    return await user.live("Secret", "generated")
+
+
+async def assert_unchanged(user: User, runs: Runs, secret: dict, state: str = "Ready") -> None:
+    await asyncio.sleep(15)
+    await user.until_state(state, "app")
+    live = await user.live("Component", "app")
+    assert UNDELETE not in live["metadata"].get("annotations", {})
+    assert (await user.live("Secret", "generated"), runs.taken()) == (secret, [])
+    for entry in live["status"]["history"]:
+        (owner,) = (await user.live("Secret", entry["secret"]))["metadata"]["ownerReferences"]
+        assert owner["uid"] == live["metadata"]["uid"]
+
+
+async def assert_deletable(user: User, runs: Runs) -> None:
+    await user.delete("Component", "user")
+    await user.delete("Component", "app")
+    await user.until_gone("Component", "app")
+    assert runs.taken() == ["cleanup"]
+    assert (await user.client.get("/api/v1/namespaces/default/secrets")).json()["items"] == []
+
+
+async def test_an_install_and_a_rollback_continue_without_a_write_or_a_hook() -> None:
+    async with installed() as (user, runs, kubectl):
+        secret = await delete(user, runs)
+        assert "Undeleted: Component default/app is Ready" in await kubectl("component undelete app")
+        await assert_unchanged(user, runs, secret)
+
+        await user.patch("Component", "app", {"spec": {"values": {"version": 2}}})
+        await user.until_state("Ready", "app")
+        assert (await user.live("Secret", "generated"))["data"]["password"] == secret["data"]["password"]
+        await kubectl("component rollback app")
+        secret = await delete(user, runs)
+        await kubectl("aruba undelete component/app")
+        await assert_unchanged(user, runs, secret, "Pending/RolledBack")
+        await assert_deletable(user, runs)
+
+
+async def test_each_run_continues_an_interrupted_one(tmp_path) -> None:
+    async with installed() as (user, runs, kubectl):
+        for step in count():
+            secret, writes = await delete(user, runs), count()
+
+            async def interrupt(_method, request, step=step, writes=writes):
+                if "dryRun" not in request["query"] and next(writes) == step:
+                    raise InterruptedError
+
+            kubectl.before_write = interrupt
+            with suppress(InterruptedError):
+                await kubectl("component undelete app")
+                break
+            await asyncio.sleep(5)
+            await kubectl("component undelete app")
+            await assert_unchanged(user, runs, secret)
+        assert step > 8
+        assert not list(tmp_path.rglob("*.json"))
+        await assert_deletable(user, runs)
+
+
+async def test_a_component_that_a_tool_creates_first_gets_the_status() -> None:
+    async with installed() as (user, runs, kubectl):
+        secret = await delete(user, runs)
+
+        async def faster(method, request):
+            if method == "POST" and request["content"]["kind"] == "Component" and "dryRun" not in request["query"]:
+                await user.apply(component("app", rollback={"history": 3}))
+                await asyncio.sleep(5)
+
+        kubectl.before_write = faster
+        await kubectl("component undelete app")
+        await assert_unchanged(user, runs, secret)
+
+
+async def test_a_deletion_that_an_older_operator_began_is_cancelled_too() -> None:
+    async with counted() as (user, runs):
+        await user.apply(chart(GENERATED, *TEMPLATES[2:3], config_map("a", delete_order=-1)), component("app"))
+        await user.until_state("Ready", "app")
+        await user.patch("ConfigMap", "a", SLOW)
+        secret = await user.live("Secret", "generated")
+        await user.delete("Component", "app")
+        await asyncio.sleep(5)
+        path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app/status"
+        merge = {"Content-Type": "application/merge-patch+json"}
+        await user.client.patch(path, json={"status": {"beforeDeletion": None}}, headers=merge)
+        await Commands(user)("component undelete app")
+        await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
+        await user.until_state("Ready", "app")
+        assert (await user.live("Secret", "generated"), runs.taken()) == (secret, ["setup"])
+
+
+async def test_it_names_what_is_lost_and_creates_it_again() -> None:
+    async with counted() as (user, _):
+        volumes = [manifest(PVC, name, spec=claim_spec()) for name in ("gone", "used")]
+        source = chart(GENERATED, *volumes)
+        await user.apply(source, component("app"))
+        await user.until_state("Ready", "app")
+        secret = await user.live("Secret", "generated")
+        await user.patch(PVC, "used", SLOW)
+        await user.delete("Component", "app")
+        await user.delete("Blueprint", "app")
+        await asyncio.sleep(10)
+        lines = (await Commands(user)("component undelete app", 1)).splitlines()
+        above = {line.strip(): lines[index - 1] for index, line in enumerate(lines)}
+        assert "WITHOUT THEIR DATA" in above[f"{PVC} default/gone"]
+        assert "COPY THEIR DATA" in above[f"{PVC} default/used"]
+        assert any("Blueprint default/app was deleted too" in line for line in lines)
+        await user.patch(PVC, "used", {"metadata": {"finalizers": None}})
+        await user.apply(source)
+        await user.until_state("Ready", "app")
+        assert (await user.live("Secret", "generated"))["data"] == secret["data"]
+
+
+async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion() -> None:
+    async with counted() as (user, runs):
+        await user.apply(chart(config_map("a"), hook_job("cleanup", "pre-delete", takes="30s")), component("app"))
+        await user.until_state("Ready", "app")
+        await user.delete("Component", "app")
+        await user.until_state("Deleting", "app", "has not finished")
+        assert RESULT_FINALIZER in (await user.live("Job", "cleanup"))["metadata"]["finalizers"]
+        assert "Job default/cleanup" in await Commands(user)("component undelete app")
+        assert runs.killed == runs.taken() == ["cleanup"]
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        assert runs.taken() == ["cleanup"]
+
+
+async def test_it_refuses_before_its_first_write() -> None:
+    async with installed() as (user, runs, kubectl):
+        await delete(user, runs)
+        before = await user.live("Component", "app")
+        for kubectl.forbidden in (("/status",), ("/secrets",)):
+            with pytest.raises(CommandError, match="not you"):
+                await kubectl("component undelete app")
+        assert await user.live("Component", "app") == before
+
+        kubectl.forbidden, team = (), component("team", sourceRef={"blueprint": {"name": "none"}})
+        team["metadata"] |= {"namespace": "team", **SLOW["metadata"]}
+        await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}}, team)
+        await asyncio.sleep(2)
+        await user.delete("Namespace", "team")
+        await asyncio.sleep(5)
+        assert "undelete" not in await kubectl("component why team -n team")
+        with pytest.raises(CommandError, match="the Namespace of Component team/team is being deleted"):
+            await kubectl("component undelete team -n team")
+
+
+async def test_a_parent_is_undeleted_with_its_child_and_their_cloud_objects() -> None:
+    async with both() as (user, system):
+        kubectl, child = Commands(user), yaml.safe_dump(component("app"))
+        await user.apply(blueprint("app", yaml.safe_dump(project()), yaml.safe_dump(vpc())))
+        await user.apply(blueprint("parent", child), component("parent"))
+        await user.until_state("Ready", "parent")
+        writes = await system.writes()
+        await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await system.delete("VPC", "net-a")
+        await user.patch("Component", "app", {"metadata": {"annotations": {"poll": "now"}}})
+        message = await user.until_state("Processing", "app", "is protected")
+        assert "finalizers" not in message
+        finalizers = (await user.live("Component", "app"))["metadata"]["finalizers"]
+        await user.patch("Component", "app", {"metadata": {"finalizers": [*finalizers, "example.com/slow"]}})
+        await user.delete("Component", "app")
+        await user.delete("Component", "parent")
+        await asyncio.sleep(5)
+        for line in ("aruba undelete vpc/net-a", "component undelete app"):
+            with pytest.raises(CommandError, match="kubectl component undelete parent -n default"):
+                await kubectl(line)
+        assert "kubectl component undelete parent" in await kubectl("aruba why vpc/net-a")
+
+        await kubectl("component undelete parent")
+        await kubectl("component reconcile app")
+        await user.until_state("Ready", "parent")
+        assert await system.all_active()
+        assert await system.writes() == writes
+        assert "example.com/slow" in (await user.live("Component", "app"))["metadata"]["finalizers"]
+        live = await system.get("VPC", "net-a")
+        assert OWNER_ID in live["metadata"]["labels"]
+        assert live["status"]["origin"] == "Created"
+        assert not {"arubacloud.com/mode", "arubacloud.com/suspend"} & {*live["metadata"]["annotations"]}
+
+
+async def test_an_object_that_its_component_prunes_needs_its_manifest_first() -> None:
+    async with both() as (user, system):
+        kubectl, manifests = Commands(user), [yaml.safe_dump(project()), yaml.safe_dump(vpc())]
+        await user.apply(blueprint("app", *manifests), component("app"))
+        await user.until_state("Ready", "app")
+        await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await system.delete("VPC", "net-a")
+        await user.apply(blueprint("app", manifests[0]))
+        await asyncio.sleep(10)
+        before = await system.get("VPC", "net-a")
+        with pytest.raises(CommandError, match=r"would delete VPC default/net-a again.*put it back into the source"):
+            await kubectl("aruba undelete vpc/net-a")
+        assert (await system.get("VPC", "net-a"))["metadata"]["annotations"] == before["metadata"]["annotations"]
