@@ -4,12 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import json
+from types import SimpleNamespace
 
 import pytest
 import yaml
 
+from hooks.cli import test as chart_tests
 from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import run_in_background
+from hooks.cli.deploy import writes as deploy
+from hooks.cli.import_.next_steps import Grant, format_commands
+from hooks.cli.install import api as install
+from hooks.cli.release import metadata as release
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.object_client import CommandError
 from tests.component.test_environment import both
@@ -22,7 +28,7 @@ from tests.support.component.running import HOOKS, running_components, running_u
 from tests.support.component.runs import counted, hook_job
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.daily import annotate
-from tests.support.manifests import project, vpc
+from tests.support.manifests import make, project, vpc
 from tests.support.rendering import chart
 from tests.support.shop import MERGE
 
@@ -267,3 +273,51 @@ async def test_why_needs_no_details_from_an_older_operator() -> None:
             await user.client.patch(path, json={"status": {"details": None, "waits": None}}, headers=MERGE)
             assert list(await kubectl.root_causes(f"component why {name}")) == [cause]
         assert await user.message() in " ".join((await kubectl("component why app")).split())
+
+
+async def test_why_looks_below_an_object_in_all_namespaces_or_says_that_it_cannot() -> None:
+    async with both() as (user, system):
+        kubectl = Commands(user)
+        await user.apply(blueprint("app", yaml.safe_dump(project())), component("app"))
+        await user.until_state("Ready", "app")
+        assert "No action is needed" in await kubectl("aruba why project/prj-a")
+        await system.faults({"match": {"method": "POST", "path": "vpcs"}, "then": {"status": 403}})
+        await system.apply(make("VPC", "far", {"projectReference": {"name": "prj-a", "namespace": "default"}}, "team"))
+        await asyncio.sleep(5)
+        assert list(await kubectl.root_causes("aruba why project/prj-a")) == ["VPC/far"]
+        for path, unread in (("v1alpha1/vpcs", "other Namespaces"), ("/projects", "Project default/prj-a")):
+            kubectl.forbidden = (path,)
+            text = " ".join((await kubectl("component why app")).split())
+            assert ("No action is needed" in text, f"you cannot read {unread}" in text) == (False, True), text
+
+
+async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_path, monkeypatch) -> None:
+    """Flux removes the fields of each manager that begins with `kubectl`, as the names of our plugins do."""
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    async with both() as (user, system):
+        kubectl, managers = Commands(user), set()
+
+        async def record(method, request):
+            managers.update([request["query"]["fieldManager"]] * (method != "DELETE"))
+
+        kubectl.before_write = record
+        for text in "ab":
+            manifests = (yaml.safe_dump(project()), yaml.safe_dump(vpc()), config_map("a", text=text))
+            await user.apply(blueprint("app", *manifests), component("app", rollback={"history": 2}))
+            await asyncio.sleep(30)
+        await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
+        await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await system.delete("VPC", "net-a")
+        await user.delete("Component", "app")
+        await kubectl("component undelete app")
+        for name in ("suspend", "resume", "reconcile"):
+            await kubectl(f"aruba {name} vpc/net-a")
+            await kubectl(f"component {name} app")
+        await kubectl("component rollback app")
+    managers |= {release.FIELD_MANAGER, deploy.FIELD_MANAGER, install.MANAGER, chart_tests.FIELD_MANAGER}
+    assert all(name.startswith("aruba-") for name in managers), managers
+
+    namespaces = {"shop": {"metadata": {"labels": {"kustomize.toolkit.fluxcd.io/name": "teams"}}}}
+    grants = [Grant("shop", "arubacloud.com/grant", "a")]
+    lines = format_commands(SimpleNamespace(imported=()), "shop", grants, namespaces, "shop.yaml")
+    assert next(lines).endswith(" --field-manager=flux-client-side-apply")

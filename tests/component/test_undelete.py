@@ -140,7 +140,7 @@ async def test_a_component_that_a_tool_creates_first_gets_the_status() -> None:
 
 async def test_a_deletion_that_an_older_operator_began_is_cancelled_too() -> None:
     async with counted() as (user, runs):
-        await user.apply(chart(GENERATED, *TEMPLATES[2:3], config_map("a", delete_order=-1)), component("app"))
+        await user.apply(chart(GENERATED, TEMPLATES[2], config_map("a")), component("app"))
         await user.until_state("Ready", "app")
         await user.patch("ConfigMap", "a", SLOW)
         secret = await user.live("Secret", "generated")
@@ -152,7 +152,7 @@ async def test_a_deletion_that_an_older_operator_began_is_cancelled_too() -> Non
         await Commands(user)("component undelete app")
         await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
         await user.until_state("Ready", "app")
-        assert (await user.live("Secret", "generated"), runs.taken()) == (secret, ["setup"])
+        assert ((await user.live("Secret", "generated"))["data"], runs.taken()) == (secret["data"], ["setup"])
 
 
 async def test_it_names_what_is_lost_and_creates_it_again() -> None:

@@ -67,8 +67,8 @@ async def _start(objects: ObjectClient, journal: UndeleteJournal, target: Object
         is_intact = await report_deletion(objects, old)
         file = journal.save([old], next(iter(journal.find(objects.catalog, old.key)), None))
     except CommandError as error:
-        advice = f"Run the command again, or remove the annotation {UNDELETE} to let the deletion continue"
-        raise error.followed_by(advice) from None
+        paused = f"The deletion is paused while the Component has the annotation {UNDELETE}"
+        raise error.followed_by(f"{paused}. Run the command again to finish") from None
     return await _finish(objects, journal, file, old) and is_intact
 
 

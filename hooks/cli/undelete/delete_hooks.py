@@ -26,8 +26,8 @@ async def stop_delete_hooks(objects: ObjectClient, old: Component) -> None:
             continue
         if old.status.cluster not in (None, LOCAL):
             print_message(
-                f"In the cluster {old.status.cluster}, delete the hook {item.key}, and remove its finalizer "
-                f"{RESULT_FINALIZER} if it has one."
+                f"The hook {item.key} is not stopped, because it is in the cluster {old.status.cluster}. "
+                f"If it has not finished, it also keeps the finalizer {RESULT_FINALIZER}."
             )
             continue
         root, plural = ("/apis/batch/v1", "jobs") if item.key[:2] == JOB else ("/api/v1", "pods")

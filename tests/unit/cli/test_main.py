@@ -100,7 +100,7 @@ def test_the_plugin_prints_the_version_of_the_package(capsys, monkeypatch, pytes
         ("kubectl_complete-aruba plan -o ", "text json markdown :4"),
         ("kubectl_complete-aruba plan -f ", ":0"),
         ("kubectl_complete-component su", "suspend :4"),
-        ("kubectl_complete-component und", ":0"),
+        ("kubectl_complete-component prob", ":0"),
         ("kubectl_complete-aruba -n tree plan -o ", "text json markdown :4"),
     ],
 )
