@@ -3,6 +3,8 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: snapshots.arubacloud.com
+  annotations:
+    component-operator.cs.sap.com/kind-description: '{"data":true,"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.volumeReference","kind":"BlockStorage","idField":"status.volumeID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.volumeReference","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over"}}'
 spec:
   group: arubacloud.com
   scope: Namespaced
@@ -282,6 +284,11 @@ spec:
                   description: API paths of earlier resources of this object. They are deleted once the current one is ready.
                   type: array
                   items:
+                    type: string
+                inheritedPolicies:
+                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  type: object
+                  additionalProperties:
                     type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.

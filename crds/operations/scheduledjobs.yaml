@@ -3,6 +3,8 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: scheduledjobs.arubacloud.com
+  annotations:
+    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.serverReference","kind":"CloudServer","idField":"status.serverID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.serverReference","ifFailed":"restore"},{"field":"spec.action","ifFailed":"restore"},{"field":"spec.cron","ifFailed":"restore"},{"field":"spec.until","ifFailed":"restore"},{"field":"spec.at","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over"}}'
 spec:
   group: arubacloud.com
   scope: Namespaced
@@ -341,6 +343,11 @@ spec:
                   description: API paths of earlier resources of this object. They are deleted once the current one is ready.
                   type: array
                   items:
+                    type: string
+                inheritedPolicies:
+                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  type: object
+                  additionalProperties:
                     type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.

@@ -6,6 +6,7 @@ A `KubeFailure` is permanent if the API server will refuse the same request agai
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
@@ -21,7 +22,7 @@ from hooks.common.http.pool import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.kube.discovery import Discovery
+from hooks.kube.discovery import CACHE_TTL, Discovery
 from hooks.kube.responses import PATCH_MISMATCH, is_not_found, is_precondition_failed, json_body, to_failure, to_stale
 from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH, KubeTransport, Observe
 
@@ -40,6 +41,8 @@ STATUS_BYTES = 2**21
 HELD_BY_PREDECESSOR = ("already allocated", "exceeded quota")
 """Phrases in the rejection of a dry run that the object's predecessor can cause, as long as it exists."""
 
+_CRDS = ApiResource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False)
+
 WriteResult = Raw | Stale | KubeFailure
 
 
@@ -55,7 +58,10 @@ class DynamicClient:
         allowance: MemoryAllowance | None = None,
     ) -> None:
         self.transport = KubeTransport(client, clock, observe, allowance)
+        self._own_transport = self.transport
         self._discovery = Discovery()
+        self._crd_annotations: dict[str, tuple[float, dict[str, str] | KubeFailure]] = {}
+        self._crd_lock = asyncio.Lock()
         self._manager = manager
         self._statuses: LRUCache[tuple[str, str], Raw] = LRUCache(STATUS_BYTES, lambda status: len(repr(status)))
 
@@ -64,6 +70,29 @@ class DynamicClient:
         other = copy(self)
         other.transport = self.transport.impersonating(user)
         return other
+
+    def as_itself(self) -> DynamicClient:
+        """Returns this client without impersonation."""
+        other = copy(self)
+        other.transport = self._own_transport
+        return other
+
+    async def crd_annotations(self, name: str, deadline: Deadline, fresh: bool = False) -> dict[str, str] | KubeFailure:
+        """Returns the values of one annotation by the names of the CRDs. They are cached as long as the served kinds.
+
+        It does not impersonate, because few users may read CRDs. Concurrent callers share one request.
+        """
+        oldest = self.transport.time.monotonic() - (0 if fresh else CACHE_TTL)
+        async with self._crd_lock:
+            if name not in self._crd_annotations or self._crd_annotations[name][0] < oldest:
+                began, crds = self.transport.time.monotonic(), await self.as_itself().search(_CRDS, deadline)
+                if isinstance(crds, KubeFailure) and not crds.permanent:
+                    return crds
+                metadata = () if isinstance(crds, KubeFailure) else (crd["metadata"] for crd in crds)
+                values = ((meta["name"], (meta.get("annotations") or {}).get(name)) for meta in metadata)
+                found = {crd: value for crd, value in values if value is not None}
+                self._crd_annotations[name] = began, crds if isinstance(crds, KubeFailure) else found
+            return self._crd_annotations[name][1]
 
     async def resources(self, deadline: Deadline, fresh: bool = False) -> ApiResources | KubeFailure:
         """Returns the kinds that the API server serves. `fresh` asks it in any case."""

@@ -82,4 +82,7 @@ def _render_templates(placeholders: dict[str, str]) -> Iterator[tuple[str, str]]
 
 
 def _with_keep_policy(crd: Raw) -> Raw:
-    return {**crd, "metadata": {**crd["metadata"], "annotations": KEEP_ANNOTATION}}
+    return {
+        **crd,
+        "metadata": {**crd["metadata"], "annotations": crd["metadata"].get("annotations", {}) | KEEP_ANNOTATION},
+    }

@@ -14,10 +14,11 @@ def custom_resource_definition(group: str, version: str, kind: ServedKind) -> di
     if kind.selectable:
         served["selectableFields"] = [{"jsonPath": path} for path in kind.selectable]
     served |= {"additionalPrinterColumns": kind.columns, "schema": {"openAPIV3Schema": _root_schema(kind)}}
+    annotations = {"annotations": dict(kind.annotations)} if kind.annotations else {}
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
-        "metadata": {"name": f"{kind.names['plural']}.{group}"},
+        "metadata": {"name": f"{kind.names['plural']}.{group}", **annotations},
         "spec": {"group": group, "scope": "Namespaced", "names": kind.names, "versions": [served]},
     }
 

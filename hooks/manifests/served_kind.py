@@ -24,6 +24,8 @@ class ServedKind(NamedTuple):
     """JSON paths of the fields that field selectors can name."""
     samples: Mapping[str, Raw] = {}
     """Sample objects by the end of their file names; the page shows `full`. Empty if users create none."""
+    annotations: Mapping[str, str] = {}
+    """The annotations of the CRD."""
 
 
 def printer_column(name: str, path: str, kind: str = "string", priority: int = 0) -> dict[str, Any]:

@@ -176,6 +176,12 @@ narrow:
       verbs:
         - get
     - apiGroups:
+        - apiextensions.k8s.io
+      resources:
+        - customresourcedefinitions
+      verbs:
+        - list
+    - apiGroups:
         - ''
       resources:
         - events

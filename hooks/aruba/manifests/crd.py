@@ -5,7 +5,9 @@ from typing import Any, get_args
 
 from pydantic import BaseModel
 
+from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.cel_rules import own_rules, transition_rules
+from hooks.aruba.manifests.descriptions import describe_for_components, describe_schedule_for_components
 from hooks.aruba.manifests.samples import samples
 from hooks.aruba.manifests.schedule import describe_schedule
 from hooks.aruba.model.fields import FieldSpec
@@ -14,6 +16,7 @@ from hooks.aruba.model.marks import Column, To
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.schema import Ref
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.manifests import ServedKind, custom_resource_definition
 from hooks.manifests.schema import VALIDATIONS, Schema, node_at, structural_schema
 from hooks.manifests.served_kind import printer_column
@@ -29,7 +32,8 @@ def crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
 
 
 def schedule_kind() -> ServedKind:
-    return describe_schedule(_crd_names(SCHEDULE))
+    annotations = {KIND_DESCRIPTION: describe_schedule_for_components().to_json()}
+    return describe_schedule(_crd_names(SCHEDULE))._replace(annotations=annotations)
 
 
 def crd(kind: Kind) -> dict[str, Any]:
@@ -45,6 +49,7 @@ def describe_kind(kind: Kind) -> ServedKind:
         status=status_schema(kind),
         rules=transition_rules(kind),
         samples=samples(kind),
+        annotations={KIND_DESCRIPTION: describe_for_components(kind, discover()).to_json()},
     )
 
 

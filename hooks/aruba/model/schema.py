@@ -173,6 +173,8 @@ class CommonStatus(Schema):
     """Resources with the same name in the same collection that belong to other objects: ID, and the object if known."""
     replaces: list[str] | None = None
     """API paths of earlier resources of this object. They are deleted once the current one is ready."""
+    inheritedPolicies: dict[str, str] | None = None
+    """The policies from the Namespace or the settings that hold back the resource's deletion."""
     lastHandledReconcileAt: str | None = None
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None

@@ -22,7 +22,7 @@ SCHEDULE_NAME_RULE = (
     "metadata.name must have at most 36 characters and no dots, because it is part of each copy's name in the cloud"
 )
 COPY_PLURALS = ("backups", "dbaasbackups", "snapshots")
-_SOURCE_FIELDS = MappingProxyType({"volumeReference": "BlockStorage", "databaseReference": "DBaaSDatabase"})
+SOURCE_FIELDS = MappingProxyType({"volumeReference": "BlockStorage", "databaseReference": "DBaaSDatabase"})
 
 
 def has_schedules(kinds: Iterable[Kind]) -> bool:
@@ -128,7 +128,7 @@ class SourceName(Schema):
 def named_source(spec: Raw) -> SourceName | None:
     """Returns the source that a schedule's spec names. The spec may be invalid."""
     copy_spec = (spec.get("template") or {}).get("spec") or {}
-    for field, kind in _SOURCE_FIELDS.items():
+    for field, kind in SOURCE_FIELDS.items():
         if name := (copy_spec.get(field) or {}).get("name"):
             return SourceName(field=field, kind=kind, name=name)
     return None

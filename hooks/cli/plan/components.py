@@ -28,7 +28,7 @@ from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.report.diff import diff_lines
-from hooks.component.model.kinds import DATA_KINDS
+from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
@@ -83,7 +83,7 @@ async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan])
 
 def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
     """Warns if a Component deletes a cloud object with data, and creates one of that kind that does not take over."""
-    for kind in sorted(kind for group, kind in DATA_KINDS if group == GROUP):
+    for kind in sorted(kind for group, kind in default_kinds() if group == GROUP and default_kinds()[group, kind].data):
         changes = [change for change in plan.changes if change.key[:2] == (GROUP, kind)]
         created = [change for change in changes if change.verb is ChangeVerb.CREATE]
         new = [change for change in created if MOVED_FROM not in (dig(change.after, "metadata", "annotations") or {})]

@@ -28,7 +28,7 @@ from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.engine.decide.dependencies import dependency_names
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import OBJECT_NAME
-from hooks.component.model.remedies import DELETE_OBJECT, orphaning
+from hooks.component.model.remedies import DELETE_OBJECT, ORPHAN
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason
 from hooks.kube.responses import to_failure
@@ -144,7 +144,7 @@ def _refuse_data_loss(component: Component, forecasts: Sequence[Forecast]) -> No
         is_applied = obj.subject.applier.tool is not Tool.HAND
         raise CommandError(
             f"nothing was deleted, because data would be lost with {list_first(list(map(str, keys)))}",
-            *(orphaning(key.group).advise(Subject(key.object_name, cluster=cluster)) for key in keys[:MAX_LISTED]),
+            *(ORPHAN.advise(Subject(key.object_name, cluster=cluster)) for key in keys[:MAX_LISTED]),
             remedies.REMOVE_AT_SOURCE.advise(obj.subject) if is_applied else obj.key.advise(remedies.REMOVE_WITH_DATA),
         )
 

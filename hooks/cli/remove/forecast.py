@@ -21,7 +21,8 @@ from hooks.component.engine.decide.protection import (
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, owner_id, owner_of
 from hooks.component.engine.read.component import Component
-from hooks.component.model.kinds import CRD, DATA_KINDS, NAMESPACE, STATEFUL_SET, covers_kind, may_hold_data
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.kinds import CRD, NAMESPACE, STATEFUL_SET, covers_kind
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import DynamicClient
@@ -84,7 +85,7 @@ def _forecast_live(item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedP
         return
     remarks = [describe_pvcs(live, pvcs), "the operator will ask for a confirmation" * (verdict is not Verdict.YES)]
     # The operator deletes no CRD while objects of its kind exist.
-    has_data = item.key[:2] != CRD and loses_data(live, pvcs)
+    has_data = item.key[:2] != CRD and loses_data(live, policies.kinds, pvcs)
     yield Forecast(item.key, True, "; ".join(filter(None, remarks)), has_data)
     if item.key[:2] == STATEFUL_SET and not has_data:
         for template in dig(live, "spec", "volumeClaimTemplates") or ():
@@ -95,7 +96,8 @@ def _forecast_live(item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedP
 def _forecast_record(item: Item, policies: DeletePolicies, cause: str) -> Forecast:
     if item.deletePolicy.keeps(True) or policies.orphan:
         return Forecast(item.key, False, _PROTECTED)
-    return Forecast(item.key, True, f"unless it is protected; not checked: {cause}", item.key[:2] in DATA_KINDS - {CRD})
+    has_data = item.key[:2] == STATEFUL_SET or (policies.kinds[item.key[:2]].data and item.key[:2] != CRD)
+    return Forecast(item.key, True, f"unless it is protected; not checked: {cause}", has_data)
 
 
 def _keep_containers(forecasts: Sequence[Forecast], inventory: Sequence[Item]) -> Iterator[Forecast]:

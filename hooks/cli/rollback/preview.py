@@ -19,8 +19,9 @@ from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of
+from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.helm import ROLLBACK_EVENTS, annotations_of
-from hooks.component.model.kinds import COMPONENT_KIND, CRD, DATA_KINDS, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
 from hooks.component.model.names import GROUP, MOVED, UPDATE_POLICY
 from hooks.component.model.policies import UpdatePolicy, read_policy
 from hooks.component.model.redaction import is_secret
@@ -151,7 +152,7 @@ def _describe_creation(key: Key, kept: str, *, is_certain: bool) -> Effect:
     condition = "" if is_certain else "if it does not exist, "
     if key[:2] in RUN_KINDS:
         return Effect("run", str(key), f"{condition}it runs again")
-    if key[:2] in DATA_KINDS - {STATEFUL_SET}:
+    if default_kinds()[key[:2]].data:
         return Effect("create", str(key), f"{condition}it comes back EMPTY, without its earlier data")
     return Effect("create", str(key), f"{condition}{kept}".rstrip(", "))
 

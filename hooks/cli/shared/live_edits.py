@@ -29,6 +29,7 @@ from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.gitops_annotations import is_create_only
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
+from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.kinds import HPA, JOB, has_ttl
 from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key, Phase
@@ -201,7 +202,7 @@ def _find_field_edits(component: Component, item: Item, live: Raw, manifest: Raw
         return []
     digest = dig(live, "metadata", "annotations", DIGEST)
     is_applied = digest in (item.digest, None) and item.digest != ONCE_DIGEST and not is_create_only(manifest or live)
-    return find_edits(live, manifest if is_applied else None, item.lastAppliedAt)
+    return find_edits(live, manifest if is_applied else None, item.lastAppliedAt, default_kinds().instructions)
 
 
 def _advise(component: Component, edits: tuple[LiveEdit, ...]) -> Iterator[Advice]:

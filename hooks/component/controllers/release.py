@@ -15,7 +15,6 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled
-from hooks.component.engine.decide.ignored_fields import ignore_irreversible
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
@@ -53,8 +52,6 @@ async def roll_out(
     rollout = Rollout(target.client, ports.kube, deadline, attempt_id, listener, readiness, evaluate_readiness)
     rollout = rollout._replace(absent_cache=ports.absent_cache.setdefault(component.uid, set()))
     rollout = rollout._replace(sees_other_namespaces=ports.options().cross_namespace_dependencies)
-    if desired.operation.rollback or desired.operation.parentRollback:
-        desired = desired._replace(objects={key: ignore_irreversible(obj) for key, obj in desired.objects.items()})
     admitted = await _admit_new_objects(component, desired, rollout)
     if isinstance(admitted, Outcome | KubeFailure):
         return admitted
@@ -144,14 +141,11 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
 
 
 async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
-    """Refuses a render with objects of another owner before its delete hooks are stored; they would harm that owner.
-
-    The check writes nothing, because a plan with new objects has no steps.
-    """
+    """Refuses a render with objects of another owner before its delete hooks are stored; they would harm that owner."""
     recorded = {item.key for item in component.status.inventory if item.is_needed}
     if all(key in recorded or dependent.given_up for key, dependent in desired.objects.items()):
         return None
-    plan = await rollout.apply_waves(component, desired.objects)
+    plan = await rollout.apply_waves(component, desired.objects, dry=True)
     if isinstance(plan, KubeFailure):
         return plan
     return rollout_outcome(plan)._replace(inventory=None) if plan.faults else None

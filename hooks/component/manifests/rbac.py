@@ -43,6 +43,7 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
             rule(names.group, [BLUEPRINT_VERSION.plural], ["get", "list", "create", "patch", "delete"]),
             rule(flux.GROUP, [kind.plural for kind in flux.KINDS], ["get"]),
             rule("", ["namespaces"], ["get"]),  # for the ID of the cluster, and to see that one is being deleted
+            rule("apiextensions.k8s.io", ["customresourcedefinitions"], ["list"]),  # for the descriptions of kinds
             rule("", ["events"], ["create", "patch"]),
         ],
         "key": [rule("", ["secrets"], ["get"]) | {"resourceNames": [KEY_SECRET]}, rule("", ["secrets"], ["create"])],

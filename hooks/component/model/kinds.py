@@ -11,7 +11,6 @@ if TYPE_CHECKING:  # the render worker uses this module, and pydantic would add 
     from hooks.common.kube_types.objects import Raw
     from hooks.component.model.status import Key, ManagedType
 
-CLOUD_GROUP = "arubacloud.com"
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
 API_SERVICE = ("apiregistration.k8s.io", "APIService")
@@ -26,23 +25,6 @@ PVC = ("", "PersistentVolumeClaim")
 JOB, POD = ("batch", "Job"), ("", "Pod")
 RUN_KINDS = frozenset({JOB, POD})
 """Kinds whose objects run to completion."""
-CONTAINER_KINDS = frozenset({NAMESPACE, CRD, (CLOUD_GROUP, "Project")})
-"""Kinds whose deletion deletes other objects too."""
-DATA_KINDS = CONTAINER_KINDS | {
-    STATEFUL_SET,
-    COMPONENT_KIND,
-    PVC,
-    ("", "PersistentVolume"),
-    ("snapshot.storage.k8s.io", "VolumeSnapshot"),
-    *((CLOUD_GROUP, kind) for kind in ("BlockStorage", "Snapshot", "Backup", "DBaaS", "DBaaSDatabase", "KaaS")),
-    *((CLOUD_GROUP, kind) for kind in ("DBaaSBackup", "ContainerRegistry", "KMS", "KMSKey", "KMIP")),
-}
-"""Kinds whose deletion can lose something that no manifest brings back."""
-
-
-def may_hold_data(key: Key) -> bool:
-    """Says whether objects of this kind hold data, or usually own PVCs, as the custom objects of a database do."""
-    return key[:2] in DATA_KINDS or is_custom(key)
 
 
 def is_custom(key: Key) -> bool:

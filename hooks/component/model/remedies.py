@@ -1,7 +1,6 @@
 """The advice of the Component operator. `Advisor` fills it in for a Component."""
 
 from hooks.common.advice import Remedy, Tool
-from hooks.component.model.kinds import CLOUD_GROUP
 from hooks.component.model.names import CLUSTER, CONFIRM, DELETE_POLICY, MOVED, RESTORED_PREFIX, ROLLBACK
 
 _MERGE = "kubectl patch {object} --type=merge -p {patch}"
@@ -58,10 +57,14 @@ MATCH_RELEASE = Remedy(
 INSTALL_CRD = Remedy(
     "install-crd", "A kind is unknown", "Correct apiVersion and kind, or install the CRD, which can be in the source"
 )
-ENABLE_KINDS = Remedy(
-    "enable-cloud-kinds",
-    "A cloud kind is unknown",
-    "Correct the kind, or enable its group with the value enableGroups of the Aruba Cloud operator",
+ENABLE_KINDS = Remedy("enable-cloud-kinds", "A kind is not enabled", "Ask an administrator to enable {what}")
+RESTORE_MANIFESTS = Remedy(
+    "restore-manifests", "A pruning is blocked", "To cancel the pruning, put the objects back into the source"
+)
+MARK_RENAME = Remedy(
+    "mark-rename",
+    "A new object waits for a dropped one",
+    "If {new} is the new name of {old}, give its manifest the annotation {annotation}",
 )
 KEEP_STORED_VERSION = Remedy(
     "keep-stored-version",
@@ -122,6 +125,13 @@ CONFIRM_TAKEOVER = Remedy(
     annotations=_CONFIRMATION,
     once=True,
 )
+KEEP_NEEDED = Remedy(
+    "keep-needed",
+    "An object blocks a deletion",
+    "To keep {objects} with everything needed, and delete the rest",
+    annotations=_CONFIRMATION,
+    once=True,
+)
 CONFIRM_DELETION = Remedy(
     "confirm-deletion",
     "A deletion needs confirmation",
@@ -162,11 +172,12 @@ ORPHAN = Remedy(
     annotations={DELETE_POLICY: "orphan"},
     shown_for=(Tool.HAND,),  # no manifest has the object any more
 )
-ORPHAN_CLOUD_OBJECT = Remedy(
-    "orphan-cloud-object",
-    "The same, for a cloud object",
-    "To keep {target} and its cloud resource",
-    annotations={DELETE_POLICY: "orphan", f"{CLOUD_GROUP}/delete-policy": "orphan"},
+ALLOW_DELETION = Remedy(
+    "allow-deletion",
+    "A protected object blocks a deletion",
+    "To delete {target} with its data",
+    annotations={"{key_name}": "{value}"},
+    destroys_data=True,
     shown_for=(Tool.HAND,),
 )
 CREATE_NAMESPACE = Remedy(
@@ -217,11 +228,6 @@ MINIFY_KUBECONFIG = Remedy(
 
 MANIFEST_EDITS = (
     *(SET_UPDATE_POLICY, SET_ORDER, ADOPT, KEEP_OWN_NAMESPACE, CHANGE_WAVE),
-    *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS),
+    *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS, MARK_RENAME),
 )
 """The advice that a rollback omits: a stored revision cannot be edited, and a patch would end the rollback instead."""
-
-
-def orphaning(group: str) -> Remedy:
-    """Returns how to keep an object of this API group. A Project would delete a cloud object that is only orphaned."""
-    return ORPHAN_CLOUD_OBJECT if group == CLOUD_GROUP else ORPHAN

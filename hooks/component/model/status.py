@@ -221,6 +221,10 @@ class Item(ApiModel):
     """The object left the manifests although no values or files changed. If it holds data, pruning needs confirmation."""  # noqa: E501 - one text, shown whole by kubectl explain
     rolledBack: bool = False
     """A rollback restored or dropped the object. Pruning its data needs confirmation."""
+    keptFor: str | None = None
+    """The object is kept because of this other one."""
+    formerNames: tuple[str, ...] = ()
+    """Earlier names of a renamed object."""
     hook: HookRun | None = None
     """Set for a Helm hook, which is neither repaired nor pruned."""
     failedIn: str | None = None

@@ -137,7 +137,7 @@ class PassListener(NamedTuple):
             return
         if step.live is None and last.phase is Phase.READY and last.digest == step.dependent.digest:
             content = EventContent(True, "Recreated", f"{key} had been deleted, and was created again")
-        elif step.live and (edits := find_overwritten(step.live, written, step.dependent.body, last.lastAppliedAt)):
+        elif step.live and (edits := find_overwritten(step.live, written, step.dependent, last.lastAppliedAt)):
             fields = component.redactor.redact_value(describe_edits(edits))
             content = EventContent(True, "EditReverted", f"Applied the manifest of {key} over these edits: {fields}")
         else:

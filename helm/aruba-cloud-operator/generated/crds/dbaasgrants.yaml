@@ -4,6 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: dbaasgrants.arubacloud.com
   annotations:
+    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"},{"field":"spec.dbaasReference","kind":"DBaaS","idField":"status.dbaasID"},{"field":"status.dbaasReference","kind":"DBaaS","idField":"status.dbaasID"},{"field":"spec.databaseReference","kind":"DBaaSDatabase","idField":"status.databaseID"}],"uses":[{"field":"spec.userReference","kind":"DBaaSUser","idField":"status.userID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.dbaasReference","ifFailed":"restore"},{"field":"spec.databaseReference","ifFailed":"restore"},{"field":"spec.userReference","ifFailed":"restore"},{"field":"spec.role"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over"}}'
     helm.sh/resource-policy: keep
 spec:
   group: arubacloud.com
@@ -320,6 +321,11 @@ spec:
                   description: API paths of earlier resources of this object. They are deleted once the current one is ready.
                   type: array
                   items:
+                    type: string
+                inheritedPolicies:
+                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  type: object
+                  additionalProperties:
                     type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.

@@ -4,6 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: kaases.arubacloud.com
   annotations:
+    component-operator.cs.sap.com/kind-description: '{"data":true,"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReference","kind":"Subnet","idField":"status.subnetID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.kubernetesVersion","grows":true,"ifFailed":"status.kubernetesVersion"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.subnetReference","ifFailed":"restore"},{"field":"spec.nodeCIDR"},{"field":"spec.podCIDR"},{"field":"spec.nodePools","ifFailed":"restore"},{"field":"spec.highAvailability","grows":true},{"field":"spec.deleteLoadBalancerIPs"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over"}}'
     helm.sh/resource-policy: keep
 spec:
   group: arubacloud.com
@@ -427,6 +428,11 @@ spec:
                   description: API paths of earlier resources of this object. They are deleted once the current one is ready.
                   type: array
                   items:
+                    type: string
+                inheritedPolicies:
+                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  type: object
+                  additionalProperties:
                     type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.

@@ -4,6 +4,23 @@ kind: CustomResourceDefinition
 metadata:
   name: projects.arubacloud.com
   annotations:
+    component-operator.cs.sap.com/kind-description: '{"data":true,"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.tenant"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over"},"optionalKinds":{"ContainerRegistry":"the
+      group containers of the Aruba Cloud operator (chart value enableGroups.containers=true)","DBaaSBackup":"the group
+      databases of the Aruba Cloud operator (chart value enableGroups.databases=true)","DBaaSDatabase":"the group databases
+      of the Aruba Cloud operator (chart value enableGroups.databases=true)","DBaaS":"the group databases of the Aruba Cloud
+      operator (chart value enableGroups.databases=true)","DBaaSGrant":"the group databases of the Aruba Cloud operator
+      (chart value enableGroups.databases=true)","DBaaSRestore":"the group databases of the Aruba Cloud operator (chart
+      value enableGroups.databases=true)","DBaaSUser":"the group databases of the Aruba Cloud operator (chart value enableGroups.databases=true)","KaaS":"the
+      group containers of the Aruba Cloud operator (chart value enableGroups.containers=true)","KMIP":"the group keys of
+      the Aruba Cloud operator (chart value enableGroups.keys=true)","KMS":"the group keys of the Aruba Cloud operator (chart
+      value enableGroups.keys=true)","KMSKey":"the group keys of the Aruba Cloud operator (chart value enableGroups.keys=true)","ScheduledJob":"the
+      group operations of the Aruba Cloud operator (chart value enableGroups.operations=true)","VolumeRestore":"the group
+      operations of the Aruba Cloud operator (chart value enableGroups.operations=true)","VPCPeeringRoute":"the group connectivity
+      of the Aruba Cloud operator (chart value enableGroups.connectivity=true)","VPCPeering":"the group connectivity of
+      the Aruba Cloud operator (chart value enableGroups.connectivity=true)","VPNRoute":"the group connectivity of the Aruba
+      Cloud operator (chart value enableGroups.connectivity=true)","VPNTunnel":"the group connectivity of the Aruba Cloud
+      operator (chart value enableGroups.connectivity=true)","BackupSchedule":"the group operations of the Aruba Cloud operator
+      (chart value enableGroups.operations=true)"}}'
     helm.sh/resource-policy: keep
 spec:
   group: arubacloud.com
@@ -258,6 +275,11 @@ spec:
                   description: API paths of earlier resources of this object. They are deleted once the current one is ready.
                   type: array
                   items:
+                    type: string
+                inheritedPolicies:
+                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  type: object
+                  additionalProperties:
                     type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.

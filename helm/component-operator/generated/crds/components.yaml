@@ -969,6 +969,14 @@ spec:
                       rolledBack:
                         description: A rollback restored or dropped the object. Pruning its data needs confirmation.
                         type: boolean
+                      keptFor:
+                        description: The object is kept because of this other one.
+                        type: string
+                      formerNames:
+                        description: Earlier names of a renamed object.
+                        type: array
+                        items:
+                          type: string
                       hook:
                         description: Set for a Helm hook, which is neither repaired nor pruned.
                         type: object

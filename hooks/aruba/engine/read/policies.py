@@ -135,6 +135,18 @@ def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapp
     )
 
 
+def inherited_policies(policies: Policies, meta: ObjectMeta) -> dict[str, str]:
+    """Returns the policies against a deletion that the object's own annotations do not show, by their short names."""
+    active = {
+        PROTECTION: policies.protected,
+        DELETE_POLICY: policies.deletion == "orphan",
+        SUSPEND: policies.suspended,
+        MODE: policies.observing,
+    }
+    inherited = (key for key, is_on in active.items() if is_on and key not in meta.annotations)
+    return {key.partition("/")[2]: ALLOWED_VALUES[key][-1] for key in inherited}
+
+
 def own_deletion_policy(meta: ObjectMeta) -> str:
     """Returns the delete policy on the object itself, or an empty string."""
     return _first_value(DELETE_POLICY, meta.annotations)

@@ -18,6 +18,7 @@ from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.bindings import next_bindings, redirected_references
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.fingerprint import Fingerprint
+from hooks.aruba.engine.read.policies import inherited_policies
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
 from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED, TAKEN_OVER, History, Origin
@@ -56,6 +57,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status.update(_parent_id_fields(assessment, report))
     status.update(_inherited_fields(assessment))
     status.update(_digest_fields(step, assessment, report, change))
+    status["inheritedPolicies"] = inherited_policies(assessment.policies, assessment.parent.metadata) or None
     status["defaultedFields"] = list(assessment.defaulted_fields)
     if assessment.observation.ready is not None or step is Step.RECORD_INTENT:
         status["differingFields"] = [] if step is Step.RECORD_INTENT else assessment.diff.unresolved_fields

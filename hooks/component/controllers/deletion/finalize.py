@@ -13,7 +13,8 @@ from hooks.component.controllers.deletion.terminating_namespace import namespace
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
 from hooks.component.controllers.stores.leftovers import delete_leftovers
-from hooks.component.engine.act.rollout import Rollout, find_foreign_instance
+from hooks.component.engine.act.deletion_checks import find_data, find_foreign_instance
+from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import is_settled
 from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.decide.records import mark_unneeded
@@ -37,7 +38,7 @@ from hooks.component.engine.report.outcome import (
 )
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault
-from hooks.component.model.kinds import covers_kind
+from hooks.component.model.kinds import covers_kind, is_custom
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
@@ -163,6 +164,8 @@ async def _run_stages(
     if maybe_orphan and (blocked := await _await_confirmation(component, rollout, ports)):
         return blocked
     operation = _delete_operation(component.status.operation)
+    if blocked := await _check_before_hooks(component, rollout):
+        return blocked
     if operation.stage is OperationStage.PRE_HOOKS:
         plan = await run_delete_hooks(component, operation, rollout, ports)
         if not isinstance(plan, Plan) or not plan.done:
@@ -185,13 +188,29 @@ async def _run_stages(
     return DELETED._replace(requeue_after=REQUEUE_NOW, inventory=(), hooks=plan.inventory, operation=done)
 
 
+async def _check_before_hooks(component: Component, rollout: Rollout) -> Result | None:
+    """Finds the obstacles before a pre-delete hook runs. Without hooks, the plan of the objects finds them in time."""
+    last = component.status.operation
+    has_started = last is not None and last.type is OperationType.DELETE
+    if (
+        has_started
+        or not has_hooks_to_run(component)
+        or not any(is_custom(item.key) for item in component.status.inventory)
+    ):
+        return None
+    plan = await rollout.apply_waves(component, {}, dry=True)
+    if isinstance(plan, KubeFailure):
+        return plan
+    return deletion_outcome(plan) if plan.blocked else None
+
+
 async def _await_confirmation(component: Component, rollout: Rollout, ports: Ports) -> Result | None:
     """Blocks the whole deletion if it could lose data, so that the application keeps running until the user decides."""
     confirmation = Confirmation("delete", component.uid)
     is_safe = not can_lose_data(component) or confirmation.is_given(component)
     if is_safe or await namespace_is_terminating(component, ports, rollout.deadline):
         return None
-    data_keys = await rollout.find_data(component)
+    data_keys = await find_data(component, rollout.client, rollout.kube, rollout.deadline)
     if isinstance(data_keys, KubeFailure):
         return data_keys
     effects = [f"delete {list_first(list(map(str, data_keys)))} with the data"] * bool(data_keys)

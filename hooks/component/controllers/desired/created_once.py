@@ -9,9 +9,9 @@ from collections.abc import Container, Iterator
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.gitops_annotations import CREATE_ONLY
+from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import may_hold_data
 from hooks.component.model.names import HOOK
 from hooks.component.model.status import Key
 from hooks.component.render.process import RenderResult

@@ -18,6 +18,7 @@ from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import QueryResolver, ReadSeed
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.operation import current_operation, expected_inputs, last_operation, next_operation
+from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component, creation_time
 from hooks.component.engine.read.dependent import Dependent
@@ -217,6 +218,8 @@ async def _validate(
         resources = await target.client.resources(deadline, fresh)
         if isinstance(resources, KubeFailure):
             return resources
+        if fresh and not isinstance(kinds := await read_kinds(resources, target.client, deadline), KubeFailure):
+            defaults = defaults._replace(kinds=kinds)
         read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
         objects = await asyncio.to_thread(read) if len(parts.objects) > MAX_INLINE_OBJECTS else read()
         hooks = objects if isinstance(objects, Fault) else read_hooks(parts, events, defaults, resources)

@@ -20,6 +20,7 @@ from hooks.component.engine.decide.managed_fields import is_managed_by_other_too
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.kinds import find_kinds
 from hooks.component.engine.observe.ownership import is_deleting, refuses_adoption
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
@@ -78,6 +79,10 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
         return ""
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"
+    kinds = await find_kinds({key: dependent}, {key: live}, existing.resources, rollout.client, rollout.deadline)
+    if isinstance(kinds, KubeFailure):
+        return kinds
+    dependent = dependent._replace(instructions=kinds.instructions)
     update = without_fields_of_controllers(with_live_values(dependent, live), live)
     # As in the real update: a Job that has no label at all would get those of its template.
     meta = update.body["metadata"]

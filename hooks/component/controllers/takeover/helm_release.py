@@ -22,8 +22,8 @@ from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, owner_of
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import DATA_KINDS, STATEFUL_SET
 from hooks.component.model.names import HOOK
 from hooks.component.model.resources import WORKLOADS
 from hooks.component.model.status import KeptValue, Key, Operation, OperationStage, OperationType, Takeover
@@ -112,7 +112,7 @@ async def is_installed(
 ) -> bool | KubeFailure:
     """Says whether an object of this release exists, other than those that a deletion leaves behind."""
     workloads = {(kind.group, kind.kind) for kind in WORKLOADS}
-    applied = (obj for obj in dependents if not obj.given_up and obj.key[:2] not in DATA_KINDS - {STATEFUL_SET})
+    applied = (obj for obj in dependents if not obj.given_up and not default_kinds()[obj.key[:2]].data)
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
     samples = sorted(candidates, key=lambda obj: obj.key[:2] not in workloads or obj.tracks_result)[:SAMPLE_SIZE]
     found = await _read_live(samples, client, deadline)

@@ -21,7 +21,8 @@ from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.kinds import CLOUD_GROUP, DATA_KINDS, RUN_KINDS, SECRET, STATEFUL_SET
+from hooks.component.model.descriptions import Kinds
+from hooks.component.model.kinds import RUN_KINDS, SECRET, STATEFUL_SET
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
@@ -37,7 +38,7 @@ _GROUPS_WITHOUT_DATA = (
     *("", "apps", "batch", "policy"),
     *(f"{name}.k8s.io" for name in ("networking", "rbac.authorization", "scheduling", "storage")),
 )
-"""The API groups whose objects their manifests bring back, apart from `DATA_KINDS` and Secrets."""
+"""The API groups whose objects their manifests bring back, apart from data and Secrets."""
 
 
 class RefusedWrite(NamedTuple):
@@ -53,6 +54,7 @@ class RefusedWrite(NamedTuple):
 class RefusalExplainer(NamedTuple):
     advisor: Advisor
     owner: OwnerId
+    kinds: Kinds
     client: DynamicClient
     deadline: Deadline
 
@@ -114,12 +116,9 @@ class RefusalExplainer(NamedTuple):
 
         Only a Job or Pod gets the policy `recreate`, because that deletes the object with each later change too.
         """
-        key = step.item.key
-        if (
-            key[:2] in DATA_KINDS
-            or key.group == CLOUD_GROUP
-            or own_delete_policy(live) not in (None, DeletePolicy.DELETE)
-        ):
+        key, description = step.item.key, self.kinds[step.item.key[:2]]
+        is_precious = description.data or description.external or description.runsOnce or key[:2] == STATEFUL_SET
+        if is_precious or own_delete_policy(live) not in (None, DeletePolicy.DELETE):
             return Message()
         if (
             key[:2] in RUN_KINDS

@@ -23,6 +23,7 @@ from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DIGEST, FINALIZERS, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, UPDATE_POLICY
@@ -80,7 +81,9 @@ class DependentWriter:
         clock: PassClock,
         deadline: Deadline,
         advisor: Advisor,
+        kinds: Kinds,
     ) -> None:
+        self._kinds = kinds
         self._advisor = advisor
         self._client = client
         self._clock = clock
@@ -125,7 +128,7 @@ class DependentWriter:
             return resource
         result = await self._write(step, resource)
         if isinstance(result, KubeFailure) and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-            explainer = RefusalExplainer(self._advisor, self._owner, self._client, self._deadline)
+            explainer = RefusalExplainer(self._advisor, self._owner, self._kinds, self._client, self._deadline)
             return await explainer.explain(result, step, resource)
         if not isinstance(result, Stale):
             return result
@@ -146,6 +149,8 @@ class DependentWriter:
             assert step.dependent is not None
             return await self._create(step.dependent, resource)
         assert step.live is not None
+        if step.action is WriteAction.KEEP:
+            return await self._keep(step, step.live, resource)
         if step.growth:
             return await VolumeResizer(self._client, self._owner, self._deadline).replace(
                 step.growth, step.live, resource
@@ -159,6 +164,10 @@ class DependentWriter:
                 return await self._update(step.dependent._replace(update=UpdatePolicy.REPLACE), step.live, resource)
             return result
         return await self._delete_or_patch(step, step.live, resource)
+
+    async def _keep(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
+        result = await self._delete_or_patch(step, live, resource) if step.metadata_patch else live
+        return Kept(f"{step.item.key} is kept for {step.item.keptFor}") if isinstance(result, dict) else result
 
     async def _create(self, dependent: Dependent, resource: ApiResource) -> WriteResult | RefusedWrite:
         result, namespace = await self._send_create(dependent, resource), dependent.key.namespace
@@ -182,22 +191,22 @@ class DependentWriter:
         return await apply_with_null_retry(self._client.apply, resource, fenced, self._deadline)
 
     async def _update(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
-        body = self._with_ownership(dependent)
+        owned = dependent._replace(body=self._with_ownership(dependent))
         if dependent.update is UpdatePolicy.REPLACE:
-            return await self._client.replace(resource, build_replacement(body, live), self._deadline)
-        result = await self._apply(body, live, dependent.update, resource)
+            return await self._client.replace(resource, build_replacement(owned, live), self._deadline)
+        result = await self._apply(owned, live, resource)
         if not isinstance(result, KubeFailure) or REMOVED_VERSION_ERROR not in result.server_message:
             return result
         served = await self._client.resources(self._deadline, fresh=True)
         if isinstance(served, KubeFailure):
             return served
-        return await self._apply(body, live, dependent.update, resource, served)
+        return await self._apply(owned, live, resource, served)
 
     async def _apply(
-        self, body: Raw, live: Raw, policy: UpdatePolicy, resource: ApiResource, served: ApiResources | None = None
+        self, dependent: Dependent, live: Raw, resource: ApiResource, served: ApiResources | None = None
     ) -> WriteResult:
         """Applies the manifest, after correcting who owns the live fields."""
-        entries, version = prepare_managed_fields(live, body, policy, served), live["metadata"]["resourceVersion"]
+        entries, version = prepare_managed_fields(live, dependent, served), live["metadata"]["resourceVersion"]
         if entries is not None:
             change = [
                 {"op": "replace", "path": "/metadata/managedFields", "value": entries},
@@ -208,7 +217,8 @@ class DependentWriter:
                 return changed
             version = changed["metadata"]["resourceVersion"]
         # Without the UID, an apply that arrives after the deletion of the object would create it again.
-        body = _with_metadata(without_displaced(body, live), resourceVersion=version, uid=live["metadata"]["uid"])
+        body = without_displaced(dependent.body, live)
+        body = _with_metadata(body, resourceVersion=version, uid=live["metadata"]["uid"])
         return await apply_with_null_retry(self._client.apply, resource, body, self._deadline)
 
     async def _delete_or_patch(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
@@ -241,7 +251,7 @@ class DependentWriter:
             return await check_crd(item, live, self._resources, self._advisor, self._client, self._deadline)
         if item.key[:2] != NAMESPACE:
             return None
-        found = await check_namespace(item.key, self._owner, self._advisor, self._client, self._deadline)
+        found = await check_namespace(live, self._owner, self._kinds, self._advisor, self._client, self._deadline)
         if isinstance(found, Kept) and step.dependent is not None:
             annotate, goal = self._advisor.annotate_manifests, "update it in place"
             advice = annotate(remedies.SET_UPDATE_POLICY, [item.key], UPDATE_POLICY, "ssa-override", goal=goal)

@@ -14,9 +14,11 @@ from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.live import find_instance
 from hooks.component.engine.observe.ownership import OwnerId, describe_owner, has_owner, owner_of
 from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.described import find_switch
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.kinds import CRD, DATA_KINDS
+from hooks.component.model.descriptions import Kinds
+from hooks.component.model.kinds import CRD, STATEFUL_SET
 from hooks.component.model.names import HOOK_RUN, OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
@@ -41,15 +43,16 @@ class Kept(NamedTuple):
 
 
 async def check_namespace(
-    key: Key, owner: OwnerId, advisor: Advisor, client: DynamicClient, deadline: Deadline
+    namespace: Raw, owner: OwnerId, kinds: Kinds, advisor: Advisor, client: DynamicClient, deadline: Deadline
 ) -> Kept | Blocked | KubeFailure | None:
     """Reads the metadata of all objects in the Namespace. Returns None if the Namespace may be deleted."""
+    key = Key.of(namespace)
 
     def cannot_check(reason: str) -> Blocked:
         cause = reason.rstrip(".")
         return Blocked(
             f"{key} is kept while the operator cannot check what is in it: {cause}",
-            advisor.for_dependent(remedies.orphaning(key.group), key),
+            advisor.for_dependent(remedies.ORPHAN, key),
         )
 
     resources = await client.resources(deadline, fresh=True)
@@ -62,17 +65,17 @@ async def check_namespace(
         return await client.list(resource, deadline, namespace=key.name, metadata_only=True)
 
     # A kind that cannot be deleted is only a view of something else, such as metrics.
-    kinds = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)
-    lists = await gather_or_fail(list_kind(kind) for kind in kinds if kind.kind not in _DERIVED_KINDS)
+    served = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)
+    lists = await gather_or_fail(list_kind(kind) for kind in served if kind.kind not in _DERIVED_KINDS)
     if isinstance(lists, KubeFailure):
         return lists if lists.throttled else cannot_check(lists.text)
     for live in (live for listing in lists for live in listing):
-        if reason := _reason_to_keep(live, owner):
+        if reason := _reason_to_keep(live, namespace, owner, kinds):
             return Kept(f"{key} is kept, because it contains {Key.of(live)}, which {reason}")
     return None
 
 
-def _reason_to_keep(live: Raw, owner: OwnerId) -> str:
+def _reason_to_keep(live: Raw, namespace: Raw, owner: OwnerId, kinds: Kinds) -> str:
     """Says why an object in the Namespace must be kept; empty if it need not.
 
     The Component's unneeded objects are already deleted, so an object that still has its owner ID was kept on purpose.
@@ -85,8 +88,11 @@ def _reason_to_keep(live: Raw, owner: OwnerId) -> str:
         return "" if owner.text.endswith(f"/{meta['namespace']}/{meta['name']}") else "has objects of its own"
     if has_owner(live) and owner_of(live) != owner.text:
         return f"belongs to {describe_owner(live, owner)}"
-    annotations = meta.get("annotations") or {}
-    leftover_job = HOOK_RUN in annotations and Key.of(live)[:2] not in DATA_KINDS  # a Helm hook leaves its Job behind
+    annotations, kind = meta.get("annotations") or {}, Key.of(live)[:2]
+    if find_switch(kinds[kind].protectedBy, live, namespace):
+        return "is protected"
+    has_data = kinds[kind].data or kind == STATEFUL_SET
+    leftover_job = HOOK_RUN in annotations and not has_data  # a Helm hook leaves its Job behind
     was_kept = OWNER_ID in annotations and not leftover_job
     return "is kept" if was_kept or own_delete_policy(live) not in (None, DeletePolicy.DELETE) else ""
 
@@ -95,7 +101,7 @@ async def check_crd(
     item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: DynamicClient, deadline: Deadline
 ) -> Blocked | KubeFailure | None:
     """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
-    orphan = advisor.for_dependent(remedies.orphaning(item.key.group), item.key)
+    orphan = advisor.for_dependent(remedies.ORPHAN, item.key)
     if item.key[:2] == CRD and _may_have_objects(live):
         (managed,) = item.managedTypes
         if resources.find(managed.group, managed.kind) is None:

@@ -7,7 +7,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.managed_fields import manual_protections, prepare_managed_fields, without_reclaimed
+from hooks.component.engine.decide.managed_fields import foreign_metadata, prepare_managed_fields, without_reclaimed
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.policies import UpdatePolicy
 from hooks.kube.dynamic import DynamicClient, WriteResult
@@ -21,9 +21,9 @@ async def try_update(
 ) -> WriteResult:
     """Returns the object as the operator's update would leave it, apart from its owner ID and digest."""
     if dependent.update is UpdatePolicy.REPLACE:
-        return await client.try_replace(resource, build_replacement(dependent.body, live), deadline)
+        return await client.try_replace(resource, build_replacement(dependent, live), deadline)
     applied = await apply_with_null_retry(client.try_apply, resource, dependent.body, deadline)
-    entries = prepare_managed_fields(live, dependent.body, dependent.update)
+    entries = prepare_managed_fields(live, dependent)
     if entries is None or not isinstance(applied, dict):
         return applied
     return await try_removing_reclaimed(applied, entries, resource, client, deadline)
@@ -41,14 +41,17 @@ async def try_removing_reclaimed(
     return {name: checked[name] for name in applied if name in checked} if isinstance(checked, dict) else checked
 
 
-def build_replacement(body: Raw, live: Raw) -> Raw:
-    """Returns the manifest for a PUT of this version. It keeps finalizers, and protections that people have added."""
-    meta = body["metadata"]
+def build_replacement(dependent: Dependent, live: Raw) -> Raw:
+    """Returns the manifest for a PUT of this version. It keeps finalizers, and others' protections and instructions."""
+    body, meta = dependent.body, dependent.body["metadata"]
     live_meta = {
         "resourceVersion": live["metadata"]["resourceVersion"],
         "uid": live["metadata"]["uid"],  # otherwise a PUT creates some kinds, such as Role, if the object is gone
         "finalizers": sorted({*(live["metadata"].get("finalizers") or ()), *(meta.get("finalizers") or ())}),
-        **{part: manual_protections(live, part) | meta[part] for part in ("labels", "annotations")},
+        **{
+            part: foreign_metadata(live, part, dependent.instructions) | meta[part]
+            for part in ("labels", "annotations")
+        },
     }
     return {**body, "metadata": meta | live_meta}
 

@@ -10,15 +10,19 @@ from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.autoscaling import changes_replicas, scale_targets
 from hooks.component.engine.decide.early_pruning import find_successors
 from hooks.component.engine.decide.kept_fields import with_kept_fields
+from hooks.component.engine.decide.protection import Verdict
+from hooks.component.engine.decide.pruning import find_verdicts
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
 from hooks.component.engine.decide.volume_growth import VolumeGrowth, needs_growth_check
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
+from hooks.component.engine.observe.relations import Relatives
+from hooks.component.engine.observe.relatives import read_relatives
 from hooks.component.engine.observe.remains import Remains, find_remains
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import claim_names, config_sources, value_at, values_at
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import HPA, POD, PVC, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
+from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
 from hooks.component.model.names import RESTART_POLICY
 from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import DynamicClient
@@ -47,6 +51,8 @@ class RelatedReader:
         self._objects: dict[Key, Raw | KubeFailure | None] = {}
         self._lists: dict[tuple[tuple[str, str], str, str, bool], list[Raw] | None] = {}
         self._growth: dict[tuple[Key, str], VolumeGrowth | None] = {}
+        self._candidates: dict[Key, Raw] = {}
+        self._relatives: Relatives | None = None
         self._sources = {key for obj in dependents.values() if obj.restarts for key in config_sources(obj.body)}
         self._declared_targets = scale_targets(obj.body for obj in dependents.values())
         self._claims = [key for key in dependents if key[:2] == PVC and PVC not in custom_kinds]
@@ -79,11 +85,32 @@ class RelatedReader:
         unschedulable = await self._find_unschedulable(find_successors(plan, snapshot) if plan and plan.waits else ())
         if isinstance(unschedulable, KubeFailure):
             return unschedulable
-        related = RelatedState(
-            config, related.scale_targets | targets, late_claims, related.unschedulable | unschedulable, remains=remains
-        )
+        relatives = await self._find_relatives(plan, snapshot)
+        if isinstance(relatives, KubeFailure):
+            return relatives
+        targets, unschedulable = related.scale_targets | targets, related.unschedulable | unschedulable
+        related = RelatedState(config, targets, late_claims, unschedulable, remains=remains, relatives=relatives)
         growth = await self._check_growth(growing, snapshot._replace(related=related))
         return growth if isinstance(growth, KubeFailure) else related._replace(growth=growth)
+
+    async def _find_relatives(self, plan: Plan | None, snapshot: Snapshot) -> Relatives | KubeFailure | None:
+        """Reads the relatives of all objects that are about to be pruned, and of those that a step would delete."""
+        kinds, keys = snapshot.policies.kinds, set()
+        if plan:
+            unneeded = (item for item in plan.inventory if item.since) if plan.waves_ready else ()
+            keys = {key for key, verdict in find_verdicts(unneeded, snapshot).items() if verdict is not Verdict.NO}
+            keys |= {step.item.key for step in plan.steps if step.action is WriteAction.DELETE}
+        # A Secret has no relations of its own, but an object that is kept may use it.
+        has_related = any(key[:2] in kinds.related for key in snapshot.live)
+        new = {key: snapshot.live[key] for key in keys if has_related or key[:2] == COMPONENT_KIND}
+        if new.keys() - self._candidates.keys():
+            self._candidates |= new
+            found = await read_relatives(self._candidates, kinds, self._resources, self._client, self._deadline)
+            if isinstance(found, KubeFailure):
+                return found
+            outside = {key: obj for key, obj in found.objects.items() if key not in snapshot.live}
+            self._relatives = found._replace(objects=outside)
+        return self._relatives
 
     async def _read_config(self) -> dict[Key, Raw] | KubeFailure:
         async def read_source(key: Key) -> Raw | KubeFailure | None:

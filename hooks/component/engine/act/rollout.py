@@ -10,35 +10,37 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, loses_data, may_delete
+from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback
+from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.shared_crds import is_shared_with
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
-from hooks.component.engine.observe.live import find_instance, read_live_objects
+from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
+from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import (
-    NO_PVCS,
     OwnerId,
     is_deleting,
     is_foreign,
-    is_owned_by,
-    owner_id,
     owner_of,
 )
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.described import find_successors
 from hooks.component.model import remedies
+from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import Fault
-from hooks.component.model.kinds import DATA_KINDS, RUN_KINDS, STATEFUL_SET, may_hold_data
-from hooks.component.model.messages import about, explain, without_advice
-from hooks.component.model.names import GROUP, OBJECT_NAME, OWNER_ID
+from hooks.component.model.kinds import CRD, RUN_KINDS
+from hooks.component.model.messages import about, without_advice
+from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
 from hooks.component.model.status import Item, Key
@@ -83,14 +85,18 @@ class Rollout(NamedTuple):
     """Whether a message may say that a Component of another Namespace does not exist."""
 
     async def apply_waves(
-        self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None
+        self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None, *, dry: bool = False
     ) -> Plan | KubeFailure:
-        """Applies the waves up to and including `until`, or all and then prunes. A deletion has no `dependents`."""
+        """Applies the waves up to and including `until`, or all and then prunes. A deletion has no `dependents`.
+
+        With `dry`, it returns the first plan without its steps.
+        """
         given_up = frozenset(key for key, dependent in dependents.items() if dependent.given_up)
         dependents = {key: dependent for key, dependent in dependents.items() if not dependent.given_up}
 
         def planner(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
-            return plan_waves(inventory, snapshot._replace(given_up=given_up, last_wave=until))
+            plan = plan_waves(inventory, snapshot._replace(given_up=given_up, last_wave=until))
+            return plan._replace(steps=()) if dry else plan
 
         return await self._converge(component, component.status.inventory, dependents, planner)
 
@@ -121,40 +127,33 @@ class Rollout(NamedTuple):
     ) -> Plan | KubeFailure:
         build_check = None if for_hooks else self.build_readiness
         client, kube, deadline, existing = self.client, self.kube, self.deadline, component.status.existingObjects
-        owner_and_kinds = await _read_owner_and_kinds(component, client, kube, deadline)
-        if isinstance(owner_and_kinds, KubeFailure):
-            return owner_and_kinds
-        owner, resources = owner_and_kinds
-        now = kube.now()  # before the objects are read: one that is missing may exist when they have been read
-        custom_kinds = [rule.group_kind for rule in (component.spec and component.spec.healthCheckExprs) or ()]
-        cache = set() if self.absent_cache is None else self.absent_cache
-        absent = frozenset(cache)
-        cache.clear()  # if the reply is lost, the next pass must see what this one has created
-        live = await read_live_objects(
-            inventory, dependents, owner, resources, client, deadline, custom_kinds=custom_kinds, absent=absent
-        )
-        if isinstance(live, KubeFailure):
-            return live
-        if self.listener:
-            self.listener.on_read(len(live))
-        spec = component.spec
+        observed = await self._observe(component, inventory, dependents)
+        if isinstance(observed, KubeFailure):
+            return observed
+        snapshot, resources = observed
+        owner, kinds, spec = snapshot.owner, snapshot.policies.kinds, component.spec
+        adapted = RollbackManifests(dict(snapshot.dependents), {})
+        if snapshot.policies.rolls_back and not for_hooks:
+            adapted = adapt_to_rollback(snapshot.dependents, inventory, snapshot.live, kinds, snapshot.now)
+        snapshot = snapshot._replace(dependents=(dependents := adapted.dependents))
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
-        writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline, component.advisor)
+        writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline, component.advisor, kinds)
         pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
-        related = RelatedReader({} if for_hooks else dependents, inventory, custom_kinds, resources, client, deadline)
+        checked = _kinds_with_health_check(component)
+        related = RelatedReader({} if for_hooks else dependents, inventory, checked, resources, client, deadline)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
-        snapshot = Snapshot(dependents, live, owner, component.deleting, component.additional_types, now)
-        settled = find_settled(existing, find_owned(inventory, live, owner), now)
-        snapshot = snapshot._replace(policies=delete_policies(component), attempt_id=self.attempt_id, settled=settled)
-        snapshot = snapshot._replace(advisor=component.advisor)
         while True:
             planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder, related)
             if not isinstance(planned, Plan):
                 return Plan(tuple(inventory), faults=(planned.message,)) if isinstance(planned, Fault) else planned
+            planned = _with_description_faults(planned, snapshot)._replace(remarks=(*adapted.remarks, *planned.remarks))
             if planned.faults:
                 return _with_workloads(await _note_deleted_owner(planned, snapshot, self), snapshot)
             if not planned.steps:
-                cache.update(dependents.keys() - snapshot.live.keys() - {item.key for item in inventory})
+                if self.absent_cache is not None:
+                    self.absent_cache.update(
+                        dependents.keys() - snapshot.live.keys() - {item.key for item in inventory}
+                    )
                 owned = find_owned(planned.inventory, snapshot.live, owner)
                 return _with_workloads(planned._replace(existing=note_existing(existing, owned, kube.now())), snapshot)
             applied = await writer.apply(planned.steps, self.listener)
@@ -167,6 +166,43 @@ class Rollout(NamedTuple):
                 plan = Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
                 plan = plan._replace(throttled=writer.throttled, error_code=applied.error_code)
                 return _with_workloads(plan._replace(waves_ready=planned.waves_ready), snapshot)
+
+    async def _observe(
+        self, component: Component, inventory: Sequence[Item], dependents: Mapping[Key, Dependent]
+    ) -> tuple[Snapshot, ApiResources] | KubeFailure:
+        client, deadline, policies = self.client, self.deadline, delete_policies(component)
+        owner_and_kinds = await read_owner_and_kinds(component, client, self.kube, deadline)
+        if isinstance(owner_and_kinds, KubeFailure):
+            return owner_and_kinds
+        owner, resources = owner_and_kinds
+        now = self.kube.now()  # before the objects are read: one that is missing may exist when they have been read
+        absent = frozenset(self.absent_cache or ())
+        if self.absent_cache:
+            self.absent_cache.clear()  # if the reply is lost, the next pass must see what this one has created
+        whole = _kinds_with_health_check(component) + [CRD] * policies.rolls_back  # a rollback keeps a CRD's spec
+        live = await read_live_objects(
+            inventory, dependents, owner, resources, client, deadline, custom_kinds=whole, absent=absent
+        )
+        if isinstance(live, KubeFailure):
+            return live
+        if self.listener:
+            self.listener.on_read(len(live))
+        fresh = policies.rolls_back and not policies.finished
+        kinds = await find_kinds(dependents, live, resources, client, deadline, fresh)
+        if isinstance(kinds, KubeFailure):
+            return kinds
+        return Snapshot(
+            {key: obj._replace(instructions=kinds.instructions) for key, obj in dependents.items()},
+            live,
+            owner,
+            component.deleting,
+            component.additional_types,
+            now,
+            policies=policies._replace(kinds=kinds, renamed=frozenset(find_successors(live, kinds))),
+            attempt_id=self.attempt_id,
+            settled=find_settled(component.status.existingObjects, find_owned(inventory, live, owner), now),
+            advisor=component.advisor,
+        ), resources
 
     async def _next_plan(
         self,
@@ -196,7 +232,7 @@ class Rollout(NamedTuple):
 
     async def find_existing(self, component: Component, new: Mapping[Key, Dependent]) -> NewDependents | KubeFailure:
         """Reads the dependents that are new to the inventory. The next plan does not look again for missing ones."""
-        owner_and_kinds = await _read_owner_and_kinds(component, self.client, self.kube, self.deadline)
+        owner_and_kinds = await read_owner_and_kinds(component, self.client, self.kube, self.deadline)
         if isinstance(owner_and_kinds, KubeFailure):
             return owner_and_kinds
         live = await read_live_objects((), new, *owner_and_kinds, self.client, self.deadline)
@@ -207,22 +243,22 @@ class Rollout(NamedTuple):
             self.absent_cache.update(new.keys() - live.keys())
         return NewDependents(new, live, *owner_and_kinds)
 
-    async def find_data(self, component: Component) -> list[Key] | KubeFailure:
-        """Returns the objects that hold data, and that the deletion of the Component would delete."""
-        owner_and_kinds = await _read_owner_and_kinds(component, self.client, self.kube, self.deadline)
-        if isinstance(owner_and_kinds, KubeFailure):
-            return owner_and_kinds
-        (owner, resources), policies = owner_and_kinds, delete_policies(component)
-        items = [item for item in component.status.inventory if may_hold_data(item.key)]
-        live = await read_live_objects(items, {}, owner, resources, self.client, self.deadline)
-        if isinstance(live, KubeFailure):
-            return live
-        owned = [(item, live[item.key]) for item in items if item.key in live and is_owned_by(live[item.key], owner)]
-        verdicts = ((found, may_delete(DeleteReason.DELETE, item, found, policies)) for item, found in owned)
-        deleted = [found for found, verdict in verdicts if verdict is not Verdict.NO]
-        finder = PvcFinder(owner, (), resources, self.client, self.deadline)
-        failure = await finder.find(found for found in deleted if not loses_data(found))
-        return failure or [key for key in map(Key.of, deleted) if loses_data(live[key], finder.found.get(key, NO_PVCS))]
+
+def _kinds_with_health_check(component: Component) -> list[tuple[str, str]]:
+    return [rule.group_kind for rule in (component.spec and component.spec.healthCheckExprs) or ()]
+
+
+def _with_description_faults(plan: Plan, snapshot: Snapshot) -> Plan:
+    """Stops a plan if the description of one of its kinds is invalid, unless the plan may correct the CRD."""
+    faults = snapshot.policies.kinds.faults
+    if not faults or plan.must_store or any(step.item.key[:2] == CRD and step.dependent for step in plan.steps):
+        return plan
+    invalid = sorted(faults.keys() & {item.key[:2] for item in plan.inventory})
+    texts = (
+        f"the CRD of {kind}.{group} has an invalid annotation {KIND_DESCRIPTION} ({faults[group, kind]}): correct it"
+        for group, kind in invalid
+    )
+    return plan._replace(steps=(), faults=tuple(map(Message, texts)), blocked=True) if invalid else plan
 
 
 def _with_workloads(plan: Plan, snapshot: Snapshot) -> Plan:
@@ -247,7 +283,8 @@ def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
         step.live
         for step in deletions
         if step.live
-        and (key := step.item.key)[:2] not in (DATA_KINDS | RUN_KINDS) - {STATEFUL_SET}
+        and (key := step.item.key)[:2] not in RUN_KINDS
+        and not snapshot.policies.kinds[key[:2]].data
         and (may_hold_data(key) or (key.namespace and not snapshot.deleting))
     ]
 
@@ -265,73 +302,6 @@ async def _note_deleted_owner(plan: Plan, snapshot: Snapshot, rollout: Rollout) 
         return plan
     remark = Message(f"Component {parts[1]}/{parts[2]} no longer exists, but has left objects behind")
     return plan._replace(faults=(remark, *(without_advice(fault, remedies.MOVE) for fault in plan.faults)))
-
-
-async def find_foreign_instance(
-    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
-) -> Message | KubeFailure | None:
-    """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
-    owner_and_kinds = await _read_owner_and_kinds(component, client, kube, deadline)
-    if isinstance(owner_and_kinds, KubeFailure):
-        return owner_and_kinds
-    owner, resources = owner_and_kinds
-    inventory = component.status.inventory
-    crds = [item for item in inventory if item.managedTypes]
-    live = await read_live_objects(crds, {}, owner, resources, client, deadline)
-    if isinstance(live, KubeFailure):
-        return live
-    owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
-    policies = delete_policies(component)
-    deleted = [item for item in owned if may_delete(DeleteReason.DELETE, item, live[item.key], policies) is Verdict.YES]
-    for item in deleted:
-        api_unavailable = any(managed.group in resources.unavailable for managed in item.managedTypes)
-        if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
-            cause = f"the server behind {item.key} cannot list its objects"
-            return about(item.key, f"{cause}: repair the server, or delete {item.key}")
-    advisor, selector = component.advisor, f"{OWNER_ID}!={owner.label}"
-    types = [managed for item in deleted for managed in item.managedTypes]
-    found = await find_instance(types, resources, client, deadline, selector)
-    if isinstance(found, Key):
-        kinds = {(found.group, found.kind), (found.group, "*")}
-        defining = (item for item in deleted if kinds & {(entry.group, entry.kind) for entry in item.managedTypes})
-        keep = Message.join(advisor.for_dependent(remedies.ORPHAN, item.key) for item in defining)
-        cause = "its kind would be deleted with this Component"
-    else:
-        # A wildcard does not mean the Component itself.
-        other_kinds = ApiResources(resource for resource in resources if resource.group != GROUP)
-        found = found or await find_instance(component.additional_types, other_kinds, client, deadline, selector)
-        keep = advisor.for_component(remedies.IGNORE_TYPES, {"spec": {"additionalManagedTypes": None}})
-        cause = "spec.additionalManagedTypes selects it"
-    if not isinstance(found, Key):
-        return found
-    delete = advisor.for_dependent(remedies.DELETE_OBJECT, found)
-    return explain(f"{found} does not belong to this Component, and {cause}", keep, delete)
-
-
-async def _read_owner_and_kinds(
-    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
-) -> tuple[OwnerId, ApiResources] | KubeFailure:
-    """Returns the Component's owner ID, which includes the cluster's ID, and the served kinds."""
-    cluster_id = await kube.cluster_id(deadline)
-    if isinstance(cluster_id, KubeFailure):
-        return cluster_id
-    resources = await _served_kinds(component, client, deadline)
-    if isinstance(resources, KubeFailure):
-        return resources
-    return owner_id(cluster_id, component.namespace, component.name), resources
-
-
-async def _served_kinds(component: Component, client: DynamicClient, deadline: Deadline) -> ApiResources | KubeFailure:
-    """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
-
-    If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.
-    """
-    inventory = (*component.status.inventory, *component.hooks)
-    defines_kinds = bool(component.additional_types) or any(item.managedTypes for item in inventory)
-    resources = await client.resources(deadline, fresh=defines_kinds)
-    if defines_kinds or isinstance(resources, KubeFailure) or all(resources.find(*item.key[:2]) for item in inventory):
-        return resources
-    return await client.resources(deadline, fresh=True)
 
 
 def _merge_live(live: Mapping[Key, Raw], applied: ApplyResult) -> dict[Key, Raw]:

@@ -60,7 +60,7 @@ def without_fields_of_controllers(dependent: Dependent, live: Raw) -> Dependent:
 
     Examples are the rules of an aggregated ClusterRole, an injected CA bundle, and the replicas of an autoscaler.
     """
-    entries = reclaim_fields(live, dependent.update) or live["metadata"].get("managedFields") or ()
+    entries = reclaim_fields(live, dependent) or live["metadata"].get("managedFields") or ()
     foreign = merged_fields([entry for entry in entries if fills_in_fields(entry)]) or {}
     if not foreign.keys() - {"f:metadata"}:
         return dependent

@@ -4,9 +4,11 @@ Usually a renamed workload serves until its successor is ready. But the successo
 its share of a quota. Helm never waits in that case, because it always prunes first.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import timedelta
+from itertools import islice, product
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
@@ -15,9 +17,11 @@ from hooks.component.engine.decide.order import WEBHOOK_KINDS, delete_key
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, loses_data, may_delete
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
+from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.workloads import claim_names, pod_spec, value_at, values_at
+from hooks.component.model import remedies
 from hooks.component.model.kinds import DEPLOYMENT, HPA, SERVING_KINDS, is_custom
-from hooks.component.model.messages import sentences
+from hooks.component.model.messages import about, sentences
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
 _CLOCK_SKEW = timedelta(minutes=1)
@@ -40,11 +44,29 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
             for priority, key, item in ordered
         )
         return plan._replace(steps=tuple(steps), waits=())
+    plan = plan._replace(held_back=sentences(plan.held_back, *islice(_describe_rivals(plan, dropped, snapshot), 1)))
     if not successors:
         return plan
     names = list_first([str(item.key) for item in workloads])
     advice = f"Still running until then: {names}. If the new Pods cannot start beside the old ones, scale those to 0"
     return plan._replace(held_back=sentences(plan.held_back, advice))
+
+
+def _describe_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Iterator[Message]:
+    """Names a dropped object that uses the same data as an unready one of its kind, which may be waiting for it."""
+    kinds = snapshot.policies.kinds
+    old_keys = [item.key for item in dropped if kinds[item.key[:2]].uses]
+    used = Relations(snapshot.live, kinds).used if old_keys else {}
+    unready = [item.key for item in plan.inventory if item.is_needed and item.status not in (None, Readiness.CURRENT)]
+    for old, new in product(old_keys, unready):
+        shared = [key for key in used[old] & used[new] if kinds[key[:2]].data] if old[:2] == new[:2] else ()
+        if shared:
+            cause = f"{old} is pruned only after that, and uses {min(shared)} until then"
+            rename = kinds[old[:2]].rename
+            values = {"new": new, "old": old, "annotation": f"{rename and rename.source}={old.name}"}
+            yield about(
+                old, cause, snapshot.advisor.for_component(remedies.MARK_RENAME, **values) if rename else Message()
+            )
 
 
 def find_successors(plan: Plan, snapshot: Snapshot) -> list[Raw]:
@@ -80,7 +102,8 @@ def _verdict(item: Item, snapshot: Snapshot) -> Verdict:
 def _may_be_first(item: Item, dropped: Sequence[Item], snapshot: Snapshot) -> bool:
     """Says whether the object holds no data, and whether no other deletion may still need it, as a finalizer would."""
     live = snapshot.live[item.key]
-    if is_deleting(live) or loses_data(live, snapshot.pvcs_of(item.key)) or _verdict(item, snapshot) is not Verdict.YES:
+    has_data = loses_data(live, snapshot.policies.kinds, snapshot.pvcs_of(item.key))
+    if is_deleting(live) or has_data or _verdict(item, snapshot) is not Verdict.YES:
         return False
     finalized = (other for other in dropped if snapshot.live[other.key]["metadata"].get("finalizers"))
     needs_server = any(is_custom(other.key) for other in finalized) or any(other.managedTypes for other in dropped)

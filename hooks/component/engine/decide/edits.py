@@ -25,8 +25,9 @@ from hooks.component.engine.decide.managed_fields import (
     KUBECTL_PREFIX,
     PRE_TAKEOVER_MANAGER,
     PROTECTION_MANAGER,
-    manual_protections,
+    foreign_metadata,
 )
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.model.names import DIGEST, SAP_OPERATOR_NAME
 
@@ -73,7 +74,9 @@ class FieldEdit(NamedTuple):
         return len(pointer) <= len(self.path)
 
 
-def find_edits(live: Raw, manifest: Raw | None, applied_at: datetime | None) -> list[FieldEdit]:
+def find_edits(
+    live: Raw, manifest: Raw | None, applied_at: datetime | None, instructions: tuple[str, ...]
+) -> list[FieldEdit]:
     """Returns the edits of an object whose applied manifest is `manifest`, or is unknown.
 
     `live` may have only its metadata. Then the result can have fields whose values equal those of the manifest.
@@ -82,7 +85,9 @@ def find_edits(live: Raw, manifest: Raw | None, applied_at: datetime | None) -> 
     own = merged_fields([entry for entry in entries if entry.get("manager") == SAP_OPERATOR_NAME])
     exempt = {("f:metadata", "f:annotations", f"f:{name}") for name in _BOOKKEEPING_ANNOTATIONS}
     for part in ("labels", "annotations"):
-        exempt |= {("f:metadata", f"f:{part}", f"f:{name}") for name in manual_protections(live, part)}
+        kept = foreign_metadata(live, part, instructions)
+        overwritten = (manifest["metadata"].get(part) or {}) if manifest else {}
+        exempt |= {("f:metadata", f"f:{part}", f"f:{name}") for name in kept if name not in overwritten}
     edits = [
         edit
         for entry in filter(_may_be_edit, entries)
@@ -97,12 +102,14 @@ def find_edits(live: Raw, manifest: Raw | None, applied_at: datetime | None) -> 
     return edits
 
 
-def find_overwritten(before: Raw, after: Raw, manifest: Raw, applied_at: datetime | None) -> list[FieldEdit]:
+def find_overwritten(before: Raw, after: Raw, dependent: Dependent, applied_at: datetime | None) -> list[FieldEdit]:
     """Returns the edits that an update has ended. `before` may have only its metadata."""
     digests = {(obj["metadata"].get("annotations") or {}).get(DIGEST) for obj in (before, after)}
-    applied = manifest if len(digests) == 1 else None
-    remaining = {edit.path for edit in find_edits(after, applied, applied_at)}
-    ended = (edit for edit in find_edits(before, applied, applied_at) if edit.path not in remaining)
+    applied = dependent.body if len(digests) == 1 else None
+    remaining = {edit.path for edit in find_edits(after, applied, applied_at, dependent.instructions)}
+    ended = (
+        edit for edit in find_edits(before, applied, applied_at, dependent.instructions) if edit.path not in remaining
+    )
     return [edit for edit in ended if may_differ(before, after, edit)]
 
 

@@ -13,18 +13,10 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.managed_fields import is_own_entry, merge_fields, reclaim_fields
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import CLAIM_SIZES, value_at, values_at
-from hooks.component.model.kinds import CRD, STATEFUL_SET
+from hooks.component.engine.read.workloads import value_at, values_at
+from hooks.component.model.kinds import CRD
 from hooks.component.model.policies import UpdatePolicy
 
-_IRREVERSIBLE_FIELDS = {
-    CRD: ("spec",),
-    STATEFUL_SET: CLAIM_SIZES,
-    ("", "PersistentVolumeClaim"): ("spec", "resources", "requests", "storage"),
-    ("arubacloud.com", "BlockStorage"): ("spec", "sizeGB"),
-    ("arubacloud.com", "DBaaS"): ("spec", "sizeGB"),
-    ("arubacloud.com", "KaaS"): ("spec", "kubernetesVersion"),
-}
 _OMITTED = object()
 
 
@@ -35,7 +27,7 @@ def with_live_values(dependent: Dependent, live: Raw | None) -> Dependent:
     for pointer in dependent.ignored:
         body = _copy_live(body, live, pointer)
     if dependent.update in (UpdatePolicy.SSA_MERGE, UpdatePolicy.SSA_OVERRIDE):
-        entries = reclaim_fields(live, dependent.update) or live["metadata"].get("managedFields") or ()
+        entries = reclaim_fields(live, dependent) or live["metadata"].get("managedFields") or ()
         applied = [entry for entry in entries if entry.get("operation") == "Apply"]
         own: Raw = reduce(merge_fields, (entry.get("fieldsV1") or {} for entry in applied if is_own_entry(entry)), {})
         others = (entry for entry in applied if not is_own_entry(entry))
@@ -43,12 +35,6 @@ def with_live_values(dependent: Dependent, live: Raw | None) -> Dependent:
         for pointer in dependent.ignored:
             body = _omit_foreign(body, pointer, own, foreign)
     return dependent._replace(body=body)
-
-
-def ignore_irreversible(dependent: Dependent) -> Dependent:
-    """Ignores what a rollback must not revert: sizes, versions, and CRD schemas (objects would lose fields)."""
-    pointer = _IRREVERSIBLE_FIELDS.get(dependent.key[:2])
-    return dependent._replace(ignored=(*dependent.ignored, pointer)) if pointer else dependent
 
 
 def drops_stored_version(dependent: Dependent, live: Raw) -> bool:

@@ -6,7 +6,8 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.autoscaling import with_scaled_replicas
-from hooks.component.engine.decide.ignored_fields import ignore_irreversible, with_live_values
+from hooks.component.engine.decide.ignored_fields import with_live_values
+from hooks.component.engine.decide.irreversible import keep_irreversible
 from hooks.component.engine.decide.restarts import with_restart_marks
 from hooks.component.engine.decide.stateful_sets import (
     WHEN_SCALED,
@@ -23,7 +24,7 @@ from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordin
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import CRD, STATEFUL_SET
+from hooks.component.model.kinds import STATEFUL_SET
 from hooks.component.model.messages import explain
 from hooks.component.model.names import DIGEST, WANTED_REPLICAS
 from hooks.component.model.status import Item
@@ -49,7 +50,7 @@ def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot
         manifest = _as_replacement(manifest, item, before)
     wanted = with_live_values(with_scaled_replicas(manifest, before, snapshot.related.scale_targets), before)
     is_unchanged = live is None or annotations_of(live).get(DIGEST) == manifest.digest
-    kept = _with_irreversible(wanted, before) if is_unchanged else wanted
+    kept = _with_grown_fields(wanted, before, snapshot) if is_unchanged else wanted
     if not is_stateful_set:
         return KeptManifest(kept)
     record = record_stateful_set(item.statefulSet if item else None, manifest, live, rolls_back)
@@ -59,13 +60,10 @@ def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot
     return KeptManifest(_with_protected(kept, manifest, before, protected), tuple(remarks))
 
 
-def _with_irreversible(unchanged: Dependent, before: Raw) -> Dependent:
-    """Keeps the sizes and versions that a rollback or a person has left higher, so that a reapply does not fail.
-
-    The schema of a CRD is still restored.
-    """
-    ignoring = ignore_irreversible(unchanged)
-    return unchanged if ignoring is unchanged or unchanged.key[:2] == CRD else with_live_values(ignoring, before)
+def _with_grown_fields(unchanged: Dependent, before: Raw, snapshot: Snapshot) -> Dependent:
+    """Keeps the sizes and versions that a rollback or a person has left higher, so that a reapply does not fail."""
+    ignoring = keep_irreversible(unchanged, before, snapshot.policies.kinds, snapshot.now, only_growing=True)
+    return unchanged if ignoring is unchanged else with_live_values(ignoring, before)
 
 
 def _with_protected(kept: Dependent, manifest: Dependent, before: Raw, fields: tuple[Pointer, ...]) -> Dependent:

@@ -1,8 +1,8 @@
 """Takes over the fields that other ways of writing left behind in `managedFields`.
 
 Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, of Helm and
-Flux, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. An annotation
-with which somebody keeps the live object is the exception: no update removes it.
+Flux, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. The exceptions
+are protections and the instructions to other operators: no update removes those that the manifests have not set.
 
 The operator also takes fields that conflict with the new manifest (`exclusive_fields`), from any manager.
 """
@@ -10,7 +10,8 @@ The operator also takes fields that conflict with the new manifest (`exclusive_f
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import reduce
 from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResources
@@ -19,6 +20,7 @@ from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, HELM_RELEASE, 
 from hooks.component.engine.decide.exclusive_fields import FieldPath, find_displaced
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import PROTECTING_KEYS, requires_confirmation
 from hooks.component.model.names import DELETE_POLICY, SAP_OPERATOR_NAME
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
@@ -31,24 +33,23 @@ FLUX_MANAGER = "kustomize-controller"
 _, RELEASE_NAME = HELM_RELEASE
 """Marks an object of a Helm release. On any other, Helm's fields are kept, as with SAP's operator."""
 PROTECTION_MANAGER = KEPT_MANAGER
-"""The manager that receives the protecting labels and annotations of an entry that is taken over."""
+"""The manager that receives the protections and instructions of an entry that is taken over."""
 PRE_TAKEOVER_MANAGER = "before-takeover"
 """The manager that preserves the fields of `kubectl scale` and `kubectl rollout restart` in a takeover."""
 _, FLUX_NAME_LABEL = FLUX_KUSTOMIZATION
 """The label on the objects of a Kustomization."""
 REMOVED_VERSION_ERROR = "invalid group/version"
 """Part of the error that every apply gets while an entry names a version that the CRD no longer has."""
+_PARTS = ("labels", "annotations")
 
 
-def prepare_managed_fields(
-    live: Raw, manifest: Raw, policy: UpdatePolicy, served: ApiResources | None = None
-) -> list[Raw] | None:
+def prepare_managed_fields(live: Raw, dependent: Dependent, served: ApiResources | None = None) -> list[Raw] | None:
     """Returns the `managedFields` to set before the manifest is applied, or None if they need no change.
 
     With `served`, entries in versions that are no longer served get the version of the manifest.
     """
-    before = live["metadata"].get("managedFields") or []
-    entries = reclaim_fields(live, policy) or before
+    before, manifest = live["metadata"].get("managedFields") or [], dependent.body
+    entries = reclaim_fields(live, dependent) or before
     if served:
         entries = _convert_unserved(entries, manifest, served)
     for path in find_displaced(manifest, live):
@@ -109,26 +110,60 @@ def _managers_of_replicas(live: Raw) -> set[str]:
     return {str(entry.get("manager")) for entry in entries if "f:replicas" in _fields_at(entry, "spec")}
 
 
-def manual_protections(live: Raw, part: str) -> dict[str, str]:
-    """Returns the `labels` or `annotations` that protect the object, and that no manifest has given it."""
-    meta = live["metadata"]
-    entries = meta.get("managedFields") or ()
-    foreign_entries = (item for item in entries if item.get("manager") not in (SAP_OPERATOR_NAME, FLUX_MANAGER))
-    field_sets = [_fields_at(item, "metadata", part) for item in foreign_entries]
-    values = meta.get(part) or {}
-    names = (name for name in values if name in (DELETE_POLICY, *PROTECTING_KEYS))
-    manual = (name for name in names if any(f"f:{name}" in fields for fields in field_sets))
-    return {name: values[name] for name in manual if _is_protected({"metadata": {part: {name: values[name]}}})}
+def foreign_metadata(
+    live: Raw, part: str, instructions: tuple[str, ...], manifest: Raw | None = None
+) -> dict[str, str]:
+    """Returns the protections and instructions among the `labels` or `annotations` that an update must keep.
+
+    In a takeover, an instruction of Helm or Flux that the manifest has too belongs to the manifest from then on.
+    """
+    values, kept = live["metadata"].get(part) or {}, {}
+    for name, value in values.items():
+        protects = is_protection(part, name, value)
+        if protects or name.startswith(instructions):
+            managers = {entry.get("manager") for entry in _entries_with(live, part, name)}
+            tools = {FLUX_MANAGER} if protects else set()
+            if not protects and manifest and name in manifest["metadata"][part]:
+                tools = {FLUX_MANAGER, *HELM_MANAGERS}
+            if not managers or managers - tools - {SAP_OPERATOR_NAME}:
+                kept[name] = value
+    return kept
 
 
-def _is_protected(obj: Raw) -> bool:
+def has_manual_instructions(live: Raw, instructions: tuple[str, ...], is_controller: Callable[[Raw], bool]) -> bool:
+    """Says whether a person has given the object an instruction, which a new object would lack."""
+    names = ((part, name) for part in _PARTS for name in live["metadata"].get(part) or ())
+    entries = (
+        entry for part, name in names if name.startswith(instructions) for entry in _entries_with(live, part, name)
+    )
+    return any(entry.get("manager") != SAP_OPERATOR_NAME and not is_controller(entry) for entry in entries)
+
+
+def own_metadata(live: Raw, part: str) -> set[str]:
+    """Returns the names of the `labels` or `annotations` that the operator has written."""
+    entries = (
+        entry for entry in live["metadata"].get("managedFields") or () if entry.get("manager") == SAP_OPERATOR_NAME
+    )
+    return {step.removeprefix("f:") for entry in entries for step in _fields_at(entry, "metadata", part)}
+
+
+def _entries_with(live: Raw, part: str, name: str) -> list[Raw]:
+    entries = live["metadata"].get("managedFields") or ()
+    return [entry for entry in entries if f"f:{name}" in _fields_at(entry, "metadata", part)]
+
+
+def is_protection(part: str, name: str, value: str) -> bool:
+    """Says whether this label or annotation keeps a Component from deleting its object."""
+    if name not in (DELETE_POLICY, *PROTECTING_KEYS):
+        return False
+    obj = {"metadata": {part: {name: value}}}
     confirms = any(requires_confirmation(obj, deleting) for deleting in (False, True))
     return confirms or own_delete_policy(obj) not in (None, DeletePolicy.DELETE)
 
 
-def reclaim_fields(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
+def reclaim_fields(live: Raw, dependent: Dependent) -> list[Raw] | None:
     """Returns the new `managedFields`, or None if nothing must be taken over."""
-    entries = live["metadata"].get("managedFields") or []
+    entries, policy = live["metadata"].get("managedFields") or [], dependent.update
     if is_managed_by_other_tool(live):
         entries = _preserve_scale_and_restart(entries, live)
     reclaimed = [entry for entry in entries if _should_reclaim(entry, policy, live)]
@@ -145,12 +180,13 @@ def reclaim_fields(live: Raw, policy: UpdatePolicy) -> list[Raw] | None:
     merged = {**(own or reclaimed[-1]), "manager": SAP_OPERATOR_NAME, "operation": "Apply", "fieldsV1": fields}
     others = [entry for entry in entries if entry is not own and entry not in reclaimed]
     # An apply removes no field that another manager shares.
-    protections = {f"f:{part}": manual_protections(live, part) for part in ("labels", "annotations")}
-    protected: Raw = {part: {f"f:{name}": {} for name in names} for part, names in protections.items() if names}
+    kept = {f"f:{part}": foreign_metadata(live, part, dependent.instructions, dependent.body) for part in _PARTS}
+    protected: Raw = {part: {f"f:{name}": {} for name in names} for part, names in kept.items() if names}
     if protected:
-        owned = {"f:metadata": protected}
+        earlier = [entry for entry in others if entry.get("manager") == PROTECTION_MANAGER]
+        owned = reduce(merge_fields, (entry.get("fieldsV1") or {} for entry in earlier), {"f:metadata": protected})
         protecting = {**reclaimed[-1], "manager": PROTECTION_MANAGER, "operation": "Update", "fieldsV1": owned}
-        others = [*(entry for entry in others if entry.get("manager") != PROTECTION_MANAGER), protecting]
+        others = [*(entry for entry in others if entry not in earlier), protecting]
     return [merged, *others]
 
 

@@ -23,7 +23,8 @@ class PlanBuilder:
     def build(self, store: bool = False) -> Plan:
         items = sorted(self._records.values(), key=lambda item: delete_key(item, self._managed_types))
         steps = () if self._faults else tuple(self._steps)
-        return Plan(tuple(items), steps, tuple(self._waits), tuple(self._faults), store, remarks=tuple(self.remarks))
+        waits, faults, remarks = tuple(self._waits), tuple(self._faults), tuple(self.remarks)
+        return Plan(tuple(items), steps, waits, faults, must_store=store, remarks=remarks)
 
     @property
     def _has_work(self) -> bool:

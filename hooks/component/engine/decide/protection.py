@@ -5,7 +5,8 @@ current manifest and the live object each count, and the most careful one wins. 
 manifest can bring back: data is deleted only if the user has removed it from the source, has deleted the Component, or
 has confirmed the deletion. An object counts as data if Kubernetes would delete PVCs with it.
 
-What a Namespace or a CRD contains is checked just before the write (`act.deletion_guards`).
+`removal` adds what follows from the relations between objects. What a Namespace or a CRD contains is checked just
+before the write (`act.deletion_guards`).
 """
 
 from datetime import datetime
@@ -23,8 +24,9 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
 from hooks.component.engine.read.legacy_status import is_legacy_hook
+from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import CONTAINER_KINDS, DATA_KINDS, NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
+from hooks.component.model.kinds import NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, PrunePolicy, UpdatePolicy, read_policy, to_kebab
 from hooks.component.model.status import Item, Key, OperationStage
@@ -52,6 +54,7 @@ class Verdict(Enum):
 class DeletePolicies(NamedTuple):
     """The Component's own rules for deletions. They take effect at once, even if nothing can be rendered."""
 
+    kinds: Kinds
     orphan: bool = False
     created: datetime | None = None
     confirms_pruning: bool = False
@@ -67,14 +70,17 @@ class DeletePolicies(NamedTuple):
     """The stored status shows that the current operation has succeeded."""
     current_rules: bool = False
     """The operation began under this version's rules. An operator upgrade alone must not change any object."""
+    renamed: frozenset[Key] = frozenset()
+    """The objects that have handed over to a successor, so that their deletion destroys nothing."""
 
 
-def delete_policies(component: Component) -> DeletePolicies:
+def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
     """Reads the policies from the raw Component, so that a fault elsewhere in the spec does not hide them."""
     annotations, operation = component.annotations, component.status.operation
     own_rollback, follows_parent = bool(operation and operation.rollback), bool(operation and operation.parentRollback)
     finished = bool(operation and operation.stage is OperationStage.DONE)
     return DeletePolicies(
+        kinds or default_kinds(),
         orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
         created=component.created,
         confirms_pruning=to_kebab(annotations.get(PRUNE, "").strip())
@@ -103,12 +109,14 @@ def may_delete(
     explicit = _is_explicit(reason, manifest)
     if user_annotations(live):
         return Verdict.SHARED
+    if item.key in policies.renamed:
+        return Verdict.YES
     is_safe = _passes_data_rule(reason, item, live, policies, explicit, pvcs)
     if not is_safe and consent_token(live) not in policies.tokens:
         return Verdict.AFTER_CONSENT
     settled = policies.finished or policies.rolls_back
     may_roll_back = reason is DeleteReason.PRUNE and policies.keeps_history and not settled
-    return Verdict.AFTER_UPGRADE if may_roll_back and loses_data(live, pvcs) else Verdict.YES
+    return Verdict.AFTER_UPGRADE if may_roll_back and loses_data(live, policies.kinds, pvcs) else Verdict.YES
 
 
 def _is_kept(
@@ -134,9 +142,9 @@ def _is_kept(
     return is_implicit_recreate and any(policy is not DeletePolicy.DELETE for policy in own_policies)
 
 
-def loses_data(live: Raw, pvcs: OwnedPvcs = NO_PVCS) -> bool:
+def loses_data(live: Raw, kinds: Kinds, pvcs: OwnedPvcs = NO_PVCS) -> bool:
     """Says whether the deletion of the object deletes data. By default, the PVCs of a StatefulSet outlive it."""
-    return Key.of(live)[:2] in DATA_KINDS - {STATEFUL_SET} or _deletes_pvcs(live, pvcs)
+    return kinds[Key.of(live)[:2]].data or _deletes_pvcs(live, pvcs)
 
 
 def _deletes_pvcs(live: Raw, pvcs: OwnedPvcs) -> bool:
@@ -150,9 +158,11 @@ def _passes_data_rule(
     """Says whether the deletion loses no data, or only data whose deletion the user has asked for."""
     if pvcs.needed or (not explicit and requires_confirmation(live, reason is DeleteReason.DELETE)):
         return False
-    has_data = loses_data(live, pvcs)
+    has_data = loses_data(live, policies.kinds, pvcs)
+    if policies.rolls_back and reason is not DeleteReason.DELETE and policies.kinds[item.key[:2]].external:
+        return False
     if reason is DeleteReason.PRUNE and policies.confirms_pruning:
-        return not has_data and item.key[:2] not in DATA_KINDS
+        return not has_data and item.key[:2] != STATEFUL_SET
     if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
         return True
     if reason is DeleteReason.PRUNE:
@@ -180,7 +190,9 @@ def may_delete_hook(
     is_kept = any(policy not in (None, DeletePolicy.DELETE) for policy in (item.deletePolicy, *own_policies))
     if is_kept or (policies.orphan and own_policies[-1] is not DeletePolicy.DELETE):
         return False
-    return kind not in CONTAINER_KINDS if finished else kind not in DATA_KINDS and not loses_data(live, pvcs)
+    if finished:
+        return kind not in policies.kinds.containers
+    return kind != STATEFUL_SET and not loses_data(live, policies.kinds, pvcs)
 
 
 def _is_hook_object(item: Item, live: Raw) -> bool:

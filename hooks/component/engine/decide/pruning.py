@@ -1,17 +1,19 @@
 """Decides what happens next to objects that are no longer needed (docs/background/component-inventory.md)."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import datetime
-from itertools import accumulate, groupby
+from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, describe_pvcs, may_delete
+from hooks.component.engine.decide.removal import Removal, plan_removal
 from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
-from hooks.component.engine.decide.steps import Plan, Snapshot
+from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import (
     describe_deletion,
     has_own_finalizer,
@@ -20,7 +22,7 @@ from hooks.component.engine.observe.ownership import (
     is_owned_by,
 )
 from hooks.component.model import remedies
-from hooks.component.model.kinds import CONTAINER_KINDS, NAMESPACE, covers_kind
+from hooks.component.model.kinds import CRD, NAMESPACE, covers_kind
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
@@ -36,15 +38,25 @@ class PrunePlanner(PlanBuilder):
         self._settled_at: datetime | None = None
         self._unconfirmed: dict[Key, str] = {}
         self._postponed = False
+        self._removal = Removal()
         unneeded = (item for item in records.values() if item.since)
         self._containers = [item for item in unneeded if item.managedTypes or item.key[:2] == NAMESPACE]
 
     def plan_pruning(self) -> Plan:
         """Plans the first wave of unneeded objects that still exist, and drops the records of those that are gone."""
         unneeded = [item for item in self._records.values() if item.since]
+        verdicts = find_verdicts(unneeded, self._snapshot)
+        self._removal = plan_removal(verdicts, self._records, self._snapshot)
+        if self._removal.obstacles:
+            obstacles = describe_obstacles(self._removal, self._snapshot)
+            cause = obstacles.cause if self._snapshot.deleting else f"nothing is pruned, because {obstacles.cause}"
+            self._faults.append(obstacles.with_cause(cause))
+            return self.build()._replace(blocked=True)
+        if self._removal.kept:
+            return self.build()._replace(steps=tuple(starmap(self._keep_step, self._removal.kept.items())))
         for item in unneeded:
-            live = self._snapshot.live.get(item.key)
-            if live and not is_deleting(live) and self._verdict(item, live) is Verdict.AFTER_CONSENT:
+            if verdicts.get(item.key) is Verdict.AFTER_CONSENT:
+                live = self._snapshot.live[item.key]
                 self._unconfirmed[item.key] = consent_token(live)
                 self.remarks += map(Message, self._consent_remarks(item, live))
         ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
@@ -57,18 +69,27 @@ class PrunePlanner(PlanBuilder):
         plan = plan._replace(settled_at=self._settled_at)
         return self._with_consent_request(plan) if self._unconfirmed else plan
 
+    def _keep_step(self, key: Key, cause: Key) -> Step:
+        item = self._records[key].model_copy(update={"keptFor": str(cause)})
+        patch = {"labels": {OWNER_ID: None}, "annotations": {OWNER_ID: None}} if key in self._removal.released else None
+        return Step(WriteAction.KEEP, item, live=self._snapshot.live[key], metadata_patch=patch)
+
     def _with_consent_request(self, plan: Plan) -> Plan:
         """Asks for the confirmation of as many objects as the message has room for."""
         advisor, lengths = self._snapshot.advisor, accumulate(map(len, self._unconfirmed.values()))
         keys = [key for key, length in zip(self._unconfirmed, lengths, strict=True) if length <= _MAX_TOKENS_LENGTH]
         tokens, verb = tuple(self._unconfirmed[key] for key in keys), "deleted" if self._snapshot.deleting else "pruned"
         more = f" ({count} more follow)" if (count := len(self._unconfirmed) - len(keys)) else ""
-        # A confirmed container still needs its token while it waits for these objects.
-        live = (self._snapshot.live.get(item.key) for item in self._records.values() if item.key[:2] in CONTAINER_KINDS)
+        # A confirmed object still needs its token while it waits for these objects.
+        waiting = (key for key in self._records if key[:2] in (NAMESPACE, CRD) or key in self._removal.held)
+        live = map(self._snapshot.live.get, waiting)
+        kinds = self._snapshot.policies.kinds
+        has_external = any(kinds[key[:2]].external and not kinds[key[:2]].data for key in keys)
+        what = "Objects with data or an external resource" if has_external else "Objects with data"
         given = sorted(self._snapshot.policies.tokens.intersection(map(consent_token, filter(None, live))))
         consent = explain(
-            f"Objects with data need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",
-            advisor.for_dependent(remedies.orphaning(keys[0].group), keys[0]),
+            f"{what} need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",
+            advisor.for_dependent(remedies.ORPHAN, keys[0]),
             advisor.confirm(
                 remedies.CONFIRM_DELETION, (*given, *tokens), objects="these objects" if keys[1:] else keys[0]
             ),
@@ -110,10 +131,12 @@ class PrunePlanner(PlanBuilder):
             self._delete_when_due(item, live)
 
     def _delete_when_due(self, item: Item, live: Raw) -> None:
-        if item.key in self._unconfirmed or (self._unconfirmed and item.key[:2] in CONTAINER_KINDS):
+        if item.key in self._unconfirmed or (self._unconfirmed and item.key[:2] in (NAMESPACE, CRD)):
             pass  # a container may hold an object that waits for consent
         elif self._verdict(item, live) is Verdict.AFTER_UPGRADE:
             self._postponed = True
+        elif item.key in self._removal.held:
+            pass
         elif item.key[:2] == NAMESPACE and (inner := next(self._remaining_in(item.name), None)):
             self._waits.append(about(item.key, f"{item.key} is deleted after {inner}"))
         else:
@@ -134,11 +157,7 @@ class PrunePlanner(PlanBuilder):
         return self._verdict(item, live) is Verdict.NO
 
     def _verdict(self, item: Item, live: Raw) -> Verdict:
-        snapshot = self._snapshot
-        reason = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
-        if not is_owned_by(live, snapshot.owner):
-            return Verdict.NO
-        return may_delete(reason, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
+        return _verdict(item, live, self._snapshot)
 
     def _keep_containers(self, item: Item) -> None:
         """Orphans the Namespace and the CRD of a kept object, because deleting either would delete the object."""
@@ -161,3 +180,17 @@ class PrunePlanner(PlanBuilder):
             live = self._snapshot.live.get(key)
             if key.namespace == namespace and item.since and live and is_owned_by(live, self._snapshot.owner):
                 yield key
+
+
+def find_verdicts(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Verdict]:
+    """Returns the verdict for each of these objects that the Component owns, and that is not being deleted yet."""
+    found = ((item, snapshot.live.get(item.key)) for item in unneeded)
+    owned = ((item, live) for item, live in found if live and is_owned_by(live, snapshot.owner))
+    return {item.key: _verdict(item, live, snapshot) for item, live in owned if not is_deleting(live)}
+
+
+def _verdict(item: Item, live: Raw, snapshot: Snapshot) -> Verdict:
+    reason = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
+    if not is_owned_by(live, snapshot.owner):
+        return Verdict.NO
+    return may_delete(reason, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))

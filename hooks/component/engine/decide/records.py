@@ -1,6 +1,6 @@
 """Updates the records of the inventory to match the manifests."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from hooks.common.kube_types.objects import Raw
@@ -9,9 +9,13 @@ from hooks.component.engine.decide.stateful_sets import record_stateful_set
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.described import former_key
+from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key, Phase
+
+_MAX_FORMER_NAMES = 8
 
 
 def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, Item]:
@@ -36,9 +40,21 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
         item = records[key] = build_record(dependent, previous.get(key), adopts)
         seen = record_stateful_set(item.statefulSet, dependent, snapshot.live.get(key), snapshot.policies.rolls_back)
         rolled_back = item.rolledBack or _is_brought_back(previous.get(key), snapshot.live.get(key), snapshot.policies)
-        if (seen, rolled_back) != (item.statefulSet, item.rolledBack):
-            records[key] = item.model_copy(update={"statefulSet": seen, "rolledBack": rolled_back})
+        names = _former_names(dependent, previous, snapshot.policies.kinds)
+        if (seen, rolled_back, names) != (item.statefulSet, item.rolledBack, item.formerNames):
+            changes = {"statefulSet": seen, "rolledBack": rolled_back, "formerNames": names}
+            records[key] = item.model_copy(update=changes)
     return records
+
+
+def _former_names(dependent: Dependent, previous: Mapping[Key, Item], kinds: Kinds) -> tuple[str, ...]:
+    """Returns the names under which a stored revision may have the object, the latest first."""
+    key, old = dependent.key, former_key(dependent.key, dependent.body, kinds)
+    own = previous[key].formerNames if key in previous else ()
+    if old is None or f"{old.namespace}/{old.name}" in own:
+        return own
+    inherited = previous[old].formerNames if old in previous else ()
+    return tuple(dict.fromkeys((f"{old.namespace}/{old.name}", *inherited, *own)))[:_MAX_FORMER_NAMES]
 
 
 def _is_brought_back(previous: Item | None, live: Raw | None, policies: DeletePolicies) -> bool:
@@ -85,5 +101,6 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
         statefulSet=previous.statefulSet if previous else None,
         adopted=adopts or bool(previous and previous.adopted),
         rolledBack=bool(previous and previous.rolledBack),
+        formerNames=previous.formerNames if previous else (),
     )
     return previous if previous == item else item

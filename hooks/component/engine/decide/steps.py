@@ -13,12 +13,14 @@ from hooks.component.engine.decide.protection import DeletePolicies
 from hooks.component.engine.decide.volume_growth import VolumeGrowth
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
+from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.remains import Remains
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.status import ExistingObjects, Item, Key, ManagedType
 
-DEFAULT_POLICIES = DeletePolicies()
+DEFAULT_POLICIES = DeletePolicies(default_kinds())
 
 
 class WriteAction(Enum):
@@ -28,6 +30,8 @@ class WriteAction(Enum):
     RELEASE = "remove the finalizer of"
     RESIZE = "resize"
     MARK = "change the metadata of"
+    KEEP = "keep"
+    """Leaves an object behind for the sake of another one. It is only a write if it has a `metadata_patch`."""
 
 
 class Step(NamedTuple):
@@ -62,6 +66,8 @@ class RelatedState(NamedTuple):
     """The StatefulSets whose manifests change the size of a volume."""
     remains: Mapping[Key, Remains] = MappingProxyType({})
     """What the predecessors of the StatefulSets that are about to be created have left."""
+    relatives: Relatives | None = None
+    """None unless the plan may delete an object whose kind has relations."""
 
 
 NOTHING_RELATED = RelatedState()
@@ -107,6 +113,8 @@ class Plan(NamedTuple):
     """What must happen before the next step."""
     faults: tuple[Message, ...] = ()
     """What a person must change before anything is written."""
+    blocked: bool = False
+    """The faults are obstacles, so that nothing is deleted."""
     must_store: bool = False
     """The inventory must be stored before the next step."""
     settled_at: datetime | None = None

@@ -13,11 +13,11 @@ from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.decide.children import label_children, with_rollback_label
-from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
+from hooks.component.engine.decide.drift import due_correction, is_controller, without_fields_of_controllers
 from hooks.component.engine.decide.early_pruning import with_early_pruning
 from hooks.component.engine.decide.ignored_fields import drops_stored_version
 from hooks.component.engine.decide.kept_fields import with_kept_fields
-from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
+from hooks.component.engine.decide.managed_fields import has_manual_instructions, is_managed_by_other_tool
 from hooks.component.engine.decide.order import WaveStage, apply_key, is_within_waves
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import (
@@ -30,6 +30,7 @@ from hooks.component.engine.decide.protection import (
 )
 from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.records import update_records, without_rollback_marks
+from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.restarts import has_new_config
 from hooks.component.engine.decide.shared_crds import is_shared_with, join_patch, uses_shared_crd, with_users
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
@@ -96,6 +97,7 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
 class _WavePlanner(PlanBuilder):
     def __init__(self, records: dict[Key, Item], snapshot: Snapshot) -> None:
         super().__init__(records, snapshot)
+        self._related = snapshot.policies.kinds.related
         self._conflicts: list[Raw] = []
         self._unready: list[Item] = []
         self._in_scope = [obj for obj in snapshot.dependents.values() if is_within_waves(obj, snapshot.last_wave)]
@@ -238,7 +240,7 @@ class _WavePlanner(PlanBuilder):
         """Updates the object. If it is to be re-created, but holds data, the update in place is tried instead."""
         snapshot, pvcs = self._snapshot, self._snapshot.pvcs_of(item.key)
         verdict = may_recreate(dependent, item, live, snapshot.owner, snapshot.policies, pvcs)
-        if verdict is Verdict.YES:
+        if verdict is Verdict.YES and self._is_independent(item.key):
             self._write(WriteAction.DELETE, Phase.UPDATING, dependent, live)
             self._carry_in_last_step(dependent.body, dependent.body)
             return
@@ -248,6 +250,11 @@ class _WavePlanner(PlanBuilder):
         if verdict is Verdict.AFTER_CONSENT:
             advice = snapshot.advisor.confirm(remedies.CONFIRM_DELETION, [consent_token(live)], objects=item.key)
             self._steps[-1] = self._steps[-1]._replace(consent=explain(describe_pvcs(live, pvcs), advice))
+
+    def _is_independent(self, key: Key) -> bool:
+        """Says whether the deletion of an object that the manifests still have would finish, and harm no other."""
+        removal = plan_removal({key: Verdict.YES}, self._records, self._snapshot) if key[:2] in self._related else None
+        return removal is None or not (removal.obstacles or removal.kept)
 
     def _plan_finished_job(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Releases a finished Job with a TTL. It runs again only after a failure, and only if something has changed."""
@@ -331,14 +338,15 @@ class _WavePlanner(PlanBuilder):
 
     def _purge(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Deletes an object that has done its work, also if an abandoned pass has created it again."""
-        pvcs = self._snapshot.pvcs_of(item.key)
+        policies, pvcs = self._snapshot.policies, self._snapshot.pvcs_of(item.key)
+        verdict = live and may_delete(DeleteReason.PURGE, item, live, policies, dependent.body, pvcs)
         if live is None or not is_owned_by(live, self._snapshot.owner):
             self._update_record(item.key, phase=Phase.COMPLETED, status=None)
         elif has_own_finalizer(live):
             self._remove_finalizer(item, live)
         elif is_deleting(live):
             self._waits.append(describe_deletion(live))
-        elif may_delete(DeleteReason.PURGE, item, live, self._snapshot.policies, dependent.body, pvcs) is Verdict.YES:
+        elif verdict is Verdict.YES and self._is_independent(item.key):
             self._delete(item, Phase.COMPLETING, live)
         else:
             self._update_record(item.key, phase=Phase.COMPLETED, status=None)
@@ -355,7 +363,10 @@ def may_recreate(
     unchanged = _live_digest(live) == dependent.digest
     if not recreates or unchanged or not is_owned_by(live, owner) or is_managed_by_other_tool(live):
         return Verdict.NO
-    return may_delete(DeleteReason.RECREATE, item, live, policies, dependent.body, pvcs)
+    verdict = may_delete(DeleteReason.RECREATE, item, live, policies, dependent.body, pvcs)
+    loses_instructions = has_manual_instructions(live, dependent.instructions, is_controller)
+    needs_consent = verdict is Verdict.YES and loses_instructions and consent_token(live) not in policies.tokens
+    return Verdict.AFTER_CONSENT if needs_consent else verdict
 
 
 def _has_run(item: Item) -> bool:

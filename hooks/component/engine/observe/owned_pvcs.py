@@ -7,7 +7,8 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, is_deleting, is_foreign
-from hooks.component.model.kinds import POD, PVC, may_hold_data
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.kinds import POD, PVC
 from hooks.component.model.status import Key
 from hooks.kube.dynamic import DynamicClient
 

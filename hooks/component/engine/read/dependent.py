@@ -45,6 +45,8 @@ class Dependent(NamedTuple):
     """The object is created if it is missing, but never updated."""
     restarts: bool = False
     """The object is a workload that is restarted when a ConfigMap or Secret of its Pods changes."""
+    instructions: tuple[str, ...] = ()
+    """The prefixes of the labels and annotations that an update keeps, unless the manifests have set them."""
 
     def with_annotations(self, annotations: dict[str, str]) -> Dependent:
         """Returns a copy with additional annotations, which do not affect its digest."""

@@ -6,12 +6,13 @@ from typing import Annotated, Literal, NamedTuple
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
-from hooks.common.advice import Remedy
+from hooks.common.advice import Advice
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.text import list_first
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model import remedies
-from hooks.component.model.kinds import API_SERVICE, CLOUD_GROUP, CRD, covers_kind
+from hooks.component.model.descriptions import Kinds
+from hooks.component.model.kinds import API_SERVICE, CRD, covers_kind
 from hooks.component.model.status import ManagedType
 
 
@@ -38,7 +39,7 @@ class UnknownKind(NamedTuple):
     text: str
     retry: bool = False
     """True if the API server cannot say now whether it serves the kind."""
-    remedy: Remedy | None = None
+    advice: Advice | None = None
 
 
 class _StrictModel(BaseModel):
@@ -91,9 +92,14 @@ class KnownKinds:
     """All kinds that the objects of a set can have. Definitions in the set take precedence over the API server."""
 
     def __init__(
-        self, resources: ApiResources, defined: Iterable[KindDefinition], additional: Sequence[ManagedType]
+        self,
+        resources: ApiResources,
+        defined: Iterable[KindDefinition],
+        additional: Sequence[ManagedType],
+        described: Kinds,
     ) -> None:
         self._resources = resources
+        self._described = described
         self._defined: dict[tuple[str, str], KindDefinition] = {}
         self._expected_types = list(additional)
         for found in defined:
@@ -123,5 +129,7 @@ class KnownKinds:
         other = self._resources.find(group, kind)
         if other is not None:
             return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}: write {other.api_version}")
-        remedy = remedies.ENABLE_KINDS if group == CLOUD_GROUP else remedies.INSTALL_CRD
-        return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}", remedy=remedy)
+        has_group = any(resource.group == group for resource in self._resources)
+        what = self._described.how_to_enable((group, kind)) if has_group else None
+        advice = remedies.ENABLE_KINDS.advise(what=what) if what else remedies.INSTALL_CRD.advise()
+        return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}", advice=advice)

@@ -20,6 +20,7 @@ from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.status_hints import check_hints
 from hooks.component.model import names, remedies
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.faults import Fault, format_value, invalid
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, SERVING_KINDS, covers_kind, has_ttl
@@ -58,6 +59,8 @@ class DependentDefaults(NamedTuple):
     ignored: tuple[IgnoredFields, ...] = ()
     restart: RestartPolicy = RestartPolicy.NEVER
     advisor: Advisor = Advisor()
+    kinds: Kinds | None = None
+    """The descriptions of kinds, if they have been read to explain an unknown kind."""
 
 
 def read_defaults(
@@ -107,7 +110,7 @@ def read_dependents(
     manifests, faults = _read_manifests(objects)
     defining, _ = _read_manifests([obj for obj in others if obj.get("kind") in (CRD[1], API_SERVICE[1])])
     definitions = [definition for _, definition in (*defining, *manifests) if definition]
-    kinds = KnownKinds(resources, definitions, defaults.additional_types)
+    kinds = KnownKinds(resources, definitions, defaults.additional_types, defaults.kinds or default_kinds())
     dependents: list[Dependent] = []
     valid: list[Dependent] = []
     unknown: dict[UnknownKind, list[str]] = defaultdict(list)
@@ -130,7 +133,7 @@ def read_dependents(
 
 
 def _describe_unknown(kind: UnknownKind, objects: list[str]) -> Message:
-    return Message(f"{list_first(objects)}: {kind.text}", (kind.remedy.advise(),) if kind.remedy else ())
+    return Message(f"{list_first(objects)}: {kind.text}", (kind.advice,) if kind.advice else ())
 
 
 def check_pruning(

@@ -193,6 +193,8 @@ def _describe_kept_data(plan: Plan) -> Message:
 
 def deletion_outcome(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that deleted objects."""
+    if plan.blocked:
+        return deletion_blocked(join_messages(plan.faults))._replace(inventory=plan.inventory)
     if plan.done:
         if not plan.unconfirmed:
             return DELETED

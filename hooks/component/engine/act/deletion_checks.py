@@ -1,0 +1,90 @@
+"""Checks before the deletion of a Component: which data it would delete, and whether others still use its kinds."""
+
+from __future__ import annotations
+
+from hooks.common.advice import Message
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, loses_data, may_delete
+from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
+from hooks.component.engine.observe.live import find_instance, read_live_objects
+from hooks.component.engine.observe.owned_pvcs import PvcFinder
+from hooks.component.engine.observe.ownership import (
+    NO_PVCS,
+    is_owned_by,
+)
+from hooks.component.engine.read.component import Component
+from hooks.component.model import remedies
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.messages import about, explain
+from hooks.component.model.names import GROUP, OWNER_ID
+from hooks.component.model.status import Key
+from hooks.kube import KubeClient
+from hooks.kube.dynamic import DynamicClient
+
+
+async def find_data(
+    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
+) -> list[Key] | KubeFailure:
+    """Returns the objects that hold data, and that the deletion of the Component would delete."""
+    owner_and_kinds = await read_owner_and_kinds(component, client, kube, deadline)
+    if isinstance(owner_and_kinds, KubeFailure):
+        return owner_and_kinds
+    owner, resources = owner_and_kinds
+    items = [item for item in component.status.inventory if may_hold_data(item.key)]
+    live = await read_live_objects(items, {}, owner, resources, client, deadline)
+    if isinstance(live, KubeFailure):
+        return live
+    kinds = await find_kinds({}, live, resources, client, deadline)
+    if isinstance(kinds, KubeFailure):
+        return kinds
+    policies = delete_policies(component, kinds)
+    owned = [(item, live[item.key]) for item in items if item.key in live and is_owned_by(live[item.key], owner)]
+    verdicts = ((found, may_delete(DeleteReason.DELETE, item, found, policies)) for item, found in owned)
+    deleted = [found for found, verdict in verdicts if verdict is not Verdict.NO]
+    finder = PvcFinder(owner, (), resources, client, deadline)
+    failure = await finder.find(found for found in deleted if not loses_data(found, kinds))
+    keys = map(Key.of, deleted)
+    return failure or [key for key in keys if loses_data(live[key], kinds, finder.found.get(key, NO_PVCS))]
+
+
+async def find_foreign_instance(
+    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
+) -> Message | KubeFailure | None:
+    """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
+    owner_and_kinds = await read_owner_and_kinds(component, client, kube, deadline)
+    if isinstance(owner_and_kinds, KubeFailure):
+        return owner_and_kinds
+    owner, resources = owner_and_kinds
+    inventory = component.status.inventory
+    crds = [item for item in inventory if item.managedTypes]
+    live = await read_live_objects(crds, {}, owner, resources, client, deadline)
+    if isinstance(live, KubeFailure):
+        return live
+    owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
+    policies = delete_policies(component)
+    deleted = [item for item in owned if may_delete(DeleteReason.DELETE, item, live[item.key], policies) is Verdict.YES]
+    for item in deleted:
+        api_unavailable = any(managed.group in resources.unavailable for managed in item.managedTypes)
+        if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
+            cause = f"the server behind {item.key} cannot list its objects"
+            return about(item.key, f"{cause}: repair the server, or delete {item.key}")
+    advisor, selector = component.advisor, f"{OWNER_ID}!={owner.label}"
+    types = [managed for item in deleted for managed in item.managedTypes]
+    found = await find_instance(types, resources, client, deadline, selector)
+    if isinstance(found, Key):
+        kinds = {(found.group, found.kind), (found.group, "*")}
+        defining = (item for item in deleted if kinds & {(entry.group, entry.kind) for entry in item.managedTypes})
+        keep = Message.join(advisor.for_dependent(remedies.ORPHAN, item.key) for item in defining)
+        cause = "its kind would be deleted with this Component"
+    else:
+        # A wildcard does not mean the Component itself.
+        other_kinds = ApiResources(resource for resource in resources if resource.group != GROUP)
+        found = found or await find_instance(component.additional_types, other_kinds, client, deadline, selector)
+        keep = advisor.for_component(remedies.IGNORE_TYPES, {"spec": {"additionalManagedTypes": None}})
+        cause = "spec.additionalManagedTypes selects it"
+    if not isinstance(found, Key):
+        return found
+    delete = advisor.for_dependent(remedies.DELETE_OBJECT, found)
+    return explain(f"{found} does not belong to this Component, and {cause}", keep, delete)

@@ -1,0 +1,211 @@
+"""Changes the manifests of a rollback so that it destroys, replaces and overwrites nothing, and can finish.
+
+A reapply uses a part of that: it keeps the fields that can only grow.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple
+
+from hooks.common.advice import Message
+from hooks.common.kube_types.kind_description import RESTORE, IrreversibleField, KindDescription
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
+from hooks.component.engine.decide.managed_fields import is_protection, own_metadata
+from hooks.component.engine.observe.kstatus import ReadinessResult
+from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.observe.readiness import assess_readiness
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.described import (
+    find_switch,
+    former_key,
+    has_handed_over,
+    key_with_name,
+    referenced_key,
+)
+from hooks.component.engine.read.ignore_rules import Pointer
+from hooks.component.engine.read.workloads import value_at
+from hooks.component.model.descriptions import Kinds
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import is_custom
+from hooks.component.model.messages import about
+from hooks.component.model.names import DIGEST
+from hooks.component.model.status import Item, Key, Readiness
+
+_AT_ONCE = timedelta(seconds=1)
+
+
+class RollbackManifests(NamedTuple):
+    dependents: dict[Key, Dependent]
+    left: dict[Key, str]
+    """What the rollback leaves as it is, as the rest of a sentence about the object."""
+
+    @property
+    def remarks(self) -> tuple[Message, ...]:
+        return tuple(about(key, f"{key} {text}") for key, text in self.left.items())
+
+
+def adapt_to_rollback(
+    dependents: Mapping[Key, Dependent], inventory: Iterable[Item], live: Mapping[Key, Raw], kinds: Kinds, now: datetime
+) -> RollbackManifests:
+    """`dependents` are those of the earlier revision."""
+    renamed = _find_renamed(dependents, inventory, live, kinds)
+    former, adapted, left = {new: old for old, new in renamed.items()}, {}, {}
+    for stored in dependents.values():
+        dependent = _with_new_names(stored, renamed, kinds[stored.key[:2]])
+        key, found = dependent.key, live.get(dependent.key)
+        if found is None or is_deleting(found):
+            if kinds[key[:2]].runsOnce:
+                left[key] = "is not created again, because that would overwrite data"
+            else:
+                adapted[key] = _without_stale_rename(dependent, live, kinds)
+            continue
+        adapted[key] = _keep_instructions(keep_irreversible(dependent, found, kinds, now), found, kinds)
+        kept = [f"its name instead of {former[key].name}"] if key in former else []
+        kept += _describe_differences(dependent, adapted[key], found)
+        if kept:
+            left[key] = f"keeps {list_first(kept)}"
+    return RollbackManifests(adapted, left)
+
+
+def keep_irreversible(
+    dependent: Dependent, live: Raw, kinds: Kinds, now: datetime, only_growing: bool = False
+) -> Dependent:
+    """Ignores the irreversible fields, unless the live value has never taken effect."""
+    description = kinds[dependent.key[:2]]
+    for field in (field for field in description.irreversible if field.grows or not only_growing):
+        pointer = tuple(field.field.split("."))
+        wanted, current = value_at(dependent.body, *pointer), value_at(live, *pointer)
+        if field.grows and type(wanted) is int and type(current) is int and wanted > current:
+            continue
+        if wanted != current and _is_refused(field, dependent, live, description, now):
+            actual = wanted if field.ifFailed == RESTORE else value_at(live, *str(field.ifFailed).split("."))
+            if actual != current and (actual is not None or field.ifFailed == RESTORE):
+                dependent = dependent._replace(body=_with_value(dependent.body, pointer, actual))
+                dependent = dependent._replace(reapply_interval=_AT_ONCE)  # it may have failed after our last write
+                continue
+        if current is None and not field.grows and "*" not in pointer:
+            dependent = dependent._replace(body=_with_value(dependent.body, pointer, None))
+        dependent = dependent._replace(ignored=(*dependent.ignored, pointer))
+    return dependent
+
+
+def _is_refused(
+    field: IrreversibleField, dependent: Dependent, live: Raw, description: KindDescription, now: datetime
+) -> bool:
+    """Says whether the object has failed, or is still waiting for the target of a reference that the upgrade set."""
+    found = assess_readiness(live, now) if field.ifFailed else None
+    if not isinstance(found, ReadinessResult) or found.ready:
+        return False
+    is_reference = any(reference.field == field.field for reference in (*description.partOf, *description.uses))
+    waits = is_reference and annotations_of(live).get(DIGEST) != dependent.digest
+    return waits or found.readiness is Readiness.FAILED
+
+
+def _keep_instructions(dependent: Dependent, live: Raw, kinds: Kinds) -> Dependent:
+    """Keeps the live instructions and protections. An older protection is restored, but no other older instruction."""
+    description, body, ignored = kinds[dependent.key[:2]], dependent.body, list(dependent.ignored)
+    switches = [switch for kind in kinds for switch in (*kinds[kind].protectedBy, *kinds[kind].orphanedBy)]
+    if description.protectedBy or description.orphanedBy:
+        switches = [*description.protectedBy, *description.orphanedBy]
+
+    def protects(part: str, name: str, value: str | None) -> bool:
+        single = {"metadata": {part: {name: value}}}
+        return value is not None and (is_protection(part, name, value) or bool(find_switch(switches, single)))
+
+    for part in ("labels", "annotations"):
+        wanted, current = body["metadata"][part], live["metadata"].get(part) or {}
+        for name in sorted({*wanted, *(current.keys() & own_metadata(live, part))}):
+            is_instruction = name.startswith(kinds.instructions) and not protects(part, name, wanted.get(name))
+            if is_instruction and name not in current:
+                body = _with_value(body, ("metadata", part, name), None)
+            elif is_instruction or protects(part, name, current.get(name)):
+                ignored.append(("metadata", part, name))
+    return dependent._replace(body=body, ignored=tuple(ignored))
+
+
+def _describe_differences(stored: Dependent, adapted: Dependent, live: Raw) -> Iterator[str]:
+    """Names the kept values that the earlier revision has set differently. A default is no difference."""
+    for pointer in adapted.ignored[len(stored.ignored) :]:
+        wanted, current = value_at(stored.body, *pointer), value_at(live, *pointer)
+        if pointer[0] == "metadata":
+            if wanted != current:
+                yield f"{pointer[2]}={current}"
+        elif is_custom(stored.key) and wanted is not None and not _is_within(wanted, current):
+            yield ".".join(pointer) + (f" ({current})" if isinstance(current, str | int) else "")
+
+
+def _is_within(wanted: Any, live: Any) -> bool:
+    if isinstance(wanted, dict) and isinstance(live, dict):
+        return all(_is_within(value, live.get(name)) for name, value in wanted.items())
+    if isinstance(wanted, list) and isinstance(live, list):
+        return len(wanted) == len(live) and all(map(_is_within, wanted, live))
+    return bool(wanted == live)
+
+
+def _find_renamed(
+    dependents: Mapping[Key, Dependent], inventory: Iterable[Item], live: Mapping[Key, Raw], kinds: Kinds
+) -> dict[Key, Key]:
+    """Returns the present key of each object that was renamed after the earlier revision."""
+
+    def has_resource(key: Key) -> bool:
+        return key in live and not is_deleting(live[key]) and not has_handed_over(key, live[key], kinds)
+
+    renamed = {}
+    for item in inventory:
+        if kinds[item.key[:2]].rename and item.key not in dependents and has_resource(item.key):
+            names = (key_with_name(item.key, name) for name in item.formerNames)
+            earlier = filter(None, (former_key(item.key, live[item.key], kinds), *names))
+            if old := next((key for key in earlier if key in dependents and not has_resource(key)), None):
+                renamed[old] = item.key
+    return renamed
+
+
+def _with_new_names(dependent: Dependent, renamed: Mapping[Key, Key], description: KindDescription) -> Dependent:
+    """Gives the object and its references their present names. To rename it back would be one more change."""
+    if not renamed:
+        return dependent
+    old, key, body = dependent.key, renamed.get(dependent.key, dependent.key), dependent.body
+    for reference in (*description.partOf, *description.uses):
+
+        def rename(value: Any, reference: Any = reference) -> Any:
+            if isinstance(value, list):
+                return list(map(rename, value))
+            target = referenced_key(old, reference, value)
+            new = target and renamed.get(target, target)
+            if not new or (new == target and key.namespace == old.namespace):
+                return value
+            return value | {"name": new.name, "namespace": new.namespace} if isinstance(value, dict) else new.name
+
+        body = _map_value(body, tuple(reference.field.split(".")), rename)
+    meta = body["metadata"] | {"name": key.name} | ({"namespace": key.namespace} if key.namespace else {})
+    return dependent._replace(key=key, body=body | {"metadata": meta})
+
+
+def _without_stale_rename(dependent: Dependent, live: Mapping[Key, Raw], kinds: Kinds) -> Dependent:
+    """An object that is created again would wait for its predecessor, which is gone."""
+    rename, old = kinds[dependent.key[:2]].rename, former_key(dependent.key, dependent.body, kinds)
+    if rename is None or old is None or old in live:
+        return dependent
+    return dependent._replace(body=_with_value(dependent.body, ("metadata", "annotations", rename.source), None))
+
+
+def _map_value(value: Any, pointer: Pointer, change: Callable[[Any], Any]) -> Any:
+    if not pointer:
+        return change(value)
+    if pointer[0] == "*" and isinstance(value, list):
+        return [_map_value(item, pointer[1:], change) for item in value]
+    if isinstance(value, dict) and pointer[0] in value:
+        return value | {pointer[0]: _map_value(value[pointer[0]], pointer[1:], change)}
+    return value
+
+
+def _with_value(obj: Raw, pointer: Pointer, value: Any) -> Raw:
+    """Returns a copy with this value. None removes the field."""
+    step, rest = pointer[0], pointer[1:]
+    if not rest:
+        return {name: old for name, old in obj.items() if name != step} if value is None else obj | {step: value}
+    inner = obj.get(step)
+    if not isinstance(inner, dict) and value is None:
+        return obj
+    return obj | {step: _with_value(inner if isinstance(inner, dict) else {}, rest, value)}

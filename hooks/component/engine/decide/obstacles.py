@@ -1,0 +1,67 @@
+"""Describes the obstacles of a deletion or pruning, and the ways to go on."""
+
+from collections.abc import Iterator
+
+from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.removal import Obstacle, Problem, Removal
+from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.ownership import describe_owner, has_owner
+from hooks.component.model import remedies
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.messages import about, explain, first_listed, join_messages
+from hooks.component.model.status import Key
+
+
+def describe_obstacles(removal: Removal, snapshot: Snapshot) -> Message:
+    """Only the first obstacle gets advice of its own, so that the commands fit into the message."""
+    advisor, first = snapshot.advisor, removal.obstacles[0]
+    causes = [about(obstacle.key, _cause(obstacle, snapshot)) for obstacle in removal.obstacles]
+    kept = f"{first.key}" if len(first_listed(causes)[0]) == 1 else "these objects"
+    can_revert = not snapshot.deleting and not snapshot.policies.rolls_back
+    return explain(
+        "",
+        join_messages(causes),
+        advisor.for_component(remedies.RESTORE_MANIFESTS) if can_revert else Message(),
+        advisor.confirm(remedies.KEEP_NEEDED, [removal.token], objects=kept),
+        *_advise_deletion(first, snapshot),
+    )
+
+
+def _cause(obstacle: Obstacle, snapshot: Snapshot) -> str:
+    key, other, switch = obstacle.key, obstacle.other, obstacle.switch
+    if obstacle.kind:
+        group, kind = obstacle.kind
+        return f"{key} may contain objects of the kind {kind}.{group}, which this Component needs permission to list"
+    if switch is None:
+        return f"{key}{_describe_origin(key, snapshot)} still needs {other}"
+    setting = switch.annotation or switch.field
+    if obstacle.problem is Problem.IN_PROTECTED:
+        return f"{key} is the data of {other}, which is protected by {setting}"
+    own = not switch.annotation or switch.annotation in annotations_of(_live(key, snapshot))
+    state = "protected" if obstacle.problem is Problem.PROTECTED else "paused"
+    return f"{key} is {state} by {setting}{'' if own else ', which its Namespace or its operator sets'}"
+
+
+def _describe_origin(key: Key, snapshot: Snapshot) -> str:
+    if key in snapshot.dependents:
+        return ", which is in the manifests,"
+    live = _live(key, snapshot)
+    return f" of {describe_owner(live, snapshot.owner)}" if has_owner(live) else ", which belongs to no Component,"
+
+
+def _advise_deletion(obstacle: Obstacle, snapshot: Snapshot) -> Iterator[Message]:
+    """An object of a Component gets no such advice, because that Component would create it again."""
+    key, switch, advisor = obstacle.key, obstacle.switch, snapshot.advisor
+    if obstacle.problem is Problem.IN_PROTECTED:
+        if annotation := snapshot.policies.kinds[key[:2]].releasedBy:
+            yield advisor.for_dependent(remedies.ALLOW_DELETION, key, key_name=annotation, value=key.name)
+    elif switch and switch.annotation:
+        yield advisor.for_dependent(remedies.ALLOW_DELETION, key, key_name=switch.annotation, value=switch.off)
+    elif obstacle.problem is Problem.NEEDS and not has_owner(_live(key, snapshot)):
+        yield advisor.for_dependent(remedies.DELETE_OBJECT, key)
+
+
+def _live(key: Key, snapshot: Snapshot) -> Raw:
+    assert snapshot.related.relatives is not None, "obstacles are found among the relatives"
+    return snapshot.live.get(key) or snapshot.related.relatives.objects[key]

@@ -1,0 +1,232 @@
+"""Decides what a deletion or pruning does to objects that depend on each other. `protection` decides for one object.
+
+- What is kept keeps its parents, what it uses, and its contents.
+- What would stop the deletion halfway is an obstacle, and stops it before its first write.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from enum import Enum, auto
+from types import MappingProxyType
+from typing import NamedTuple
+
+from hooks.common.kube_types.kind_description import Switch
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.protection import Verdict, consent_token
+from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.ownership import is_deleting, is_foreign, owner_of
+from hooks.component.engine.observe.relations import Relations
+from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.described import find_switch
+from hooks.component.engine.read.digest import digest
+from hooks.component.model.descriptions import GroupKind, target_kind
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import NAMESPACE
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.status import Item, Key
+
+_TO_DELETE = (Verdict.YES, Verdict.AFTER_UPGRADE)
+
+
+class Problem(Enum):
+    PROTECTED = auto()
+    PAUSED = auto()
+    IN_PROTECTED = auto()
+    """The object is the data of `other`, which is protected."""
+    NEEDS = auto()
+    """The object is not deleted, and needs `other`."""
+    UNREAD = auto()
+    """The object may contain data of a kind that cannot be listed."""
+
+
+class Obstacle(NamedTuple):
+    key: Key
+    problem: Problem
+    other: Key | None = None
+    switch: Switch | None = None
+    kind: GroupKind | None = None
+
+
+class Removal(NamedTuple):
+    """What the relations change about a deletion. With an obstacle, nothing may be deleted."""
+
+    kept: Mapping[Key, Key] = MappingProxyType({})
+    """The objects that are kept although no policy of their own says so, each with the object for which it is kept."""
+    released: frozenset[Key] = frozenset()
+    """Those of them that are left to a parent of another Component, so that they are deleted with it."""
+    held: frozenset[Key] = frozenset()
+    """The objects that wait, because the deletion of one that needs them waits."""
+    obstacles: tuple[Obstacle, ...] = ()
+    token: str = ""
+    """Confirms that the obstacles are kept, together with what they need."""
+
+
+def plan_removal(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> Removal:
+    """`verdicts` are those of the owned objects that are no longer needed, and are not being deleted yet."""
+    if snapshot.related.relatives is None or all(verdict is Verdict.NO for verdict in verdicts.values()):
+        return Removal()
+    return _RemovalPlanner(verdicts, records, snapshot).plan()
+
+
+class _RemovalPlanner:
+    def __init__(self, verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> None:
+        assert snapshot.related.relatives is not None
+        self._verdicts, self._records, self._snapshot = verdicts, records, snapshot
+        self._relatives, self._kinds = snapshot.related.relatives, snapshot.policies.kinds
+        self._objects = {**self._relatives.objects, **snapshot.live}
+        self._relations = Relations(self._objects, self._kinds)
+        self._doomed = {key for key, verdict in verdicts.items() if verdict in _TO_DELETE}
+        self._kept: dict[Key, Key] = {}
+        self._with_contents: set[Key] = set()
+
+    def plan(self) -> Removal:
+        self._keep_marked_objects()
+        released = self._keep_contents_of_staying_parents()
+        obstacles = self._find_obstacles()
+        token = f"keep:{digest([self._objects[found.key]['metadata']['uid'] for found in obstacles])[:12]}"
+        while obstacles and token in self._snapshot.policies.tokens:
+            for found in obstacles:
+                self._keep(found.key, found.key, self._kept, self._with_contents, found.switch is not None)
+            obstacles = self._find_obstacles()
+        if obstacles:
+            return Removal(obstacles=obstacles, token=token)
+        unmarked = (key for key, verdict in self._verdicts.items() if verdict is not Verdict.NO)
+        return Removal({key: self._kept[key] for key in unmarked if key in self._kept}, released, self._find_held())
+
+    def _keep(self, key: Key, cause: Key, kept: dict[Key, Key], whole: set[Key], with_contents: bool) -> None:
+        """Keeps an object and what it needs. A parent is kept without its other contents."""
+        relations, pending = self._relations, [(key, with_contents)]
+        while pending:
+            key, with_contents = pending.pop()
+            if key not in kept:
+                kept[key] = cause
+                pending += ((parent, False) for parent in sorted(relations.parents[key]))
+                pending += ((used, True) for used in sorted(relations.used[key]))
+            if with_contents and key not in whole and self._is_leaving(key):
+                whole.add(key)
+                pending += ((part, True) for part in sorted(relations.parts[key]) if not self._is_released(part))
+
+    def _is_leaving(self, key: Key) -> bool:
+        """Says whether this deletion concerns the object. Any other one keeps only the contents that are its data."""
+        return key in self._verdicts or key in self._relatives.members or key in self._snapshot.given_up
+
+    def _is_released(self, key: Key) -> bool:
+        """Says whether the user has asked for the deletion of this very object."""
+        obj = self._objects[key]
+        is_confirmed = key in self._verdicts and consent_token(obj) in self._snapshot.policies.tokens
+        return is_confirmed or own_delete_policy(obj) is DeletePolicy.DELETE or self._has_release(key)
+
+    def _has_release(self, key: Key) -> bool:
+        annotation = self._kinds[key[:2]].releasedBy
+        return str(annotations_of(self._objects[key]).get(annotation or "", "")).strip() == key.name
+
+    def _keep_marked_objects(self) -> None:
+        """Keeps what a policy keeps now, and what a Component has left behind earlier."""
+        for key, obj in sorted(self._objects.items()):
+            if self._verdicts.get(key) is Verdict.NO or key in self._snapshot.given_up:
+                is_root = key not in self._records or not self._records[key].keptFor
+                self._keep(key, key, self._kept, self._with_contents, is_root)
+            elif self._is_outsider(key) and (self._has_keep_policy(obj) or self._was_left_behind(obj)):
+                self._keep(key, key, self._kept, self._with_contents, True)
+
+    def _keep_contents_of_staying_parents(self) -> frozenset[Key]:
+        """Keeps the data of a parent that has a keep policy or belongs to another Component."""
+        released, going = set(), self._find_going()
+        for key, parent in sorted(self._relations.content_of.items()):
+            obj = self._objects.get(parent)
+            if key in self._doomed and obj and not (parent in going or is_deleting(obj) or self._is_released(key)):
+                if key not in self._kept and is_foreign(obj, self._snapshot.owner):
+                    released.add(key)
+                if key in released or self._has_keep_policy(obj):
+                    self._keep(key, parent, self._kept, self._with_contents, False)
+        return frozenset(released)
+
+    def _find_obstacles(self) -> tuple[Obstacle, ...]:
+        orphaned = self._keep_needs_of_orphaned()
+        going = self._find_going()
+        blocked = (
+            self._check_switches(key, going) for key in sorted(going) if key not in orphaned or not orphaned[key]
+        )
+        return (*filter(None, blocked), *self._find_users(going), *self._find_unread(going))
+
+    def _find_going(self) -> set[Key]:
+        """Returns the objects that would be deleted: by this Component, with their parent, or by a child Component."""
+        going, members = self._doomed - self._kept.keys(), self._relatives.members
+        level = set(going)
+        while level:
+            parts = {part for key in level for part in self._relations.parts[key] if self._has_no_component(part)}
+            level = (parts | {key for key in members if members[key] in level}) - going - self._kept.keys()
+            going |= level
+        return {key for key in going if key in self._objects and not is_deleting(self._objects[key])}
+
+    def _keep_needs_of_orphaned(self) -> dict[Key, bool]:
+        """Keeps what the external resources need that outlive their objects.
+
+        Returns these objects, and for each whether its own setting says so, not that of a parent.
+        """
+        going = self._find_going()
+        switches = {key: self._find_switch(key, self._kinds[key[:2]].orphanedBy) for key in going}
+        orphaned = {key: True for key, switch in switches.items() if switch}
+        pending = [key for key, switch in switches.items() if switch and switch.inherited]
+        while pending:
+            parts = (self._relations.parts[pending.pop()] & going) - orphaned.keys()
+            orphaned |= dict.fromkeys(parts, False)
+            pending += parts
+        for key in sorted(orphaned):
+            for needed in sorted(self._relations.needed_by(key) - orphaned.keys()):
+                if needed[:2] in self._kinds.related and needed not in self._relations.successors:
+                    self._keep(needed, key, self._kept, self._with_contents, needed in self._relations.used[key])
+        return orphaned
+
+    def _check_switches(self, key: Key, going: set[Key]) -> Obstacle | None:
+        description, parent = self._kinds[key[:2]], self._relations.content_of.get(key)
+        if key in self._relations.successors:
+            return None
+        for problem, switches in ((Problem.PROTECTED, description.protectedBy), (Problem.PAUSED, description.pausedBy)):
+            if switch := self._find_switch(key, switches):
+                return Obstacle(key, problem, switch=switch)
+        if parent in self._objects and parent not in going and not self._has_release(key):
+            switch = self._find_switch(parent, self._kinds[parent[:2]].protectedBy)
+            return Obstacle(key, Problem.IN_PROTECTED, parent, switch) if switch and switch.inherited else None
+        return None
+
+    def _find_users(self, going: set[Key]) -> Iterator[Obstacle]:
+        """Yields the objects that stay and need a custom object. The deletion of a Secret would finish anyway."""
+        targets = {key for key in going if key[:2] in self._kinds.related}
+        for key in sorted(self._objects.keys() - going - self._verdicts.keys() - self._kept.keys()):
+            if needed := self._relations.needed_by(key) & targets:
+                yield Obstacle(key, Problem.NEEDS, min(needed))
+
+    def _find_unread(self, going: set[Key]) -> Iterator[Obstacle]:
+        for kind in sorted(kind for kind in self._relatives.unread if self._kinds[kind].data):
+            parents = {target_kind(kind, reference) for reference in self._kinds[kind].partOf}
+            yield from (Obstacle(key, Problem.UNREAD, kind=kind) for key in sorted(going) if key[:2] in parents)
+
+    def _find_held(self) -> frozenset[Key]:
+        """A postponed object is deleted together with the others, so these wait without being held for good."""
+        held: dict[Key, Key] = {}
+        whole: set[Key] = set()
+        for key, verdict in sorted(self._verdicts.items()):
+            if verdict in (Verdict.AFTER_CONSENT, Verdict.AFTER_UPGRADE) and key not in self._kept:
+                self._keep(key, key, held, whole, True)
+        return frozenset(held)
+
+    def _find_switch(self, key: Key, switches: Iterable[Switch]) -> Switch | None:
+        return find_switch(switches, self._objects[key], self._objects.get(Key(*NAMESPACE, "", key.namespace)))
+
+    def _is_outsider(self, key: Key) -> bool:
+        return key not in self._verdicts and key not in self._snapshot.dependents
+
+    def _has_no_component(self, key: Key) -> bool:
+        """Controllers copy labels to the objects that they own."""
+        meta = self._objects[key]["metadata"]
+        is_controlled = any(owner.get("controller") for owner in meta.get("ownerReferences") or ())
+        return self._is_outsider(key) and (is_controlled or not is_foreign(self._objects[key], self._snapshot.owner))
+
+    def _has_keep_policy(self, obj: Raw) -> bool:
+        return own_delete_policy(obj) not in (None, DeletePolicy.DELETE)
+
+    def _was_left_behind(self, obj: Raw) -> bool:
+        """An object that is moving to another Component still has the annotation, but not the label."""
+        is_controlled = any(owner.get("controller") for owner in obj["metadata"].get("ownerReferences") or ())
+        return OWNER_ID in annotations_of(obj) and owner_of(obj) == self._snapshot.owner.text and not is_controlled

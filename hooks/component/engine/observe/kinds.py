@@ -1,0 +1,91 @@
+"""Reads which kinds the API server serves, and their descriptions if a Component's objects can depend on them."""
+
+from collections.abc import Mapping
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.observe.ownership import OwnerId, is_deleting, owner_id
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.kinds import COMPONENT_KIND, is_custom
+from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
+from hooks.component.model.status import Key
+from hooks.kube import KubeClient
+from hooks.kube.dynamic import DynamicClient
+
+_COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")
+
+
+async def read_kinds(
+    resources: ApiResources, client: DynamicClient, deadline: Deadline, fresh: bool = False
+) -> Kinds | KubeFailure:
+    """Without the permission to list CRDs, only the default descriptions apply."""
+    found = await client.crd_annotations(KIND_DESCRIPTION, deadline, fresh)
+    if isinstance(found, KubeFailure):
+        return default_kinds() if found.permanent else found
+    names = {f"{resource.plural}.{resource.group}": (resource.group, resource.kind) for resource in resources}
+    return Kinds({names[name]: text for name, text in found.items() if name in names}) if found else default_kinds()
+
+
+async def find_kinds(
+    dependents: Mapping[Key, Dependent],
+    live: Mapping[Key, Raw],
+    resources: ApiResources,
+    client: DynamicClient,
+    deadline: Deadline,
+    fresh: bool = False,
+) -> Kinds | KubeFailure:
+    """Returns the descriptions for these objects. The deletion of a custom object does not rely on cached ones."""
+    if not _needs_descriptions(dependents, live):
+        return default_kinds()
+    fresh = fresh or any(is_custom(key) and not is_deleting(live[key]) for key in live.keys() - dependents.keys())
+    return await read_kinds(resources, client, deadline, fresh)
+
+
+def _needs_descriptions(dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw]) -> bool:
+    """Says whether an object is a custom one, or has a label or annotation that may be an instruction."""
+    if any(is_custom(key) and key.group != GROUP for key in (*dependents, *live)):
+        return True
+    return any(
+        key[:2] == COMPONENT_KIND if key not in dependents else _has_added_metadata(obj, dependents[key].body)
+        for key, obj in live.items()
+    )
+
+
+def _has_added_metadata(live: Raw, manifest: Raw) -> bool:
+    for part in ("labels", "annotations"):
+        for name in (live["metadata"].get(part) or {}).keys() - manifest["metadata"][part].keys():
+            domain, has_domain, _ = name.partition("/")
+            if has_domain and not domain.endswith(_COMMON_DOMAINS):
+                return True
+    return False
+
+
+async def read_owner_and_kinds(
+    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
+) -> tuple[OwnerId, ApiResources] | KubeFailure:
+    """Returns the Component's owner ID, which includes the cluster's ID, and the served kinds."""
+    cluster_id = await kube.cluster_id(deadline)
+    if isinstance(cluster_id, KubeFailure):
+        return cluster_id
+    resources = await _served_kinds(component, client, deadline)
+    if isinstance(resources, KubeFailure):
+        return resources
+    return owner_id(cluster_id, component.namespace, component.name), resources
+
+
+async def _served_kinds(component: Component, client: DynamicClient, deadline: Deadline) -> ApiResources | KubeFailure:
+    """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
+
+    If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.
+    """
+    inventory = (*component.status.inventory, *component.hooks)
+    defines_kinds = bool(component.additional_types) or any(item.managedTypes for item in inventory)
+    resources = await client.resources(deadline, fresh=defines_kinds)
+    if defines_kinds or isinstance(resources, KubeFailure) or all(resources.find(*item.key[:2]) for item in inventory):
+        return resources
+    return await client.resources(deadline, fresh=True)

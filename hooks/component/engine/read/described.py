@@ -1,0 +1,63 @@
+"""Reads from an object what the description of its kind names: settings, references, and its earlier name."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from hooks.common.kube_types.kind_description import Reference, Switch
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.read.workloads import values_at
+from hooks.component.model.descriptions import Kinds, target_kind
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.status import Key
+
+
+def field_values(obj: Raw, path: str) -> Iterator[Any]:
+    """Yields the value of a field, or the items of a list."""
+    for value in values_at(obj, *path.split(".")):
+        yield from value if isinstance(value, list) else (value,)
+
+
+def find_switch(switches: Iterable[Switch], obj: Raw, namespace: Raw | None = None) -> Switch | None:
+    """Returns the first setting that is on. A misspelt value of an annotation turns it on, which is the safe choice."""
+    return next((switch for switch in switches if _is_on(switch, obj, namespace)), None)
+
+
+def _is_on(switch: Switch, obj: Raw, namespace: Raw | None) -> bool:
+    for source in filter(None, (obj, namespace if switch.namespace else None)):
+        if switch.annotation in (annotations := annotations_of(source)):
+            return bool(annotations[switch.annotation] != switch.off)
+    values = field_values(obj, switch.field) if switch.field else ()
+    return any((str(value).lower() if isinstance(value, bool) else value) == switch.on for value in values)
+
+
+def referenced_key(holder: Key, reference: Reference, value: Any) -> Key | None:
+    """Returns the object that one value of a reference names."""
+    name, namespace = (value.get("name"), value.get("namespace")) if isinstance(value, Mapping) else (value, None)
+    if not name or not isinstance(name, str) or not isinstance(namespace, str | None):
+        return None
+    return Key(*target_kind(holder[:2], reference), namespace or holder.namespace, name)
+
+
+def former_key(key: Key, obj: Raw, kinds: Kinds) -> Key | None:
+    """Returns the object from which this one takes over, according to its annotation."""
+    rename = kinds[key[:2]].rename
+    text = str(annotations_of(obj).get(rename.source, "")).strip() if rename else ""
+    return key_with_name(key, text) if text and key_with_name(key, text) != key else None
+
+
+def key_with_name(key: Key, text: str) -> Key:
+    """Returns the key of the same kind for `NAME` or `NAMESPACE/NAME`."""
+    namespace, _, name = text.rpartition("/")
+    return key._replace(namespace=namespace or key.namespace, name=name)
+
+
+def has_handed_over(key: Key, obj: Raw, kinds: Kinds) -> bool:
+    rename = kinds[key[:2]].rename
+    return rename is not None and rename.done in annotations_of(obj)
+
+
+def find_successors(objects: Mapping[Key, Raw], kinds: Kinds) -> dict[Key, Key]:
+    """Returns the new key for the old key of each finished rename. The old object is gone or has handed over."""
+    current = (key for key, obj in objects.items() if kinds[key[:2]].rename and not has_handed_over(key, obj, kinds))
+    pairs = ((former_key(key, objects[key], kinds), key) for key in current)
+    return {old: new for old, new in pairs if old and (old not in objects or has_handed_over(old, objects[old], kinds))}

@@ -1,0 +1,297 @@
+"""Cloud objects in Components: instructions, kept objects, blocked deletions and rollbacks."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+import yaml
+
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
+from hooks.component.model.names import CONFIRM, DELETE_POLICY, DRIFT, MOVED, OWNER_ID, PRUNE
+from tests.support.component.app import asked_confirmation, job, manifest
+from tests.support.component.cloud_objects import (
+    BOOT,
+    KEEP,
+    NETWORK,
+    PROJECT,
+    PROTECTED,
+    Platform,
+    cloud,
+    database,
+    dbaas,
+    disk,
+    rule,
+    running_both,
+    schedule,
+    server,
+)
+from tests.support.component.user import blueprint, component, config_map
+
+A = "arubacloud.com/"
+HISTORY = {"rollback": {"history": 5, "automatic": False}}
+WITH_DATABASE = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
+pytestmark = pytest.mark.sweep
+
+
+async def make_copies(platform: Platform, count: int) -> None:
+    for number in range(count):
+        await platform.annotate("BackupSchedule", "nightly", {f"{A}run-at": str(number)})
+        await asyncio.sleep(90)
+    assert len(await platform.system.resources("Backup")) == count
+
+
+# Instructions
+
+
+@pytest.mark.parametrize("policy", ["SsaOverride", "Replace", "Recreate", "drift"])
+async def test_no_update_removes_an_instruction_that_the_manifests_did_not_set(policy: str) -> None:
+    def manifests(tag: str, annotations: dict[str, str]) -> tuple[str, ...]:
+        group = cloud("VPC", "shop", annotations, projectReference="shop", tags=[tag])
+        return PROJECT, group, manifest("Namespace", "team")
+
+    by_hand = {f"{A}drift-policy": "report", "example.com/note": "by hand"}
+    async with running_both() as platform:
+        spec = {} if policy == "drift" else {"updatePolicy": policy}
+        await platform.deploy(*manifests("first", {f"{A}timeout": "1h"}), **spec)
+        await platform.annotate("Component", "app", {DRIFT: "correct" if policy == "drift" else None})
+        await platform.annotate("VPC", "shop", by_hand)
+        await platform.annotate("Namespace", "team", by_hand)
+        await platform.reapply()
+        await platform.deploy(*manifests("second", {}), **spec)
+        for annotations in (await platform.annotations("VPC", "shop"), await platform.annotations("Namespace", "team")):
+            assert annotations[f"{A}drift-policy"] == "report"
+            assert annotations.keys().isdisjoint((f"{A}timeout", "example.com/note"))
+        assert f"{A}created-id" in await platform.annotations("VPC", "shop")
+        assert await platform.system.calls(method="DELETE") == []
+
+
+async def test_the_crds_of_an_older_release_are_described_too() -> None:
+    async with running_both() as platform:
+        for plural in ("projects", "blockstorages"):
+            await platform.annotate("CustomResourceDefinition", f"{plural}.arubacloud.com", {KIND_DESCRIPTION: None})
+        await platform.deploy(PROJECT, disk())
+        await platform.annotate("BlockStorage", "data", PROTECTED)
+        await platform.reapply()
+        assert "BlockStorage default/data is protected" in await platform.blocked_deletion()
+
+
+async def test_an_invalid_description_stops_the_component_until_it_is_corrected() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk())
+        crd = ("CustomResourceDefinition", "blockstorages.arubacloud.com")
+        await platform.annotate(*crd, {KIND_DESCRIPTION: '{"date": true}'})
+        assert "date: Extra inputs are not permitted" in await platform.blocked_deletion()
+        await platform.annotate(*crd, {KIND_DESCRIPTION: "{}"})
+        await platform.user.until_gone("Component", "app", within=900)
+
+
+# Kept objects
+
+
+@pytest.mark.parametrize(
+    ("manifests", "left"),
+    [
+        ((PROJECT, disk("data", KEEP), disk("other")), ["BlockStorage", "Project"]),
+        ((PROJECT, disk("data", {f"{A}delete-policy": "orphan"}), disk("other")), ["BlockStorage", "Project"]),
+        ((*NETWORK, rule(), dbaas({"helm.sh/resource-policy": "keep"}), database(), disk()), WITH_DATABASE),
+        ((*NETWORK, rule(), dbaas(), database(KEEP), disk()), WITH_DATABASE),
+        ((cloud("Project", "shop", {f"{A}delete-policy": "orphan"}), disk()), ["BlockStorage", "Project"]),
+    ],
+    ids=["disk", "resource of a disk", "server", "database", "resource of the project"],
+)
+async def test_what_is_kept_keeps_what_it_needs_and_contains(manifests: tuple[str, ...], left: list[str]) -> None:
+    async with running_both() as platform:
+        await platform.deploy(*manifests)
+        await platform.remove()
+        await platform.assert_untouched(left)
+
+
+async def test_a_database_in_the_server_of_another_component_goes_with_that_server() -> None:
+    async with running_both() as platform:
+        await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
+        second = cloud("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
+        await platform.deploy(database(), second)
+        await platform.remove()
+        await platform.assert_untouched(WITH_DATABASE)
+        assert OWNER_ID not in await platform.annotations("DBaaSDatabase", "shop")
+        assert "DBaaSDatabase default/shop is kept for DBaaS default/shop" in str(await platform.system.events())
+        await platform.remove("base")
+        assert await platform.cloud_kinds() == []
+
+
+async def test_what_waits_for_a_confirmation_holds_back_what_it_needs() -> None:
+    async with running_both() as platform:
+        await platform.deploy(*NETWORK, rule(), dbaas(), database())
+        await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
+        await platform.deploy(PROJECT)
+        await platform.assert_untouched(WITH_DATABASE)
+        await platform.annotate("Component", "app", {CONFIRM: asked_confirmation(await platform.user.status())})
+        await platform.user.until_gone("VPC", "shop", within=600)
+
+
+# Obstacles
+
+
+@pytest.mark.parametrize("where", ["object", "namespace", "setting", "suspended", "hook", "child"])
+async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where: str) -> None:
+    environ = {"ARUBA_DELETION_PROTECTION": "true"} if where == "setting" else {}
+    annotations = PROTECTED if where in ("object", "hook", "child") else {}
+    manifests = (*NETWORK, rule(), config_map("first"), disk("data", annotations))
+    async with running_both(environ=environ) as platform:
+        if where == "hook":
+            files = {f"templates/{number}.yaml": text for number, text in enumerate(manifests)}
+            hook = yaml.safe_load(job("cleanup"))
+            hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-delete"}
+            files |= {
+                "Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}",
+                "templates/hook.yaml": yaml.dump(hook),
+            }
+            await platform.user.deploy_files(files)
+            await platform.user.until_shown("Ready", within=600)
+        elif where == "child":
+            child = blueprint("child", manifests[-1]), component("child")
+            await platform.deploy(*manifests[:-1], *map(yaml.safe_dump, child))
+        else:
+            await platform.deploy(*manifests)
+        await platform.annotate("Namespace", "default", PROTECTED if where == "namespace" else {})
+        await platform.annotate("BlockStorage", "data", {f"{A}suspend": "true"} if where == "suspended" else {})
+        assert "BlockStorage default/data is p" in await platform.blocked_deletion()
+        assert await platform.user.get("ConfigMap", "first")
+        assert not await platform.user.get("Job", "cleanup")
+
+
+async def test_a_parent_deletes_the_cloud_objects_of_its_child_and_two_components_go_together() -> None:
+    async with running_both() as platform:
+        child = blueprint("child", disk()), component("child")
+        await platform.deploy(PROJECT, *map(yaml.safe_dump, child))
+        await platform.deploy(disk("other"), name="second")
+        await platform.remove("app", "second")
+        assert await platform.cloud_kinds() == []
+
+
+async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> None:
+    async with running_both() as platform:
+        everything = (*NETWORK, rule(), dbaas(PROTECTED), database())
+        await platform.deploy(*everything)
+        for remaining, cause in (
+            (NETWORK, "DBaaS default/shop is protected"),
+            (everything[:-1], "DBaaSDatabase default/shop is the data of DBaaS default/shop"),
+            (everything[1:], "which is in the manifests, still needs Project default/shop"),
+        ):
+            assert cause in await platform.deploy(*remaining, state="Error")
+            await platform.assert_untouched(WITH_DATABASE)
+            await platform.deploy(*everything)
+
+
+async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk(), disk("other"))
+        await platform.deploy(PROJECT, disk("data", {MOVED: "true"}), disk("other"))
+        await platform.deploy(disk(), name="second")
+        assert "BlockStorage default/data of Component default/second still needs" in await platform.blocked_deletion()
+        await platform.annotate("Component", "app", {CONFIRM: asked_confirmation(await platform.user.status())})
+        await platform.user.until_gone("Component", "app", within=600)
+        await platform.assert_untouched(["BlockStorage", "Project"])
+
+
+async def test_copies_block_the_deletion_of_their_source_but_not_that_of_the_project() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk(), schedule())
+        await make_copies(platform, 1)
+        assert "which belongs to no Component, still needs BlockStorage" in await platform.deploy(
+            PROJECT, state="Error"
+        )
+        assert await platform.user.get("BackupSchedule", "nightly")
+        await platform.remove()
+        assert await platform.cloud_kinds() == []
+
+
+async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its_target() -> None:
+    async with running_both(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as platform:
+        await platform.deploy(PROJECT)
+        stranger = yaml.safe_load(disk("theirs", PROTECTED))
+        stranger["metadata"]["namespace"] = "other"
+        stranger["spec"]["projectReference"]["namespace"] = "default"
+        await platform.user.apply(manifest("Namespace", "other"), stranger)
+        await platform.remove()
+
+
+async def test_a_used_object_is_updated_instead_of_being_re_created() -> None:
+    async with running_both() as platform:
+        await platform.deploy(*NETWORK, BOOT, server(), updatePolicy="Recreate")
+        tagged = cloud("SecurityGroup", vpcReference="shop", tags=["tagged"])
+        await platform.deploy(*NETWORK[:-1], tagged, BOOT, server(), updatePolicy="Recreate")
+        assert await platform.system.calls(method="DELETE") == []
+
+
+async def test_the_message_names_a_dropped_server_that_keeps_its_successor_waiting() -> None:
+    async with running_both() as platform:
+        await platform.deploy(*NETWORK, BOOT, server())
+        await platform.deploy(*NETWORK, BOOT, server("renamed"), state="Processing")
+        await platform.user.until_shown("Processing", f"annotation {A}moved-from=shop")
+
+
+# Rollbacks
+
+
+async def test_a_rollback_destroys_and_replaces_nothing() -> None:
+    async with running_both() as platform:
+        await platform.deploy(*NETWORK, rule(80), BOOT, server(), disk(), schedule(1), **HISTORY)
+        attached = {"dataVolumeReferences": [{"name": "data"}], "flavorName": "CSO4A8", "resizePolicy": "Replace"}
+        added = cloud("SecurityGroup", "second", vpcReference="shop")
+        later = (rule(443), BOOT, server(**attached), disk("data", PROTECTED, sizeGB=40), schedule(14), added)
+        await platform.deploy(*NETWORK, *later, **HISTORY)
+        await make_copies(platform, 3)
+        since = len(await platform.system.calls())
+        message = await platform.roll_back()
+        assert "BackupSchedule default/nightly keeps spec.keep (14)" in message
+        assert "before they are pruned: SecurityGroup default/second" in message
+        await platform.reapply("Pending")
+        assert await platform.system.writes(since) == []
+        assert PROTECTED.items() <= (await platform.annotations("BlockStorage", "data")).items()
+
+
+@pytest.mark.parametrize("names", ["ab", "abc"])
+async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> None:
+    async with running_both() as platform:
+        for old, new in zip(("", *names), names, strict=False):
+            annotations = PROTECTED | ({f"{A}moved-from": f"disk-{old}"} if old else {})
+            snapshot = cloud("Snapshot", volumeReference=f"disk-{new}")
+            await platform.deploy(PROJECT, disk(f"disk-{new}", annotations), snapshot, **HISTORY)
+        assert f"disk-{names[-1]} keeps its name instead of disk-a" in await platform.roll_back()
+        await platform.assert_untouched(["BlockStorage", "Project", "Snapshot"])
+        assert len(await platform.system.list("BlockStorage")) == 1
+
+
+async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_not() -> None:
+    spec = {"rollback": {"history": 5}, "timeout": "2m"}
+    async with running_both() as platform:
+        await platform.deploy(*NETWORK, rule(80), disk("older"), **spec)
+        renamed = disk("newer", {f"{A}moved-from": "older"}, sizeGB=40)
+        await platform.deploy(*NETWORK, rule(70000), renamed, state="Error/RolledBack", **spec)
+        await platform.assert_untouched(["BlockStorage", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"])
+        assert [obj["spec"]["sizeGB"] for obj in await platform.system.list("BlockStorage")] == [40]
+        assert str((await platform.user.live("SecurityRule", "shop"))["spec"]["port"]) == "80"
+
+
+async def test_a_rollback_does_not_repeat_a_restore() -> None:
+    async with running_both() as platform:
+        backup = cloud("Backup", volumeReference="data")
+        await platform.deploy(PROJECT, disk(), backup, **HISTORY)
+        restore = cloud("VolumeRestore", "again", backupReference="shop", volumeReference="data")
+        await platform.deploy(PROJECT, disk("data", {f"{A}allow-restore": "again"}), backup, restore, **HISTORY)
+        await platform.deploy(PROJECT, disk(), backup, **HISTORY)
+        since = len(await platform.system.calls())
+        assert "VolumeRestore default/again is not created again" in await platform.roll_back(2)
+        assert await platform.system.writes(since) == []
+        assert f"{A}allow-restore" not in await platform.annotations("BlockStorage", "data")
+
+
+async def test_a_reapply_keeps_a_disk_that_was_grown_by_hand() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk())
+        await platform.user.patch("BlockStorage", "data", {"spec": {"sizeGB": 40}})
+        await asyncio.sleep(30)
+        await platform.reapply()
+        assert (await platform.system.status("BlockStorage", "data"))["sizeGB"] == 40

@@ -1,0 +1,137 @@
+"""Cloud objects as the manifests of Components, and both operators in one cluster."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from itertools import count
+from typing import Any
+
+import yaml
+
+from hooks.component.model.names import DELETE_POLICY, RECONCILE_AT, ROLLBACK
+from tests.support.component.app import AppUser
+from tests.support.component.running import running_components
+from tests.support.component.user import blueprint, component
+from tests.support.system import System, running_system
+
+KINDS = ("CloudServer", "SecurityRule", "Backup", "Snapshot", "VolumeRestore", "DBaaSGrant", "DBaaSBackup", "KMSKey")
+KEEP = {DELETE_POLICY: "orphan"}
+PROTECTED = {"arubacloud.com/deletion-protection": "true"}
+
+
+def cloud(kind: str, name: str = "shop", annotations: dict[str, str] | None = None, /, **spec: Any) -> str:
+    """Returns a manifest. A text for a reference is the name of its target."""
+    spec = {field: {"name": value} if field.endswith("Reference") else value for field, value in spec.items()}
+    metadata = {"name": name, "annotations": annotations or {}}
+    return yaml.safe_dump({"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": metadata, "spec": spec})
+
+
+def disk(name: str = "data", annotations: dict[str, str] | None = None, **spec: Any) -> str:
+    return cloud("BlockStorage", name, annotations, **{"projectReference": "shop", "sizeGB": 20, **spec})
+
+
+def rule(port: int = 3306) -> str:
+    target = {"type": "Ip", "value": "10.20.1.0/24"}
+    return cloud(
+        "SecurityRule", securityGroupReference="shop", direction="Ingress", protocol="TCP", port=port, target=target
+    )
+
+
+def dbaas(annotations: dict[str, str] | None = None) -> str:
+    network = dict.fromkeys(("vpcReference", "subnetReference", "securityGroupReference"), "shop")
+    return cloud("DBaaS", "shop", annotations, engine="mysql-8.0", flavorName="DBO1A2", sizeGB=20, **network)
+
+
+def database(annotations: dict[str, str] | None = None) -> str:
+    return cloud("DBaaSDatabase", "shop", annotations, dbaasReference="shop", name="shop")
+
+
+def schedule(keep: int = 1) -> str:
+    template = {"kind": "Backup", "spec": {"volumeReference": {"name": "data"}}}
+    return cloud("BackupSchedule", "nightly", schedule="0 3 * * *", keep=keep, template=template)
+
+
+def server(name: str = "shop", **spec: Any) -> str:
+    network = {"subnetReferences": [{"name": "shop"}], "securityGroupReferences": [{"name": "shop"}]}
+    fields = {"vpcReference": "shop", "bootVolumeReference": "boot", "flavorName": "CSO2A4", **network}
+    return cloud("CloudServer", name, **fields | spec)
+
+
+PROJECT = cloud("Project")
+NETWORK = (
+    PROJECT,
+    cloud("VPC", projectReference="shop"),
+    cloud("Subnet", vpcReference="shop", cidr="10.20.1.0/24"),
+    cloud("SecurityGroup", vpcReference="shop"),
+)
+BOOT = disk("boot", bootable=True, image="LU22-001")
+
+
+class Platform:
+    """What a platform team does with Components that have cloud objects."""
+
+    def __init__(self, user: AppUser, system: System) -> None:
+        self.user, self.system = user, system
+        self._versions = count(1)
+
+    async def deploy(self, *manifests: str, name: str = "app", state: str = "Ready", **spec: Any) -> str:
+        """Returns the message in that state."""
+        source = f"{name}-{next(self._versions)}"
+        await self.user.apply(
+            blueprint(source, *manifests), component(name, sourceRef={"blueprint": {"name": source}}, **spec)
+        )
+        return await self.user.until_state(state, name, within=600)
+
+    async def annotate(self, kind: str, name: str, annotations: dict[str, str | None]) -> None:
+        await self.user.patch(kind, name, {"metadata": {"annotations": annotations}})
+
+    async def annotations(self, kind: str, name: str) -> dict[str, str]:
+        return (await self.user.live(kind, name))["metadata"].get("annotations", {})
+
+    async def reapply(self, state: str = "Ready") -> None:
+        value = str(self.user.clock.monotonic())
+        await self.annotate("Component", "app", {RECONCILE_AT: value})
+        await asyncio.sleep(5)
+        await self.user.until_state(state, "app", within=600)
+        assert (await self.user.status())["lastHandledReconcileAt"] == value
+
+    async def roll_back(self, revision: int = 1) -> str:
+        """Returns the message of the finished rollback."""
+        await self.annotate("Component", "app", {ROLLBACK: str(revision)})
+        message = await self.user.until_state("Pending/RolledBack", "app", within=600)
+        await asyncio.sleep(60)
+        return message
+
+    async def remove(self, *names: str) -> None:
+        for name in names or ("app",):
+            await self.user.delete("Component", name)
+        for name in names or ("app",):
+            await self.user.until_gone("Component", name, within=900)
+
+    async def blocked_deletion(self, name: str = "app") -> str:
+        """Deletes a Component, and checks that nothing else is deleted. Returns its message."""
+        before = await self.cloud_kinds()
+        await self.user.delete("Component", name)
+        message = await self.user.until_state("Deleting/DeletionBlocked", name)
+        await self.assert_untouched(before)
+        return message
+
+    async def assert_untouched(self, before: list[str]) -> None:
+        await asyncio.sleep(90)
+        assert await self.cloud_kinds() == before
+        assert [obj["kind"] for obj in await self.system.objects() if "deletionTimestamp" in obj["metadata"]] == []
+
+    async def cloud_kinds(self) -> list[str]:
+        return sorted(row["kind"] for row in await self.system.resources())
+
+
+@asynccontextmanager
+async def running_both(**options: Any) -> AsyncIterator[Platform]:
+    environ = {"ARUBA_KIND_GROUPS": "databases,keys,operations", **options.pop("environ", {})}
+    async with (
+        running_components() as cluster,
+        running_system(kubernetes=cluster.api, environ=environ, **{"kinds": KINDS, **options}) as system,
+    ):
+        yield Platform(cluster.user(), system)
