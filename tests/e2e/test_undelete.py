@@ -6,8 +6,14 @@ from pathlib import Path
 
 import pytest
 
+from tests.component.test_undelete import GENERATED, chart
+from tests.e2e.components import real_components
+from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.site import site
 from tests.e2e.test_install import TREE, newcomer
+from tests.support.component.commands import Commands
+from tests.support.component.runs import helm
+from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
 
@@ -39,3 +45,26 @@ async def test_a_project_comes_back_and_deletes_its_resources_later(tmp_path: Pa
         await here.sh("kubectl annotate -f tree.yaml arubacloud.com/mode-")
         await here.sh("kubectl wait --for=delete projects.arubacloud.com/shop -n shop --timeout=90s")
         assert await here.resources() == []
+
+
+async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
+    cluster: Cluster, tmp_path: Path, monkeypatch
+) -> None:
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    async with real_components(cluster, tmp_path) as user:
+        kubectl, manifest = Commands(user), component("app", rollback={"history": 3})
+        await user.apply(chart(GENERATED, helm(config_map("farewell"), hook="pre-delete")), manifest)
+        await user.until_state("Ready", "app")
+        await user.apply(component("app", rollback={"history": 3}, values={"version": 2}))
+        await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
+        await user.until_state("Ready", "app")
+        await user.until_state("Ready", "user")
+        secret = await user.live("Secret", "generated")
+        await user.delete("Component", "app")
+        assert "is Ready" in await kubectl("component undelete app")
+        assert (await user.live("Secret", "generated"), await user.get("ConfigMap", "farewell")) == (secret, None)
+        await kubectl("component rollback app")
+        await user.delete("Component", "user")
+        await user.delete("Component", "app")
+        await user.until_gone("Component", "app")
+        assert await user.get("ConfigMap", "farewell")
