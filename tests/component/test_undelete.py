@@ -14,6 +14,7 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
 from tests.component.test_environment import both
 from tests.support.component.app import job, manifest
+from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both
 from tests.support.component.commands import Commands
 from tests.support.component.runs import Runs, counted, expiring, hook_job
 from tests.support.component.upgrades import PVC, claim_spec
@@ -258,3 +259,14 @@ async def test_an_object_that_its_component_prunes_needs_its_manifest_first() ->
         with pytest.raises(CommandError, match=r"would delete VPC default/net-a again.*put it back into the source"):
             await kubectl("aruba undelete vpc/net-a")
         assert (await system.get("VPC", "net-a"))["metadata"]["annotations"] == before["metadata"]["annotations"]
+
+
+async def test_a_deletion_that_protection_blocks_is_cancelled_without_a_write() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk("data", PROTECTED))
+        before = [obj["metadata"] for obj in await platform.system.objects()]
+        message = await platform.blocked_deletion()
+        assert message.split("`")[1] == "kubectl component undelete app -n default"
+        assert (await Commands(platform.user)("component undelete app")).startswith("Undeleted: Component")
+        await platform.user.until_state("Ready", "app")
+        assert [obj["metadata"] for obj in await platform.system.objects()] == before

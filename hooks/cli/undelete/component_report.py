@@ -16,11 +16,13 @@ from hooks.common.advice import Tool
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.kinds import RUN_KINDS, may_hold_data
+from hooks.component.model.descriptions import default_kinds, may_hold_data
+from hooks.component.model.kinds import RUN_KINDS, deletes_pvcs
 from hooks.component.model.status import Item, Phase
 
 _GONE = "Deleted already, and created again"
 _LOST = "Deleted already, and created again WITHOUT THEIR DATA, unless you restore it or a policy has kept it"
+_MAYBE_LOST = "Deleted already, and created again, but without any data or volumes that were deleted with them"
 _LEAVING = "Still being deleted, and created again afterwards"
 _LOSING = (
     "Still being deleted, which cannot be cancelled. COPY THEIR DATA NOW, and do not stop the Pods that use them. "
@@ -61,16 +63,20 @@ async def report_deletion(objects: ObjectClient, old: ObjectView) -> bool:
 
 async def _fate_of(reader: CachedReader, component: Component, item: Item) -> str:
     """Returns the title under which the dependent is listed, or an empty text if the deletion has not reached it."""
-    key, has_data = ObjectKey(item.kind, item.namespace, item.name, item.group), may_hold_data(item.key)
+    key, description = ObjectKey(item.kind, item.namespace, item.name, item.group), default_kinds()[item.key[:2]]
     live = await reader.get(key) if component.status.cluster in (None, LOCAL) else KubeFailure("another cluster")
     if isinstance(live, KubeFailure):
         waiting = (other for other in component.status.inventory if other.phase is Phase.SCHEDULED_FOR_DELETION)
         return "" if any(other.key == item.key for other in waiting) else _UNKNOWN
     if live is None:
         never_written = item.phase is Phase.SCHEDULED_FOR_APPLICATION and item.lastAppliedAt is None
-        return "" if never_written or item.key[:2] in RUN_KINDS else _LOST if has_data else _GONE
+        if never_written or item.key[:2] in RUN_KINDS:
+            return ""
+        may_own_data = may_hold_data(item.key) and not description.external
+        return _LOST if description.data else _MAYBE_LOST if may_own_data else _GONE
     if not dig(live, "metadata", "deletionTimestamp"):
         return ""
+    has_data = description.data or deletes_pvcs(live, "whenDeleted")
     return _UNDELETED if can_undelete(reader.objects, key) else _LOSING if has_data else _LEAVING
 
 
