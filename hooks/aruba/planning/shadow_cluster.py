@@ -75,8 +75,11 @@ class ShadowObjects(KubePort):
     def get(self, key: ObjectKey) -> Raw | None:
         return self._items.get(key)
 
-    def apply(self, manifest: Raw, now: str) -> ObjectKey:
-        """Creates or changes an object like `kubectl apply`; `now` is used as the creationTimestamp."""
+    def apply(self, manifest: Raw, now: str, replaces: bool = False) -> ObjectKey:
+        """Creates or changes an object like `kubectl apply`; `now` is used as the creationTimestamp.
+
+        With `replaces`, the object loses what the manifest lacks, whoever has set it.
+        """
         key = self.key(manifest)
         applied = deepcopy(manifest["metadata"])
         old = self._items.get(key)
@@ -84,7 +87,7 @@ class ShadowObjects(KubePort):
             meta = applied | {"namespace": key[1], "uid": f"planned-{len(self._items)}", "generation": 1}
             self._write(key, {**deepcopy(manifest), "status": None}, meta | {"creationTimestamp": now})
         else:
-            meta, before = dict(old["metadata"]), last_applied(old)
+            meta, before = dict(old["metadata"]), old if replaces else last_applied(old)
             for part in ("annotations", "labels"):
                 meta[part] = _merge(meta.get(part), applied.get(part), (before.get("metadata") or {}).get(part))
             spec = _merge(old.get("spec"), deepcopy(manifest.get("spec")), before.get("spec"))

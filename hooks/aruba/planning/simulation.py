@@ -20,6 +20,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.moves import MOVED, moved_from
+from hooks.aruba.model.phases import Reason
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Call
 from hooks.aruba.planning.shadow_cloud import ShadowCloud
@@ -96,6 +97,8 @@ class FinalStatus(NamedTuple):
     done: bool
     message: Message
     goal: str = "Ready"
+    is_invalid: bool = False
+    """The operator has refused the spec without asking the cloud."""
 
 
 class _WorkQueue:
@@ -284,4 +287,5 @@ def _final_status(kind: str, key: ObjectKey, objects: ShadowObjects) -> FinalSta
     status = item.get("status") or {}
     message = read_message(status, str(status.get("message") or ""))
     done, goal = (not item, "gone") if key in objects.deleted else (_is_ready(status), "Ready")
-    return FinalStatus(kind, f"{key[1]}/{key[2]}", str(status.get("phase") or ""), done, message, goal)
+    is_invalid = condition_of(status, "Ready").get("reason") in (Reason.VALIDATION_FAILED, Reason.INTENTION_FAILED)
+    return FinalStatus(kind, f"{key[1]}/{key[2]}", str(status.get("phase") or ""), done, message, goal, is_invalid)

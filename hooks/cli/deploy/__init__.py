@@ -182,21 +182,19 @@ async def deploy_inputs(inputs: DeployInputs, args: Namespace, cluster: ApiClien
 
 async def _print_plan(objects: list[Raw], args: Namespace) -> int:
     """Returns 0 if the Component would become Ready, else 1."""
-    from hooks.cli.plan import components, manifests, output  # noqa: PLC0415 - slow to import
+    from hooks.cli.plan import cloud, components, manifests, output  # noqa: PLC0415 - slow to import
 
     options = Namespace(**vars(args), files=None, config_dir=None, secret_dir=None)
     try:
-        report = await components.plan_components([(args.name, item) for item in objects], [], options)
+        report, rendered = await components.plan_components([(args.name, item) for item in objects], [], options)
     except manifests.CannotPlan as error:
         _print_stderr(*error.args)
         return 1
-    print(
-        output.as_text(
-            output.with_cluster_flags(report, args), colour=sys.stdout.isatty() and not os.environ.get("NO_COLOR")
-        )
-    )
+    reports = [*([await cloud.check_rendered(rendered, options)] if rendered else []), report]
+    colour = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
+    print(*(output.as_text(output.with_cluster_flags(item, args), colour=colour) for item in reports), sep="\n\n")
     print_message("Nothing was applied. To apply it, run the command without --diff")
-    return output.exit_code([report], detailed=False)
+    return output.exit_code(reports, detailed=False)
 
 
 async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiClient) -> int:

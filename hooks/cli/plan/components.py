@@ -8,12 +8,14 @@ from contextlib import aclosing
 from functools import partial
 from itertools import groupby
 
+from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.component_settings import read_installed_settings
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport, prefixed, remedies_of
 from hooks.cli.plan.renames import rename_warning
+from hooks.cli.plan.rendered import RenderedObjects
 from hooks.cli.render import SourceFolder
 from hooks.cli.shared.cluster import ApiClient, dig, open_client
 from hooks.cli.shared.components import component_path
@@ -28,7 +30,6 @@ from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.report.diff import diff_lines
-from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
@@ -44,8 +45,10 @@ from hooks.kube.config import untrusted_client
 _DIFF_INDENT = " " * 8
 
 
-async def plan_components(documents: Sequence[tuple[str, Raw]], warnings: Sequence[str], args: Namespace) -> PlanReport:
-    """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`."""
+async def plan_components(
+    documents: Sequence[tuple[str, Raw]], warnings: Sequence[str], args: Namespace
+) -> tuple[PlanReport, RenderedObjects]:
+    """Returns the plan for objects with the names of their files, and its cloud objects. Raises `CannotPlan`."""
     clock, files = SystemClock(), SourceFolder(args.files) if args.files else None
     kube, namespace = open_client(args, SAP_OPERATOR_NAME, lean=True)
     async with kube, clients.outbound_client() as http, aclosing(WorkerPool([WorkerProcess()])) as workers:
@@ -65,7 +68,13 @@ async def plan_components(documents: Sequence[tuple[str, Raw]], warnings: Sequen
                     edits = await find_planned_edits(ApiClient(kube, clock), plans)
             except (BadInput, NoPlanError) as error:
                 raise CannotPlan(planner.redactor.redact_message(str(error))) from None
-    return build_report(plans, [*warnings, *notes, *planner.notes], planner.redactor, edits)
+    return build_report(plans, [*warnings, *notes, *planner.notes], planner.redactor, edits), find_rendered(plans)
+
+
+def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
+    changes = [change for plan in plans if plan.is_local for change in plan.changes]
+    deleted = (change.before for change in changes if change.verb is ChangeVerb.DELETE)
+    return RenderedObjects.of(filter(None, (change.after for change in changes)), filter(None, deleted))
 
 
 async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan]) -> dict[ComponentName, LiveEdits]:
@@ -83,7 +92,7 @@ async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan])
 
 def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
     """Warns if a Component deletes a cloud object with data, and creates one of that kind that does not take over."""
-    for kind in sorted(kind for group, kind in default_kinds() if group == GROUP and default_kinds()[group, kind].data):
+    for kind in sorted(str(kind) for kind in discover() if kind.may_contain_data):
         changes = [change for change in plan.changes if change.key[:2] == (GROUP, kind)]
         created = [change for change in changes if change.verb is ChangeVerb.CREATE]
         new = [change for change in created if MOVED_FROM not in (dig(change.after, "metadata", "annotations") or {})]

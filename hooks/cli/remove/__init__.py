@@ -7,8 +7,9 @@ created. The source is deleted last, and its label is all that a later run needs
 from argparse import ArgumentParser, Namespace
 from collections.abc import Sequence
 
+from hooks.cli.plan.cloud import print_cloud_plan
 from hooks.cli.remove import remedies
-from hooks.cli.remove.forecast import Forecast, forecast_deletion
+from hooks.cli.remove.forecast import Deletion, Forecast, forecast_deletion
 from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
 from hooks.cli.shared.arguments import add_timeout, run_with_objects
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, path_name
@@ -71,7 +72,9 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         return 0
     neighbours = await list_neighbours(cluster, namespace, name)
     component = _check_removable(live.raw, sources, neighbours) if live else None
-    forecasts = await forecast_deletion(cluster, component) if component else []
+    forecasts, obstacles, deleted = await forecast_deletion(cluster, component) if component else Deletion([])
+    if obstacles and component and not component.deleting:
+        raise CommandError(f"nothing was deleted, because {obstacles.cause}", *obstacles.advice)
     to_delete, source_forecasts = await plan_sources(cluster, sources, neighbours)
     print_message(f"Component {namespace}/{name} at {cluster.server}{'' if live else ' is already deleted'}")
     if component and has_hooks_to_run(component):
@@ -81,6 +84,8 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         print(*wrap_message(for_cluster(Message("", entry.advice), args), ""), sep="\n")
     for note in note_appliers("creates it again", *(item.raw for item in (live, *to_delete) if item)):
         print_message(note)
+    if not await print_cloud_plan(cluster, (), deleted, args) and component and not component.deleting:
+        raise CommandError("nothing was deleted, because the deletion of these cloud objects would not finish")
     if args.dry_run:
         print_message("Nothing was deleted, because of --dry-run")
         return 0

@@ -1,14 +1,16 @@
 """Says which objects the operator will delete together with a Component, by the operator's own rules."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient, dig
-from hooks.common.advice import Advice
+from hooks.cli.shared.object_client import CommandError
+from hooks.common.advice import Advice, Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
     DeleteReason,
@@ -18,6 +20,8 @@ from hooks.component.engine.decide.protection import (
     loses_data,
     may_delete,
 )
+from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, owner_id, owner_of
 from hooks.component.engine.read.component import Component
@@ -40,16 +44,27 @@ class Forecast(NamedTuple):
     remark: str = ""
     loses_data: bool = False
     advice: tuple[Advice, ...] = ()
+    is_protected: bool = False
 
 
-async def forecast_deletion(cluster: ApiClient, component: Component) -> list[Forecast]:
+class Deletion(NamedTuple):
+    forecasts: list[Forecast]
+    obstacles: Message = Message()
+    """Why the operator would delete nothing."""
+    objects: Sequence[Raw] = ()
+    """The live objects that it would delete."""
+
+
+async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletion:
     """Reads the live objects with the user's permissions. If an object cannot be read, only its record counts."""
-    client, policies = DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME), delete_policies(component)
+    client = DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
     deadline, inventory = Deadline(cluster.clock.monotonic() + READ_TIMEOUT), component.status.inventory
     resources = None if dig(component.raw, "spec", "kubeConfig") else await client.resources(deadline)
     if not isinstance(resources, ApiResources):
         cause = resources.text if resources else "it is in another cluster"
-        return [_forecast_record(item, policies, cause) for item in inventory]
+        return Deletion([_forecast_record(item, delete_policies(component), cause) for item in inventory])
+    kinds = await read_kinds(resources, client, deadline)
+    policies = delete_policies(component, None if isinstance(kinds, KubeFailure) else kinds)
 
     async def read(item: Item) -> Raw | KubeFailure | None:
         resource = resources.find(item.group, item.kind)
@@ -58,7 +73,8 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> list[Fo
         return await client.get(resource, item.namespace, item.name, deadline) if resource else None
 
     forecasts: list[Forecast] = []
-    finder = None
+    owned: dict[Key, Raw] = {}
+    finder = owner = None
     for item in inventory:
         live = await read(item)
         if isinstance(live, KubeFailure):
@@ -71,17 +87,38 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> list[Fo
             failure = await finder.find([live] if may_hold_data(item.key) and item.namespace else [])
             pvcs = OwnedPvcs(unknown=True) if failure else finder.found.get(item.key, NO_PVCS)
             forecasts += _forecast_live(item, live, policies, pvcs)
+            owned[item.key] = live
     leftovers = [hook for hook in component.hooks if isinstance(await read(hook), dict)]
-    return [
-        *_keep_containers(forecasts, inventory),
-        *(Forecast(hook.key, False, "from a Helm hook") for hook in leftovers),
-    ]
+    forecasts += (Forecast(hook.key, False, "from a Helm hook") for hook in leftovers)
+    if owner is None:
+        return Deletion(forecasts)
+    snapshot = Snapshot({}, owned, owner, True, (), cluster.now(), policies=policies, advisor=component.advisor)
+    related = await forecast_removal(inventory, snapshot, resources, client, deadline)
+    if isinstance(related, KubeFailure):
+        raise CommandError(f"cannot check what depends on the objects, so nothing was deleted: {related.text}")
+    forecasts = list(_keep_containers(list(_with_relations(forecasts, related)), inventory))
+    return Deletion(forecasts, related.obstacles, [owned[key] for key in related.deleted])
+
+
+def _with_relations(forecasts: Iterable[Forecast], related: RemovalForecast) -> Iterator[Forecast]:
+    removal, kinds = related.removal, related.snapshot.policies.kinds
+    parts = (
+        Forecast(key, True, "it is a part of a deleted object", kinds[key[:2]].data) for key in sorted(removal.parts)
+    )
+    for entry in (*forecasts, *parts):
+        if entry.key in removal.kept:
+            yield Forecast(entry.key, False, f"for {removal.kept[entry.key]}", is_protected=True)
+        else:
+            yield Forecast(entry.key, True, "its resource is kept") if entry.key in removal.orphaned else entry
 
 
 def _forecast_live(item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedPvcs) -> Iterator[Forecast]:
     verdict = may_delete(DeleteReason.DELETE, item, live, policies, pvcs=pvcs)
     if verdict in (Verdict.NO, Verdict.SHARED):
-        yield Forecast(item.key, False, _PROTECTED if verdict is Verdict.NO else "another Component uses it")
+        is_protected = verdict is Verdict.NO
+        yield Forecast(
+            item.key, False, _PROTECTED if is_protected else "another Component uses it", is_protected=is_protected
+        )
         return
     remarks = [describe_pvcs(live, pvcs), "the operator will ask for a confirmation" * (verdict is not Verdict.YES)]
     # The operator deletes no CRD while objects of its kind exist.
@@ -95,7 +132,7 @@ def _forecast_live(item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedP
 
 def _forecast_record(item: Item, policies: DeletePolicies, cause: str) -> Forecast:
     if item.deletePolicy.keeps(True) or policies.orphan:
-        return Forecast(item.key, False, _PROTECTED)
+        return Forecast(item.key, False, _PROTECTED, is_protected=True)
     has_data = item.key[:2] == STATEFUL_SET or (policies.kinds[item.key[:2]].data and item.key[:2] != CRD)
     return Forecast(item.key, True, f"unless it is protected; not checked: {cause}", has_data)
 
@@ -103,7 +140,7 @@ def _forecast_record(item: Item, policies: DeletePolicies, cause: str) -> Foreca
 def _keep_containers(forecasts: Sequence[Forecast], inventory: Sequence[Item]) -> Iterator[Forecast]:
     """Marks the Namespace and the CRD of a protected object as kept, because deleting either would delete it."""
     records = {item.key: item for item in inventory}
-    kept = [records[entry.key] for entry in forecasts if entry.remark == _PROTECTED]
+    kept = [records[entry.key] for entry in forecasts if entry.is_protected]
     for entry in forecasts:
         types = records[entry.key].managedTypes if entry.key in records else ()
         contains_kept = any(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable
 
+from hooks.cli.plan.cloud import print_cloud_plan
 from hooks.cli.rollback.preview import preview_rollback
 from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import add_scope, add_timeout, run_with_objects
@@ -69,7 +70,7 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
     if args.undo:
         return await _undo(cluster, component, args)
     target = _select_revision(component, args.to_revision)
-    is_known = await _print_preview(cluster, component, target)
+    is_known = await _print_preview(cluster, component, target, args)
     if args.dry_run:
         print_message("Nothing was changed, because of --dry-run.")
         return 0 if is_known else 1
@@ -84,7 +85,7 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
     return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args)
 
 
-async def _print_preview(cluster: ApiClient, component: Component, target: Revision) -> bool:
+async def _print_preview(cluster: ApiClient, component: Component, target: Revision, args: Namespace) -> bool:
     """Prints what the rollback will do. Returns false if that is unknown."""
     title = f"A rollback to revision {target.revision}" + (f" ({target.chart})" if target.chart else "")
     stored = await read_revision(cluster, component, target)
@@ -93,10 +94,11 @@ async def _print_preview(cluster: ApiClient, component: Component, target: Revis
             f"{title} makes changes that cannot be shown, because its manifests are not readable: {stored.text}"
         )
         return False
-    effects = await preview_rollback(cluster, component, stored)
+    effects, applied, deleted = await preview_rollback(cluster, component, stored)
     print_message(f"{title} will:" if effects else f"{title} changes no object.")
     for verb, subject, remark in effects:
         print_line(f"  {verb:<7}  {one_line(f'{subject}: {remark}' if remark else subject)}")
+    await print_cloud_plan(cluster, applied, deleted, args)
     return True
 
 

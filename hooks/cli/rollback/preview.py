@@ -3,6 +3,7 @@
 from collections.abc import AsyncIterator
 from typing import NamedTuple
 
+from hooks.cli.rollback.forecast import RollbackForecast, forecast_rollback
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.common.kube_types.objects import Raw
@@ -19,7 +20,7 @@ from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of
-from hooks.component.model.descriptions import default_kinds
+from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import ROLLBACK_EVENTS, annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
 from hooks.component.model.names import GROUP, MOVED, UPDATE_POLICY
@@ -45,29 +46,51 @@ class Effect(NamedTuple):
     remark: str = ""
 
 
-async def preview_rollback(cluster: ApiClient, component: Component, stored: StoredManifests) -> list[Effect]:
-    """Returns the effects, deletions first. Objects that do not change are left out."""
-    effects = [effect async for effect in _Preview(cluster, component).find_effects(stored)]
-    return sorted(effects, key=lambda effect: (_VERBS.index(effect.verb), effect.subject))
+class Preview(NamedTuple):
+    effects: list[Effect]
+    """Deletions come first. Objects that do not change are left out."""
+    applied: list[Raw]
+    """The custom objects that change, as they would be afterwards."""
+    deleted: list[Raw]
+
+
+async def preview_rollback(cluster: ApiClient, component: Component, stored: StoredManifests) -> Preview:
+    preview = _Preview(cluster, component)
+    effects = [effect async for effect in preview.find_effects(stored)]
+    effects.sort(key=lambda effect: (_VERBS.index(effect.verb), effect.subject))
+    return Preview(effects, preview.applied, preview.deleted)
 
 
 class _Preview:
     """Where a live object cannot be read, the inventory decides."""
 
     def __init__(self, cluster: ApiClient, component: Component) -> None:
+        self.applied: list[Raw] = []
+        self.deleted: list[Raw] = []
+        self._cluster = cluster
         self._component = component
         self._reader = OwnedObjectReader(cluster)
         self._is_local = component.status.cluster in (None, LOCAL)
+        self._kinds = default_kinds()
 
     async def find_effects(self, stored: StoredManifests) -> AsyncIterator[Effect]:
         items = {item.key: item for item in self._component.status.inventory}
         bodies = stored.bodies(await self._find_cluster_scoped_kinds())
+        forecast = await forecast_rollback(self._cluster, self._component, bodies) if self._is_local else None
+        if forecast:
+            self._kinds, adapted = forecast.removal.snapshot.policies.kinds, forecast.manifests
+            self.applied, self.deleted = forecast.applied, forecast.deleted
+            bodies = {adapted.renamed.get(key, key): body for key, body in bodies.items()}
         for key, item in items.items():
-            if key not in bodies and item.lastAppliedAt and (effect := await self._prune(item)):
+            if key not in bodies and item.lastAppliedAt and (effect := await self._prune(item, forecast)):
                 yield effect
         for key, body in bodies.items():
             is_given_up = is_skipped(body) or annotations_of(body).get(MOVED, "").lower() == "true"
-            if not is_given_up and (effect := await self._apply(key, body, items.get(key))):
+            effect = None if is_given_up else await self._apply(key, body, items.get(key))
+            if forecast and (left := forecast.manifests.left.get(key)):
+                verb = "skip" if key not in forecast.manifests.dependents else effect.verb if effect else "keep"
+                effect = Effect(verb, str(key), f"it {left}")
+            if effect:
                 yield effect
         runs_hooks = stored.crds is not None and not (self._component.spec and self._component.spec.skipHooks)
         for hook in split_hooks(stored.objects, chart=runs_hooks).hooks:
@@ -79,14 +102,18 @@ class _Preview:
         known = {(kind.group, kind.kind) for kind in served if not kind.namespaced}
         return known | {item.key[:2] for item in self._component.status.inventory if not item.namespace}
 
-    async def _prune(self, item: Item) -> Effect | None:
+    async def _prune(self, item: Item, forecast: RollbackForecast | None) -> Effect | None:
         key, live = item.key, await self._read(item.key, item.version, whole=item.key[:2] == STATEFUL_SET)
         if live is None or self._belongs_to_another(live):
             return None
         meta = {"name": key.name, "namespace": key.namespace, "uid": "", **live.get("metadata", {})}
         live = live | {"apiVersion": item.api_version, "kind": item.kind, "metadata": meta}
-        policies = delete_policies(self._component)._replace(rolls_back=True)
+        policies = delete_policies(self._component, self._kinds)._replace(rolls_back=True)
         verdict = may_delete(DeleteReason.PRUNE, item, live, policies)
+        if forecast and key in forecast.removal.verdicts:
+            verdict, removal = forecast.removal.verdicts[key], forecast.removal.removal
+            if verdict is Verdict.YES and (key in removal.kept or key in removal.held):
+                return Effect("keep", str(key), "an object that is kept needs it")
         if verdict is Verdict.YES:
             return Effect("delete", str(key))
         if verdict is Verdict.AFTER_CONSENT:
@@ -101,7 +128,7 @@ class _Preview:
         live = await self._read(key, body["apiVersion"].rpartition("/")[2], whole=whole)
         kept = await self._describe_kept(key, body, item, live) if key[:2] == STATEFUL_SET else ""
         if live is None or not (live or item):
-            return _describe_creation(key, kept, is_certain=live is None)
+            return _describe_creation(key, kept, self._kinds, is_certain=live is None)
         if live and self._belongs_to_another(live):
             return Effect("skip", str(key), "it now belongs to another Component")
         if unchanged or is_create_only(body):
@@ -148,11 +175,11 @@ def _has_applied(item: Item, body: Raw) -> bool:
     return item.digest == ONCE_DIGEST or (is_written and item.digest.partition("@")[0] == digest(body))
 
 
-def _describe_creation(key: Key, kept: str, *, is_certain: bool) -> Effect:
+def _describe_creation(key: Key, kept: str, kinds: Kinds, *, is_certain: bool) -> Effect:
     condition = "" if is_certain else "if it does not exist, "
     if key[:2] in RUN_KINDS:
         return Effect("run", str(key), f"{condition}it runs again")
-    if default_kinds()[key[:2]].data:
+    if kinds[key[:2]].data:
         return Effect("create", str(key), f"{condition}it comes back EMPTY, without its earlier data")
     return Effect("create", str(key), f"{condition}{kept}".rstrip(", "))
 

@@ -61,8 +61,8 @@ ENABLE_KINDS = Remedy("enable-cloud-kinds", "A kind is not enabled", "Ask an adm
 RESTORE_MANIFESTS = Remedy(
     "restore-manifests", "A pruning is blocked", "To cancel the pruning, put the objects back into the source"
 )
-MARK_RENAME = Remedy(
-    "mark-rename",
+NAME_PREDECESSOR = Remedy(
+    "name-predecessor",
     "A new object waits for a dropped one",
     "If {new} is the new name of {old}, give its manifest the annotation {annotation}",
 )
@@ -228,6 +228,6 @@ MINIFY_KUBECONFIG = Remedy(
 
 MANIFEST_EDITS = (
     *(SET_UPDATE_POLICY, SET_ORDER, ADOPT, KEEP_OWN_NAMESPACE, CHANGE_WAVE),
-    *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS, MARK_RENAME),
+    *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS, NAME_PREDECESSOR),
 )
 """The advice that a rollback omits: a stored revision cannot be edited, and a patch would end the rollback instead."""

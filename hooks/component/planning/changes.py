@@ -7,7 +7,11 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.protection import loses_data
+from hooks.component.engine.read.described import find_switch, former_key, has_handed_over
 from hooks.component.engine.report.diff import comparable_content
+from hooks.component.model.descriptions import Kinds
+from hooks.component.model.kinds import CRD
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key
 from hooks.component.planning.shadow import ShadowWrite
@@ -47,12 +51,13 @@ class ObjectChange(NamedTuple):
 
 
 def summarize_writes(
-    writes: Sequence[ShadowWrite], items: Mapping[Key, Item], unchecked: Mapping[Key, str]
+    writes: Sequence[ShadowWrite], items: Mapping[Key, Item], unchecked: Mapping[Key, str], kinds: Kinds
 ) -> Iterator[ObjectChange]:
     """Yields one change for each object, unless only bookkeeping changes. `items` are the last records."""
     by_key: dict[Key, list[ShadowWrite]] = {}
     for write in writes:
         by_key.setdefault(write.key, []).append(write)
+    renamed = {former_key(write.key, write.after, kinds) for write in writes if write.after and not write.before}
     for key, history in by_key.items():
         item = items.get(key)
         if item is None:  # a missing Namespace
@@ -69,11 +74,24 @@ def summarize_writes(
             remarks.append(f"is taken from Component {owner.partition('/')[2]}")
         if any(entry.orphans for entry in history):
             remarks.append("keeps its Pods and PersistentVolumeClaims, and the volumes are expanded")
+        elif before and verb in (ChangeVerb.DELETE, ChangeVerb.RECREATE) and key not in renamed:
+            remarks += _describe_loss(before, kinds)
         if after and history[-1].after is None:
             verb = verb or ChangeVerb.DELETE
             remarks.append("is deleted after it completes")
         if verb:
             yield ObjectChange(Wave.of(item), verb, key, before, after, tuple(remarks))
+
+
+def _describe_loss(live: Raw, kinds: Kinds) -> list[str]:
+    key = Key.of(live)
+    if find_switch(kinds[key[:2]].orphanedBy, live):
+        return ["its resource is kept"]
+    return (
+        ["WITH ITS DATA"]
+        if key[:2] != CRD and loses_data(live, kinds) and not has_handed_over(key, live, kinds)
+        else []
+    )
 
 
 def _classify(before: Raw | None, after: Raw | None, created: bool) -> ChangeVerb | None:

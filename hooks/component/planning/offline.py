@@ -26,6 +26,7 @@ from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.blueprint import BlueprintSpec
+from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.faults import Fault, FaultCause, invalid
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.model.spec import ComponentSpec
@@ -131,7 +132,11 @@ class OfflineComponent(NamedTuple):
         post_hooks = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
         ordered = {(obj.key, obj.digest): obj for obj in (*early, *hooks.get(pre, ()), *objects, *post_hooks)}
         advice = "is unknown, and is assumed to be namespaced: add its CRD with -f"
-        notes = [f"{obj.kind} in {obj.api_version} {advice}" for obj in assumed]
+        notes = [
+            f"{obj.kind} in {obj.api_version} {advice}"
+            for obj in assumed
+            if (obj.group, obj.kind) not in default_kinds().related
+        ]
         if ("seed",) in result.queries:
             notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
         return Preview([_tidy_manifest(obj.body) for obj in ordered.values()], notes)

@@ -25,6 +25,7 @@ from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, qualified_source
+from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.ownership import is_foreign, owner_id
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.confirmation import confirmed_tokens
@@ -33,6 +34,7 @@ from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
+from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.names import CONFIRM, SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT, NAMESPACES
@@ -77,6 +79,8 @@ class ComponentPlan:
     changes: list[ObjectChange] = field(default_factory=list)
     notes: list[Message | str] = field(default_factory=list)
     obstacles: list[Message] = field(default_factory=list)
+    is_local: bool = True
+    """Its objects are in the Component's own cluster."""
     possible: bool = True
     """If not, the obstacle says why there is no plan."""
     unchanged: dict[Key, Raw] | None = None
@@ -224,7 +228,8 @@ class ComponentPlanner:
         if observed.target is None:
             return planned
         state = observed.target.state
-        planned.changes += summarize_writes(state.writes[offsets.get(observed.server, 0) :], items, state.unchecked)
+        writes, planned.is_local = state.writes[offsets.get(observed.server, 0) :], observed.server == LOCAL
+        planned.changes += summarize_writes(writes, items, state.unchecked, await self._read_kinds(observed.target))
         if outcome.state is State.READY:
             recorded = {item.key for item in outcome.inventory or ()}
             dropped = [item for item in items.values() if item.key not in recorded]
@@ -286,6 +291,11 @@ class ComponentPlanner:
             raise NoPlanError(result.text)
         return failed(result.text) if isinstance(result, KubeFailure) else result
 
+    async def _read_kinds(self, target: ShadowCluster) -> Kinds:
+        served = await target.resources(self._deadline())
+        kinds = served if isinstance(served, KubeFailure) else await read_kinds(served, target, self._deadline())
+        return default_kinds() if isinstance(kinds, KubeFailure) else kinds
+
     async def _find_orphans(
         self, name: ComponentName, items: Iterable[Item], target: ShadowCluster
     ) -> AsyncIterator[ObjectChange]:
@@ -295,7 +305,7 @@ class ComponentPlanner:
             if item.since and not isinstance(served, KubeFailure) and (kind := served.find(item.group, item.kind)):
                 live = await target.get(kind, item.namespace, item.name, self._deadline())
                 if isinstance(live, dict) and not is_foreign(live, owner_id(self._cluster_id, *name)):
-                    yield _orphan_change(item)
+                    yield _orphan_change(item, *([f"is kept for {item.keptFor}"] if item.keptFor else []))
 
     def _describe_identity(self, raw: Raw, server: str) -> str:
         if server != LOCAL:

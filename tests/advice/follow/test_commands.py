@@ -23,6 +23,7 @@ from hooks.cli.shared.setup.remedies import READ_LOG
 from hooks.cli.undelete.remedies import ADOPT_AGAIN
 from hooks.cli.why import remedies as why
 from hooks.common.advice import Advice, Message, Tool
+from hooks.common.advice.details import read_message
 from hooks.common.http import Response
 from hooks.component.model import remedies as component_operator
 from tests.advice import cloud
@@ -36,6 +37,7 @@ from tests.component.test_deploy_git import URL, with_flux
 from tests.component.test_environment import both
 from tests.component.test_incidents import add_pod
 from tests.support import kinds, shop
+from tests.support.component import cloud_objects as owned
 from tests.support.component import deploying, pod_states
 from tests.support.component.app import deployment, manifest
 from tests.support.component.commands import Commands
@@ -453,14 +455,35 @@ async def removal_with_cloud_data(_tool: Tool) -> AsyncIterator[Scripted]:
             followed.append(await run_line(line, user.client))
             await user.delete("Component", "app")
 
-        async def project_waits() -> bool:
-            await asyncio.sleep(120)
-            return "must be kept" in (await system.status("Project", "shop")).get("message", "")
+        async def is_removed() -> bool:
+            return await user.get("Component", "app") is None
 
         async def volumes() -> set[str]:
             return {row["id"] for row in await system.resources("BlockStorage")}
 
-        yield Scripted(refusal, keep_and_remove, data=volumes, check=project_waits)
+        yield Scripted(refusal, keep_and_remove, data=volumes, check=is_removed)
+
+
+@asynccontextmanager
+async def renamed_server(_tool: Tool) -> AsyncIterator[Scripted]:
+    async with owned.running_both() as platform:
+        user, base = platform.user, (*owned.NETWORK, owned.BOOT)
+        await platform.deploy(*base, owned.server())
+        await platform.deploy(*base, owned.server("renamed"), state="Processing")
+
+        async def shown() -> Message:
+            status = await user.status()
+            return Message() if status["state"] == "Ready" else read_message(status, await user.message())
+
+        async def annotate(advice: Advice) -> None:
+            manifest, (key, value) = yaml.safe_load(owned.server("renamed")), advice.action.split()[-1].split("=")
+            manifest["metadata"]["annotations"] = {key: value}
+            await platform.deploy(*base, yaml.safe_dump(manifest))
+
+        async def servers() -> set[str]:
+            return {row["id"] for row in await platform.system.resources("CloudServer")}
+
+        yield Scripted(shown, take_other_steps=annotate, data=servers)
 
 
 @asynccontextmanager
@@ -559,7 +582,8 @@ CASES = [
     *cloud.as_cases(CLOUD_ROWS),
     cloud.as_cases([APPLIED_VPC])[0]._replace(tools=(Tool.FLUX,)),
     Case(cloud_operator.UNDELETE_APPLIED, "pruned", pruned_by_component, (Tool.COMPONENT,)),
-    Case(component_operator.ORPHAN_CLOUD_OBJECT, "remove", removal_with_cloud_data),
+    Case(component_operator.ORPHAN, "remove", removal_with_cloud_data),
+    Case(component_operator.NAME_PREDECESSOR, "server", renamed_server),
     Case(ADOPT_AGAIN, "orphaned", orphaned_volume),
     Case(MARK_RENAME, "volume", renamed_volume),
     Case(RESUME_SOURCE, "deploy", suspended_repository),

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import tempfile
 from pathlib import Path
 
 import pytest
 import yaml
 
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests.crd import crd as cloud_crd
 from hooks.common.advice import Tool
 from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, CONFIRM, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
@@ -21,6 +24,7 @@ from tests.advice.harness import follow, parameters
 from tests.advice.shell import run_line
 from tests.support.component import deploying
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
+from tests.support.component.cloud_objects import cloud
 from tests.support.component.commands import Commands
 from tests.support.component.runs import helm, hook_job
 from tests.support.component.scenarios_protection import namespace
@@ -272,7 +276,35 @@ async def unknown_kind(problem: Problem) -> None:
 
 
 async def disabled_cloud_kind(problem: Problem) -> None:
-    await problem.deploy(disk(20))
+    await problem.user.apply((TOP / "crds" / "projects.yaml").read_text())
+    await problem.user.until_served("Project")
+    await problem.deploy(cloud("KMS", projectReference="shop"))
+    await problem.user.until_shown("Error", "enableGroups.keys=true")
+
+
+async def install_key_kind(problem: Problem) -> None:
+    await problem.user.apply(yaml.safe_dump(cloud_crd(discover()["KMS"])))
+
+
+async def has_key_service(problem: Problem) -> bool:
+    return await problem.user.get("KMS", "shop") and (await problem.user.status())["state"] != "Error"
+
+
+async def protected_widget(problem: Problem) -> None:
+    description = json.dumps({"data": True, "protectedBy": [{"annotation": "things.example/protected"}]})
+    await problem.user.install(definition(GROUP, kind_description=description))
+    await problem.install(OLD, widget("w"))
+    await problem.user.patch("Widget", "w", {"metadata": {"annotations": {"things.example/protected": "yes"}}})
+
+
+async def pruned_protected_widget(problem: Problem) -> None:
+    await protected_widget(problem)
+    await problem.provide(OLD)
+
+
+async def deleted_protected_widget(problem: Problem) -> None:
+    await protected_widget(problem)
+    await problem.delete()
 
 
 async def dropped_own_namespace(problem: Problem) -> None:
@@ -575,7 +607,11 @@ CASES = as_cases(
             server_starts,
         ),
         Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install(definition(GROUP))),
-        Row(remedies.ENABLE_KINDS, disabled_cloud_kind, install_cloud_kind, has_cloud_disk),
+        Row(remedies.ENABLE_KINDS, disabled_cloud_kind, install_key_kind, has_key_service),
+        Row(remedies.RESTORE_MANIFESTS, pruned_protected_widget, provides(OLD, widget("w"))),
+        Row(remedies.KEEP_NEEDED, pruned_protected_widget),
+        Row(remedies.KEEP_NEEDED, deleted_protected_widget, solved=GONE),
+        Row(remedies.ALLOW_DELETION, deleted_protected_widget, solved=GONE),
         Row(
             remedies.KEEP_OWN_NAMESPACE, dropped_own_namespace, provides(namespace("default"), OLD), can_drop_namespace
         ),

@@ -14,7 +14,7 @@ from hooks.aruba.model.wire import Listing
 from hooks.aruba.planning import ShadowCloud, ShadowObjects, simulate
 from hooks.aruba.planning.simulation import ShadowClock
 from hooks.aruba.settings import Settings
-from hooks.cli.plan import copy_objects
+from hooks.cli.plan.cloud import copy_objects
 from hooks.cli.shared import cached_reader, cluster, object_client
 from hooks.cli.shared.views import ObjectKey, component_key
 from hooks.cli.why import find_root_causes, output

@@ -13,8 +13,8 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects
 from hooks.aruba.planning.values import created_values
 from hooks.aruba.settings import Settings
-from hooks.cli.plan import plan_aruba
 from hooks.cli.plan.admission import check_admission
+from hooks.cli.plan.cloud import plan_aruba
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code
 from hooks.cli.shared.cloud import RetryingCloud

@@ -1,11 +1,45 @@
-"""The Component operator does not import the kinds of the cloud, so its list of them could fall behind."""
+"""The Component operator knows cloud kinds only from their descriptions."""
 
 from __future__ import annotations
 
+import pytest
+
 from hooks.aruba.kinds import discover
-from hooks.component.model.kinds import DATA_KINDS
+from hooks.aruba.manifests import crds
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION, KindDescription
+from hooks.component.model.descriptions import Kinds
+from tests.support.pages import TOP
 
 
-def test_a_prune_protects_each_cloud_kind_that_is_never_created_again_in_silence():
-    precious = {str(kind) for kind in discover() if kind.needs_own_consent}
-    assert {kind for group, kind in DATA_KINDS if group == "arubacloud.com"} == precious | {"BlockStorage", "Project"}
+def test_no_module_of_the_component_operator_names_the_cloud_group():
+    assert [path.name for path in (TOP / "hooks/component").rglob("*.py") if "arubacloud" in path.read_text()] == []
+
+
+def test_each_field_that_a_description_names_is_in_the_schema():
+    for crd in crds(discover()):
+        description = KindDescription.model_validate_json(crd["metadata"]["annotations"][KIND_DESCRIPTION])
+        references = (*description.partOf, *description.uses)
+        paths = [item.field for item in (*references, *description.irreversible)]
+        paths += (reference.idField for reference in references)
+        paths += (field.ifFailed for field in description.irreversible if field.ifFailed != "restore")
+        for path in filter(None, paths):
+            node = crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+            for step in path.split("."):
+                assert step in node["properties"], (crd["metadata"]["name"], path)
+                node = node["properties"][step]
+
+
+@pytest.mark.parametrize(
+    ("text", "fault"),
+    [
+        ("", "Invalid JSON"),
+        ("data: true", "Invalid JSON"),
+        ("[]", "should be an object"),
+        ('{"data": "true"}', "data: Input should be a valid boolean"),
+        ('{"instructions": [""]}', "instructions.0"),
+        ('{"protectedBy": [{}]}', "set annotation or field"),
+        ('{"partOf": [{"field": "cluster", "kind": "Cluster"}]}', "partOf.0.field"),
+    ],
+)
+def test_an_invalid_description_is_reported_with_its_key(text: str, fault: str):
+    assert fault in Kinds({("example.com", "Widget"): text}).faults["example.com", "Widget"]

@@ -1,17 +1,25 @@
-"""Predicts what passes would do to a Component's dependents, for the mode `observe`. Its only writes are dry runs."""
+"""Predicts what passes would do to dependents, for the mode `observe` and previews. Its only writes are dry runs."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
 
+from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.protection import DeletePolicies, DeleteReason, Verdict, delete_policies, may_delete
+from hooks.component.engine.decide.pruning import find_verdicts
+from hooks.component.engine.decide.removal import Removal, plan_removal
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
+from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.decide.waves import may_recreate
 from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.observe.kinds import find_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by, refuses_adoption
+from hooks.component.engine.observe.relatives import read_relatives
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST
@@ -27,7 +35,7 @@ async def forecast_writes(
     component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, client: DynamicClient, deadline: Deadline
 ) -> dict[Key, str] | KubeFailure:
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
-    given_up, policies = {key for key, obj in wanted.items() if obj.given_up}, delete_policies(component)
+    given_up = frozenset(key for key, obj in wanted.items() if obj.given_up)
     wanted = {key: obj for key, obj in wanted.items() if not obj.given_up}
     resources = await client.resources(deadline)
     if isinstance(resources, KubeFailure):
@@ -35,16 +43,56 @@ async def forecast_writes(
     live = await read_live_objects(component.status.inventory, wanted, owner, resources, client, deadline)
     if isinstance(live, KubeFailure):
         return live
-    items = {item.key: item for item in component.status.inventory}
+    kinds = await find_kinds(wanted, live, resources, client, deadline)
+    if isinstance(kinds, KubeFailure):
+        return kinds
+    items, policies = {item.key: item for item in component.status.inventory}, delete_policies(component, kinds)
     verbs = {key: _predict_verb(obj, items.get(key), live.get(key), owner, policies) for key, obj in wanted.items()}
     in_sync = [key for key, verb in verbs.items() if verb == _IN_SYNC]
     reapplied = await run_concurrently(_try_reapply(wanted[key], resources, client, deadline) for key in in_sync)
     verbs.update(zip(in_sync, reapplied, strict=True))
-    reason = DeleteReason.DELETE if component.deleting else DeleteReason.PRUNE
-    for key in (items.keys() - wanted.keys() - given_up) & live.keys():
-        if is_owned_by(live[key], owner) and may_delete(reason, items[key], live[key], policies) is Verdict.YES:
-            verbs[key] = "delete"
+    now = client.transport.time.now()
+    snapshot = Snapshot(wanted, live, owner, component.deleting, (), now, policies=policies, given_up=given_up)
+    removal = await forecast_removal(component.status.inventory, snapshot, resources, client, deadline)
+    if isinstance(removal, KubeFailure):
+        return removal
+    verbs |= dict.fromkeys(removal.deleted, "delete")
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
+
+
+class RemovalForecast(NamedTuple):
+    """What a deletion or pruning would do to the objects that the Component owns and no longer needs."""
+
+    verdicts: Mapping[Key, Verdict]
+    removal: Removal
+    snapshot: Snapshot
+
+    @property
+    def deleted(self) -> list[Key]:
+        """The objects that would be deleted without waiting for anybody."""
+        staying = {*self.removal.kept, *self.removal.held}
+        allowed = (key for key, verdict in self.verdicts.items() if verdict is Verdict.YES)
+        return [] if self.removal.obstacles else [key for key in allowed if key not in staying]
+
+    @property
+    def obstacles(self) -> Message:
+        return describe_obstacles(self.removal, self.snapshot) if self.removal.obstacles else Message()
+
+
+async def forecast_removal(
+    inventory: Iterable[Item], snapshot: Snapshot, resources: ApiResources, client: DynamicClient, deadline: Deadline
+) -> RemovalForecast | KubeFailure:
+    snapshot, records = snapshot.with_live(snapshot.live), {item.key: item for item in inventory}
+    unneeded = (
+        item for key, item in records.items() if key not in snapshot.dependents and key not in snapshot.given_up
+    )
+    verdicts = find_verdicts(unneeded, snapshot)
+    candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}
+    relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client, deadline)
+    if isinstance(relatives, KubeFailure):
+        return relatives
+    snapshot = snapshot._replace(related=snapshot.related._replace(relatives=relatives))
+    return RemovalForecast(verdicts, plan_removal(verdicts, records, snapshot), snapshot)
 
 
 def _predict_verb(

@@ -34,7 +34,6 @@ from hooks.component.engine.observe.ownership import (
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.described import find_successors
 from hooks.component.model import remedies
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import Fault
@@ -135,7 +134,7 @@ class Rollout(NamedTuple):
         adapted = RollbackManifests(dict(snapshot.dependents), {})
         if snapshot.policies.rolls_back and not for_hooks:
             adapted = adapt_to_rollback(snapshot.dependents, inventory, snapshot.live, kinds, snapshot.now)
-        snapshot = snapshot._replace(dependents=(dependents := adapted.dependents))
+        snapshot = snapshot._replace(dependents=(dependents := adapted.dependents)).with_live(snapshot.live)
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
         writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline, component.advisor, kinds)
         pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
@@ -159,7 +158,7 @@ class Rollout(NamedTuple):
             applied = await writer.apply(planned.steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             related.note_writes(applied.live)
-            snapshot = snapshot._replace(live=_merge_live(snapshot.live, applied))
+            snapshot = snapshot.with_live(_merge_live(snapshot.live, applied))
             write_counts.update((step.item.key, step.action) for step in planned.steps)
             faults = (*applied.faults, *_describe_reverted(write_counts))
             if faults or applied.waits:
@@ -198,7 +197,7 @@ class Rollout(NamedTuple):
             component.deleting,
             component.additional_types,
             now,
-            policies=policies._replace(kinds=kinds, renamed=frozenset(find_successors(live, kinds))),
+            policies=policies._replace(kinds=kinds),
             attempt_id=self.attempt_id,
             settled=find_settled(component.status.existingObjects, find_owned(inventory, live, owner), now),
             advisor=component.advisor,

@@ -56,7 +56,7 @@ def _describe_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) ->
     """Names a dropped object that uses the same data as an unready one of its kind, which may be waiting for it."""
     kinds = snapshot.policies.kinds
     old_keys = [item.key for item in dropped if kinds[item.key[:2]].uses]
-    used = Relations(snapshot.live, kinds).used if old_keys else {}
+    used = Relations(snapshot.live, snapshot.dependents, kinds).used if old_keys else {}
     unready = [item.key for item in plan.inventory if item.is_needed and item.status not in (None, Readiness.CURRENT)]
     for old, new in product(old_keys, unready):
         shared = [key for key in used[old] & used[new] if kinds[key[:2]].data] if old[:2] == new[:2] else ()
@@ -65,7 +65,7 @@ def _describe_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) ->
             rename = kinds[old[:2]].rename
             values = {"new": new, "old": old, "annotation": f"{rename and rename.source}={old.name}"}
             yield about(
-                old, cause, snapshot.advisor.for_component(remedies.MARK_RENAME, **values) if rename else Message()
+                old, cause, snapshot.advisor.for_component(remedies.NAME_PREDECESSOR, **values) if rename else Message()
             )
 
 

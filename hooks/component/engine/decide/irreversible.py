@@ -5,6 +5,7 @@ A reapply uses a part of that: it keeps the fields that can only grow.
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.common.advice import Message
@@ -39,6 +40,8 @@ class RollbackManifests(NamedTuple):
     dependents: dict[Key, Dependent]
     left: dict[Key, str]
     """What the rollback leaves as it is, as the rest of a sentence about the object."""
+    renamed: Mapping[Key, Key] = MappingProxyType({})
+    """The present key of each renamed object, by its key in the earlier revision."""
 
     @property
     def remarks(self) -> tuple[Message, ...]:
@@ -65,7 +68,7 @@ def adapt_to_rollback(
         kept += _describe_differences(dependent, adapted[key], found)
         if kept:
             left[key] = f"keeps {list_first(kept)}"
-    return RollbackManifests(adapted, left)
+    return RollbackManifests(adapted, left, renamed)
 
 
 def keep_irreversible(

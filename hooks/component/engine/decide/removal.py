@@ -59,6 +59,10 @@ class Removal(NamedTuple):
     obstacles: tuple[Obstacle, ...] = ()
     token: str = ""
     """Confirms that the obstacles are kept, together with what they need."""
+    parts: frozenset[Key] = frozenset()
+    """The objects outside the inventory that are deleted with their parent or their Component."""
+    orphaned: frozenset[Key] = frozenset()
+    """The deleted objects whose external resources remain."""
 
 
 def plan_removal(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> Removal:
@@ -74,7 +78,7 @@ class _RemovalPlanner:
         self._verdicts, self._records, self._snapshot = verdicts, records, snapshot
         self._relatives, self._kinds = snapshot.related.relatives, snapshot.policies.kinds
         self._objects = {**self._relatives.objects, **snapshot.live}
-        self._relations = Relations(self._objects, self._kinds)
+        self._relations = Relations(self._objects, snapshot.dependents, self._kinds)
         self._doomed = {key for key, verdict in verdicts.items() if verdict in _TO_DELETE}
         self._kept: dict[Key, Key] = {}
         self._with_contents: set[Key] = set()
@@ -91,7 +95,9 @@ class _RemovalPlanner:
         if obstacles:
             return Removal(obstacles=obstacles, token=token)
         unmarked = (key for key, verdict in self._verdicts.items() if verdict is not Verdict.NO)
-        return Removal({key: self._kept[key] for key in unmarked if key in self._kept}, released, self._find_held())
+        kept, going = {key: self._kept[key] for key in unmarked if key in self._kept}, self._find_going()
+        parts, orphaned = frozenset(going - self._doomed), frozenset(self._keep_needs_of_orphaned())
+        return Removal(kept, released, self._find_held(), parts=parts, orphaned=orphaned)
 
     def _keep(self, key: Key, cause: Key, kept: dict[Key, Key], whole: set[Key], with_contents: bool) -> None:
         """Keeps an object and what it needs. A parent is kept without its other contents."""

@@ -16,6 +16,7 @@ from hooks.component.engine.observe.readiness import ReadinessCheck, assess_read
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.remains import Remains
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.described import find_successors
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.status import ExistingObjects, Item, Key, ManagedType
@@ -98,6 +99,10 @@ class Snapshot(NamedTuple):
     settled: frozenset[Key] = frozenset()
     """The objects that no abandoned pass can create again."""
     advisor: Advisor = Advisor()
+
+    def with_live(self, live: Mapping[Key, Raw]) -> "Snapshot":
+        renamed = frozenset(find_successors(live, self.dependents, self.policies.kinds))
+        return self._replace(live=live, policies=self.policies._replace(renamed=renamed))
 
     def pvcs_of(self, key: Key) -> OwnedPvcs:
         return self.owned_pvcs.get(key, NO_PVCS)

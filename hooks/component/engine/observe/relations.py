@@ -1,7 +1,7 @@
 """`Relations`: which objects are parts of which, and which use which, according to the descriptions of their kinds."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -30,14 +30,14 @@ class Relations:
     An object that is being deleted, or that has handed over, refers to nothing.
     """
 
-    def __init__(self, objects: Mapping[Key, Raw], kinds: Kinds) -> None:
+    def __init__(self, objects: Mapping[Key, Raw], needed: Container[Key], kinds: Kinds) -> None:
         self.objects = objects
         self.parents: dict[Key, set[Key]] = defaultdict(set)
         self.parts: dict[Key, set[Key]] = defaultdict(set)
         self.used: dict[Key, set[Key]] = defaultdict(set)
         self.content_of: dict[Key, Key] = {}
         """The parent of each object that is the data of its parent."""
-        self.successors = find_successors(objects, kinds)
+        self.successors = find_successors(objects, needed, kinds)
         self._kinds = kinds
         by_uid = {obj["metadata"].get("uid"): key for key, obj in objects.items()}
         for key, obj in objects.items():

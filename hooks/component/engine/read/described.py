@@ -1,6 +1,6 @@
 """Reads from an object what the description of its kind names: settings, references, and its earlier name."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import Any
 
 from hooks.common.kube_types.kind_description import Reference, Switch
@@ -56,8 +56,17 @@ def has_handed_over(key: Key, obj: Raw, kinds: Kinds) -> bool:
     return rename is not None and rename.done in annotations_of(obj)
 
 
-def find_successors(objects: Mapping[Key, Raw], kinds: Kinds) -> dict[Key, Key]:
-    """Returns the new key for the old key of each finished rename. The old object is gone or has handed over."""
-    current = (key for key, obj in objects.items() if kinds[key[:2]].rename and not has_handed_over(key, obj, kinds))
-    pairs = ((former_key(key, objects[key], kinds), key) for key in current)
-    return {old: new for old, new in pairs if old and (old not in objects or has_handed_over(old, objects[old], kinds))}
+def find_successors(objects: Mapping[Key, Raw], needed: Container[Key], kinds: Kinds) -> dict[Key, Key]:
+    """Returns the new key for the old key of each rename in which the old object is gone or has handed over.
+
+    A needed successor without a resource counts too. It becomes ready, and lets the pruning start, only by taking over.
+    """
+    successors = {}
+    for key, obj in objects.items():
+        old, id_field = former_key(key, obj, kinds), kinds[key[:2]].idField
+        if old is None or has_handed_over(key, obj, kinds):
+            continue
+        will_take_over = key in needed and old not in needed and id_field and not any(field_values(obj, id_field))
+        if old not in objects or has_handed_over(old, objects[old], kinds) or will_take_over:
+            successors[old] = key
+    return successors

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
@@ -17,6 +19,10 @@ MAIN = 'k:{"name":"main"}'
 
 def thing(spec, *entries, api_version="apps/v1"):
     return {"apiVersion": api_version, "kind": "Thing", "metadata": {"managedFields": list(entries)}, "spec": spec}
+
+
+def merging(body):
+    return SimpleNamespace(body=body, update=UpdatePolicy.SSA_MERGE, instructions=())
 
 
 def entry(manager, spec, operation="Update", version="apps/v1"):
@@ -68,8 +74,8 @@ def test_a_null_for_a_displaced_field_is_left_out():
 def test_the_operator_becomes_the_only_owner_of_a_displaced_field():
     shared = {"f:replicas": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}}}}
     live = thing(ROLLING, entry("other", shared))
-    assert prepare_managed_fields(live, thing(ROLLING), UpdatePolicy.SSA_MERGE) is None
-    assert prepare_managed_fields(live, thing(RECREATE), UpdatePolicy.SSA_MERGE) == [
+    assert prepare_managed_fields(live, merging(thing(ROLLING))) is None
+    assert prepare_managed_fields(live, merging(thing(RECREATE))) == [
         entry("other", {"f:replicas": {}}),
         entry(SAP_OPERATOR_NAME, {"f:strategy": {"f:rollingUpdate": {}}}, "Apply"),
     ]
@@ -81,7 +87,7 @@ def test_only_entries_of_removed_versions_get_another_one():
     )
     newer = entry("other", {"f:c": {}}, version="apps/v2")
     live = thing({}, entry("other", {"f:a": {}}, version="apps/v1beta1"), entry("other", {"f:b": {}}), newer)
-    assert prepare_managed_fields(live, thing({}), UpdatePolicy.SSA_MERGE, served) == [
+    assert prepare_managed_fields(live, merging(thing({})), served) == [
         entry("other", {"f:a": {}, "f:b": {}}),
         newer,
     ]

@@ -1,0 +1,255 @@
+"""The part of `plan` for Aruba Cloud: runs the engine on copies of the cluster and the cloud (hooks.aruba.planning)."""
+
+import os
+import sys
+from argparse import Namespace
+from collections.abc import AsyncIterator, Container, Iterable, Iterator, Sequence
+from contextlib import asynccontextmanager
+from functools import partial
+from typing import NamedTuple, Self
+
+from hooks.aruba import operator
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.groups import missing_group_hint
+from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.published import unpublished
+from hooks.aruba.planning import ShadowCloud, ShadowObjects, simulate
+from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName
+from hooks.aruba.planning.simulation import FinalStatus, PlannedAction, PlanVerb, ShadowClock
+from hooks.aruba.schedules.model import SCHEDULE
+from hooks.aruba.settings import Settings
+from hooks.cli.plan.admission import check_admission
+from hooks.cli.plan.aruba import build_report
+from hooks.cli.plan.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
+from hooks.cli.plan.output import PlanReport, as_text, with_cluster_flags, wrap_line
+from hooks.cli.plan.renames import warn_of_renames
+from hooks.cli.plan.rendered import NOTHING_RENDERED, RenderedObjects
+from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
+from hooks.cli.plan.secrets import load_secrets, secrets_in_manifests
+from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
+from hooks.cli.shared.cloud import RetryingCloud
+from hooks.cli.shared.cluster import ApiClient, dig, open_client, path_name
+from hooks.cli.shared.formatting import terminal_width
+from hooks.common.clock import SystemClock
+from hooks.common.http import clients
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.settings import SettingsWatcher
+from hooks.common.text import list_first
+from hooks.common.times import format_time
+
+
+class _UnreadableCloud(CannotPlan):
+    """Has the problems that are certain even without the cloud."""
+
+    def __init__(self, text: str, problems: list[FinalStatus], refusals: list[RefusedManifest]) -> None:
+        super().__init__(text)
+        self.problems, self.refusals = problems, refusals
+
+
+class _NoCloud(NamedTuple):
+    """Replaces the cloud for a user without its settings, so that the manifests are still checked."""
+
+    text: str
+
+    def for_tenant(self, _tenant: str) -> Self:
+        return self
+
+    async def list_resources(self, path: str) -> Failure:
+        return Failure(Cause.CREDENTIALS, self.text)
+
+    async def get_resource(self, path: str, resource_id: str) -> Failure:
+        return await self.list_resources(path)
+
+
+async def plan_files(
+    documents: list[tuple[str, Raw]], notes: list[str], rendered: RenderedObjects, args: Namespace
+) -> PlanReport:
+    settings, prune = _read_settings(args), args.selector if args.prune else None
+    client, namespace = open_client(args, lean=True)
+    cluster = ApiClient(client, SystemClock(), args.namespace or namespace)
+    async with client, _open_cloud(cluster, settings) as cloud:
+        return await plan_aruba(
+            documents, cluster, cloud, settings, notes, delete=args.delete, prune=prune, rendered=rendered
+        )
+
+
+async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient | None = None) -> PlanReport:
+    """Returns the plan for the cloud objects of Components. What cannot be checked is a note, not an error."""
+    if cluster is None:
+        client, namespace = open_client(args, lean=True)
+        async with client:
+            return await check_rendered(rendered, args, ApiClient(client, SystemClock(), namespace))
+    try:
+        return await _plan_rendered(rendered, args, cluster)
+    except CannotPlan as error:
+        problems, refusals = (error.problems, error.refusals) if isinstance(error, _UnreadableCloud) else ([], [])
+        report = build_report([], problems, [f"the cloud objects are not fully checked: {error.args[0]}"], refusals)
+        count = len(problems) + len(refusals)
+        return report._replace(summary=f"No plan for the cloud. Problems in its manifests: {count}.")
+
+
+async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
+    try:
+        settings = _read_settings(args)
+    except CannotPlan as error:
+        return await plan_aruba([], cluster, _NoCloud(error.args[0]), Settings(), delete=False, rendered=rendered)
+    async with _open_cloud(cluster, settings) as cloud:
+        return await plan_aruba([], cluster, cloud, settings, delete=False, rendered=rendered)
+
+
+async def print_cloud_plan(cluster: ApiClient, applied: Iterable[Raw], deleted: Iterable[Raw], args: Namespace) -> bool:
+    """Prints what these writes of a Component do in the cloud, if anything. Returns false if one would not finish."""
+    if not (rendered := RenderedObjects.of(applied, deleted)):
+        return True
+    report = await check_rendered(rendered, args, cluster)
+    print("In Aruba Cloud:", as_text(with_cluster_flags(report, args)), sep="\n")
+    return report.succeeds
+
+
+def _read_settings(args: Namespace) -> Settings:
+    """Only `plan` has options for the folders."""
+    settings = SettingsWatcher(
+        Settings, getattr(args, "config_dir", None), getattr(args, "secret_dir", None), os.environ
+    )
+    if settings.current is None or settings.faults:
+        raise CannotPlan(*settings.faults)
+    return settings.current
+
+
+@asynccontextmanager
+async def _open_cloud(cluster: ApiClient, settings: Settings) -> AsyncIterator[RetryingCloud]:
+    async with clients.outbound_client() as http, RetryingCloud(settings, http, cluster.clock, "", log) as cloud:
+        with cluster.progress.display():
+            yield cloud
+
+
+def _is_certain(outcome: FinalStatus, objects: ShadowObjects, catalog: Catalog) -> bool:
+    """Says whether an object has a problem that does not depend on what the cloud has."""
+    named = ((catalog.get(other.kind), other) for other in outcome.message.objects)
+    is_missing = any(kind and not objects.get((kind.names.plural, *other[1:3])) for kind, other in named)
+    return not outcome.done and (outcome.is_invalid or is_missing or outcome.kind == SCHEDULE.kind)
+
+
+async def plan_aruba(
+    documents: list[tuple[str, Raw]],
+    cluster: ApiClient,
+    cloud: RetryingCloud | _NoCloud,
+    settings: Settings,
+    earlier_notes: Sequence[str] = (),
+    *,
+    delete: bool,
+    prune: str | None = None,
+    rendered: RenderedObjects = NOTHING_RENDERED,
+) -> PlanReport:
+    """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`.
+
+    `prune` is the label selector of the other objects that are deleted; an empty one selects all. The API server has
+    checked the `rendered` objects already.
+    """
+    everything = [*documents, *(("a Component", item) for item in rendered.applied)]
+    manifests, refusals = validate_manifests(discover(), everything, cluster.namespace)
+    if delete and refusals:  # kubectl would delete them all the same
+        raise CannotPlan(*map(describe_refusal, refusals))
+    in_files, whole = [*manifests, *(refusal.manifest for refusal in refusals)], rendered.names
+    (schedules, manifests), (pruned_schedules, pruned) = split_schedules(manifests), split_schedules(rendered.deleted)
+    catalog, unserved = await _find_kinds(cluster, in_files)
+    foreign = [item for _, item in everything if item.get("apiVersion") != API_VERSION]
+    namespaces = {str(dig(item, "metadata", "name")) for item in foreign if item.get("kind") == "Namespace"}
+    objects = await copy_objects(catalog, cluster, [*manifests, *schedules, *pruned])
+    admissible = [
+        item for item in manifests if item["kind"] not in unserved and (item["kind"], path_name(item)) not in whole
+    ]
+    notes, refused = await check_admission(cluster, objects, admissible, namespaces, delete=delete)
+    notes, refusals, manifests = [*earlier_notes, *notes], [*refusals, *refused], _without(manifests, refused)
+    notes += [f"the cluster has no kind {kind}: {missing_group_hint(catalog[kind].group)}" for kind in unserved]
+    notes += _note_lookalikes(catalog, foreign)
+    clock, absent = ShadowClock(cluster.now()), [] if delete else objects.prune_candidates(in_files, prune or "")
+    planner = SchedulePlanner(catalog, cluster, objects, settings)
+    if delete:
+        keys = objects.delete_all(manifests, namespaces)
+    else:
+        secrets = secrets_in_manifests(foreign, cluster.namespace)
+        keys = _apply_all(objects, manifests, whole, secrets, format_time(clock.now()))
+        notes += await load_secrets(cluster, objects, keys, secrets)
+        await planner.apply(schedules)
+        keys += objects.delete_all([*planner.surplus, *pruned], ())
+    await planner.delete(schedules if delete else pruned_schedules)
+    if prune is not None:
+        prune_notes, refused = await check_admission(cluster, objects, absent, namespaces, delete=True)
+        notes, refusals, absent = [*notes, *prune_notes], [*refusals, *refused], _without(absent, refused)
+        keys += objects.delete_all(absent, ())
+        await planner.prune(in_files, prune)
+    resources = ShadowCloud(catalog, cloud.for_tenant, clock)
+    count_pass, engine = partial(cluster.progress.count, "Passes simulated"), operator.engine_settings(settings)
+    planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
+    if failures := resources.read_failures():
+        certain = [outcome for outcome in (*outcomes, *planner.outcomes) if _is_certain(outcome, objects, catalog)]
+        raise _UnreadableCloud(f"cannot read the cloud: {failures[0].text}", certain, refusals)
+    notes += _warn_of_rejections(manifests, planned, objects)
+    all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
+    return build_report(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals)
+
+
+async def _find_kinds(cluster: ApiClient, manifests: list[Raw]) -> tuple[Catalog, list[str]]:
+    """Returns the served kinds with those that the files need, as if their groups were enabled, and the latter."""
+    served = await cluster.served_kinds(all_kinds := discover())
+    unserved = sorted({item["kind"] for item in manifests if served.get(item["kind"]) is None} - {SCHEDULE.kind})
+    wanted = all_kinds.only({*served.groups, *(all_kinds[kind].group for kind in unserved)})
+    return wanted.installed({*map(str, served), *unserved}), unserved
+
+
+def _note_lookalikes(catalog: Catalog, foreign: list[Raw]) -> Iterator[str]:
+    if lookalikes := [f"{obj.get('apiVersion')} {obj['kind']}" for obj in foreign if catalog.get(str(obj.get("kind")))]:
+        yield f"left out, because the apiVersion is not {API_VERSION}: {list_first(lookalikes)}"
+
+
+def _apply_all(
+    objects: ShadowObjects,
+    manifests: list[Raw],
+    whole: Container[tuple[str, str]],
+    secrets: Iterable[SecretName],
+    now: str,
+) -> list[ObjectKey]:
+    """Applies the manifests. Returns the objects that they or these Secrets affect."""
+    applied = [objects.apply(item, now, replaces=(item["kind"], path_name(item)) in whole) for item in manifests]
+    watched = objects.followed_secrets()
+    return objects.with_referrers([*applied, *(key for name in secrets for key in watched.get(name, ()))])
+
+
+def _without(manifests: list[Raw], refusals: list[RefusedManifest]) -> list[Raw]:
+    refused = {id(refusal.manifest) for refusal in refusals}
+    return [item for item in manifests if id(item) not in refused]
+
+
+def _warn_of_rejections(manifests: list[Raw], planned: list[PlannedAction], objects: ShadowObjects) -> Iterator[str]:
+    """Yields the reasons why the real cloud may reject a request that its in-memory copy has accepted."""
+    verbs = {(step.kind, step.path, step.verb) for step in planned}
+    for item in manifests:
+        kind, path = item["kind"], path_name(item)
+        added = (kind, path, PlanVerb.ADD) in verbs
+        if added:
+            yield from (f"{kind} {path}: {text}" for _, text in unpublished(item.get("spec") or {}))
+        if objects.key(item) in objects.refused and (added or (kind, path, PlanVerb.CHANGE) in verbs):
+            yield f"{kind} {path}: the cloud refused the previous spec, and only the cloud can check the new spec"
+
+
+async def copy_objects(catalog: Catalog, cluster: ApiClient, manifests: list[Raw]) -> ShadowObjects:
+    """Copies the objects of the cluster. Kinds that are not installed yet have none."""
+    found: list[Raw] = []
+    for name, items in (await cluster.list_kinds(await cluster.served_kinds(catalog), slim=True)).items():
+        if isinstance(items, KubeFailure):
+            raise CannotPlan(f"{name}: {items.text}")
+        found += [{"apiVersion": API_VERSION, "kind": name, **item} for item in items or ()]
+    namespaces = {str(item["metadata"].get("namespace")) for item in (*found, *manifests)}
+    listed = await cluster.list_items("/api/v1/namespaces") if len(namespaces) > MAX_NAMESPACED_REQUESTS else None
+    if isinstance(listed, list):
+        return ShadowObjects(catalog, found, {path_name(raw): raw for raw in listed})
+    by_name = {name: await cluster.get(f"/api/v1/namespaces/{name}") for name in sorted(namespaces)}
+    return ShadowObjects(catalog, found, {name: raw for name, raw in by_name.items() if isinstance(raw, dict)})
+
+
+def log(text: str) -> None:
+    print(*wrap_line(f"plan: {text}", terminal_width(sys.stderr)), sep="\n", file=sys.stderr)

@@ -1,0 +1,78 @@
+"""Applies the operator's rules for a rollback to the live objects, for a revision that has custom objects."""
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from hooks.cli.shared.cluster import ApiClient
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.act.dry_run import try_update
+from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
+from hooks.component.engine.decide.ignored_fields import with_live_values
+from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback
+from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.kinds import read_kinds
+from hooks.component.engine.observe.live import read_live_objects
+from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.validation import read_defaults, read_dependents
+from hooks.component.model.faults import Fault
+from hooks.component.model.kinds import is_custom
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.status import Key
+from hooks.kube.dynamic import DynamicClient
+
+READ_TIMEOUT = 120.0
+"""Seconds for reading all objects."""
+
+
+class RollbackForecast(NamedTuple):
+    manifests: RollbackManifests
+    removal: RemovalForecast
+    applied: list[Raw]
+    """The custom objects as the rollback would leave them, as far as a dry run shows that."""
+
+    @property
+    def deleted(self) -> list[Raw]:
+        return [self.removal.snapshot.live[key] for key in self.removal.deleted]
+
+
+async def forecast_rollback(
+    cluster: ApiClient, component: Component, bodies: Mapping[Key, Raw]
+) -> RollbackForecast | None:
+    """Returns None without a custom object, and if the user may not read all objects."""
+    inventory, cluster_id = component.status.inventory, component.status.clusterID
+    if not (component.spec and cluster_id and any(map(is_custom, (*bodies, *(item.key for item in inventory))))):
+        return None
+    client, owner = (
+        DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME),
+        owner_id(cluster_id, component.namespace, component.name),
+    )
+    deadline, now = Deadline(cluster.clock.monotonic() + READ_TIMEOUT), cluster.now()
+    resources = await client.resources(deadline)
+    defaults = read_defaults(component.spec, component.namespace, "", component.annotations)
+    if isinstance(resources, KubeFailure) or isinstance(defaults, Fault):
+        return None
+    kinds, stored = (
+        await read_kinds(resources, client, deadline),
+        read_dependents(list(bodies.values()), defaults, resources),
+    )
+    if isinstance(kinds, KubeFailure) or isinstance(stored, Fault):
+        return None
+    dependents = {obj.key: obj._replace(instructions=kinds.instructions) for obj in stored if not obj.given_up}
+    live = await read_live_objects(inventory, dependents, owner, resources, client, deadline)
+    if isinstance(live, KubeFailure):
+        return None
+    manifests = adapt_to_rollback(dependents, inventory, live, kinds, now)
+    policies = delete_policies(component, kinds)._replace(rolls_back=True)
+    snapshot = Snapshot(manifests.dependents, live, owner, False, (), now, policies=policies)
+    removal = await forecast_removal(inventory, snapshot, resources, client, deadline)
+    applied = []
+    for key, dependent in manifests.dependents.items():
+        if key[:2] in kinds.related and (resource := resources.find(key.group, key.kind, dependent.version)):
+            update = with_live_values(dependent, live.get(key))
+            after = await try_update(update, live[key], resource, client, deadline) if key in live else update.body
+            applied += [after] if isinstance(after, dict) else []
+    return None if isinstance(removal, KubeFailure) else RollbackForecast(manifests, removal, applied)

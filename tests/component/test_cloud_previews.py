@@ -1,0 +1,120 @@
+"""`plan`, `remove` and `rollback --dry-run` pass the cloud objects of a Component to the cloud's checks."""
+
+from __future__ import annotations
+
+from argparse import Namespace
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+import pytest
+
+from hooks.cli.plan import cloud as cloud_plan
+from hooks.cli.plan.components import find_rendered
+from hooks.cli.plan.output import as_text
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.object_client import CommandError
+from hooks.common.http import AsyncClient
+from hooks.component.planning.planner import ComponentPlan
+from tests.support.component import deploying
+from tests.support.component.cloud_objects import (
+    KEEP,
+    NETWORK,
+    PROJECT,
+    PROTECTED,
+    Platform,
+    cloud,
+    disk,
+    rule,
+    running_both,
+    schedule,
+)
+from tests.support.component.commands import Commands
+from tests.support.component.plans import Shown, plan
+from tests.support.component.user import blueprint, component
+
+pytestmark = pytest.mark.sweep
+
+
+@asynccontextmanager
+async def with_credentials(monkeypatch: pytest.MonkeyPatch, secret: bool = True) -> AsyncIterator[Platform]:
+    async with running_both() as platform:
+        for name, value in platform.system.environ.items():
+            if secret or "CLIENT" not in name:
+                monkeypatch.setenv(name, value)
+        monkeypatch.setattr(cloud_plan.clients, "outbound_client", lambda: AsyncClient(transport=platform.system.net))
+        yield platform
+
+
+async def plan_both(platform: Platform, *manifests: str) -> tuple[Shown, bool, str]:
+    """Returns the Component's plan, and whether the plan for the cloud succeeds, with its text in one line."""
+    shown = await plan(platform.user, blueprint("app", *manifests), component("app"))
+    rendered = find_rendered([ComponentPlan(("default", "app"), changes=shown.changes)])
+    report = await cloud_plan.check_rendered(
+        rendered, Namespace(), ApiClient(platform.user.client, platform.user.clock)
+    )
+    return shown, report.succeeds, " ".join(as_text(report).split())
+
+
+@pytest.mark.parametrize("has_credentials", [True, False])
+async def test_a_plan_finds_the_mistakes_in_cloud_objects(
+    monkeypatch: pytest.MonkeyPatch, has_credentials: bool
+) -> None:
+    mistakes = (cloud("Subnet", "other", vpcReference="shpo", cidr="10.20.2.0/24"), rule(70000))
+    async with with_credentials(monkeypatch, has_credentials) as platform:
+        _, succeeds, text = await plan_both(platform, *NETWORK, *mistakes, disk(), schedule().replace("0 3", "0 25"))
+        assert not succeeds
+        assert [
+            word for word in ("VPC default/shpo", "70000", "BackupSchedule default/nightly") if word not in text
+        ] == []
+        assert ("not fully checked" in text) != has_credentials
+        assert (await plan_both(platform, *NETWORK, disk()))[1]
+
+
+async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with with_credentials(monkeypatch) as platform:
+        await platform.deploy(PROJECT, disk(), disk("safe", PROTECTED))
+        shown, succeeds, text = await plan_both(platform, PROJECT, disk("safe", PROTECTED))
+        assert shown.says("delete BlockStorage default/data (WITH ITS DATA)")
+        assert (succeeds, "this cannot be undone" in text) == (True, True)
+
+        shown, _, _ = await plan_both(platform, PROJECT, disk())
+        assert (shown.code, shown.changes) == (1, [])
+        assert shown.says("BlockStorage default/safe is protected")
+
+        renamed = disk("newer", PROTECTED | {"arubacloud.com/moved-from": "safe"})
+        shown, succeeds, text = await plan_both(platform, PROJECT, disk(), renamed)
+        assert (shown.code, succeeds, "WITH ITS DATA" in shown.text) == (0, True, False), text
+        assert "0 to destroy, 1 to move" in text
+
+
+async def test_remove_lists_what_is_kept_and_refuses_what_cannot_finish(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with with_credentials(monkeypatch) as platform:
+        kubectl = Commands(platform.user)
+        assert await deploying.deploy(platform.user, deploying.manifests(PROJECT, disk(), disk("other"))) == 0
+        await platform.annotate("BlockStorage", "data", KEEP)
+        text = await kubectl("component remove app --dry-run")
+        assert "Project default/shop (for BlockStorage default/data)" in text.partition("Will be kept")[2]
+        assert "1 to destroy" in text
+        await platform.annotate("BlockStorage", "other", PROTECTED)
+        with pytest.raises(CommandError, match="nothing was deleted, because BlockStorage default/other is protected"):
+            await kubectl("component remove app --delete-data")
+        assert "deletionTimestamp" not in (await platform.user.live("Component", "app"))["metadata"]
+
+
+async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest.MonkeyPatch) -> None:
+    history = {"rollback": {"history": 5}}
+    async with with_credentials(monkeypatch) as platform:
+        await platform.deploy(PROJECT, disk("older", tags=["first"]), disk(), schedule(1), **history)
+        renamed = disk("newer", {"arubacloud.com/moved-from": "older"}, tags=["second"])
+        added = cloud("VPC", projectReference="shop")
+        await platform.deploy(PROJECT, renamed, disk("data", PROTECTED), schedule(14), added, **history)
+        text = " ".join((await Commands(platform.user)("component rollback app --dry-run")).split())
+        for line in (
+            "keep VPC default/shop: it is deleted only after you confirm that",
+            "BackupSchedule default/nightly: it keeps spec.keep (14)",
+            "BlockStorage default/data: it keeps arubacloud.com/deletion-protection=true",
+            "BlockStorage default/newer: it keeps its name instead of older",
+            "Plan: 0 to add, 1 to change, 0 to destroy",
+        ):
+            assert line in text
+        assert "EMPTY" not in text
