@@ -110,6 +110,7 @@ nav:
           - reference/component-operator/applying.md
           - reference/component-operator/deletion.md
           - reference/component-operator/rollback.md
+          - reference/component-operator/kind-descriptions.md
           - reference/component-operator/plan.md
           - reference/component-operator/permissions.md
           - reference/component-operator/takeover.md
