@@ -65,6 +65,12 @@ class IrreversibleField(_Model):
     ifFailed: Annotated[str, Field(pattern=f"^({RESTORE}|{_PATH})$")] | None = None
     """If the object has failed: `restore` the manifest's value, or use this field, which has the value in effect."""
 
+    @model_validator(mode="after")
+    def _check_path(self) -> Self:
+        if self.ifFailed and "*" in self.field:
+            raise ValueError("ifFailed needs a field without *")
+        return self
+
 
 class Rename(_Model):
     """The annotations with which an object takes over from one with another name."""

@@ -37,6 +37,7 @@ def test_each_field_that_a_description_names_is_in_the_schema():
         ("[]", "should be an object"),
         ('{"data": "true"}', "data: Input should be a valid boolean"),
         ('{"instructions": [""]}', "instructions.0"),
+        ('{"irreversible": [{"field": "spec.*", "ifFailed": "restore"}]}', "without *"),
         ('{"protectedBy": [{}]}', "set annotation or field"),
         ('{"partOf": [{"field": "cluster", "kind": "Cluster"}]}', "partOf.0.field"),
     ],
