@@ -243,6 +243,7 @@ async def test_a_deleting_component_shows_its_cause_and_is_undeleted_as_a_whole(
         await user.apply(blueprint("app", yaml.safe_dump(project()), yaml.safe_dump(vpc())), component("app"))
         await user.until_state("Ready", "app")
         await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await system.delete("VPC", "net-a")
         await user.delete("Component", "app")
         await asyncio.sleep(20)
         text = await kubectl("component why app")

@@ -267,6 +267,8 @@ async def test_a_deletion_that_protection_blocks_is_cancelled_without_a_write() 
         before = [obj["metadata"] for obj in await platform.system.objects()]
         message = await platform.blocked_deletion()
         assert message.split("`")[1] == "kubectl component undelete app -n default"
+        with pytest.raises(CommandError, match="kubectl component undelete app"):
+            await Commands(platform.user)("aruba undelete blockstorage/data")
         assert (await Commands(platform.user)("component undelete app")).startswith("Undeleted: Component")
         await platform.user.until_state("Ready", "app")
         assert [obj["metadata"] for obj in await platform.system.objects()] == before

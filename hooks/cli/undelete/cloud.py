@@ -19,6 +19,7 @@ from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.cli.undelete.pause_deletion import (
     annotations_before_hold,
     check_can_undelete,
+    check_no_deleting_owner,
     hold_deletions,
     list_visible_objects,
     too_late_message,
@@ -37,6 +38,7 @@ async def undelete_cloud_object(objects: ObjectClient, journal: UndeleteJournal,
         raise CommandError(too_late_message(key))
     if not target.deleting:
         if not results:
+            await check_no_deleting_owner(objects, target)
             print(f"{key} is not being deleted.")
         return all(results)
     await check_can_undelete(objects, target)

@@ -45,10 +45,7 @@ async def check_can_undelete(objects: ObjectClient, target: ObjectView) -> None:
 
 async def check_not_deleted_again(objects: ObjectClient, target: ObjectView) -> None:
     """Refuses a cloud object or Component that its owner or its own Component would delete again."""
-    deleter = await find_deleter(CachedReader(objects), target)
-    if deleter is not target:
-        cause = f"{deleter.key} is being deleted, and would delete {target.key} again"
-        raise CommandError(cause, advise_cancellation(deleter))
+    await check_no_deleting_owner(objects, target)
     clock = objects.cluster.clock
     give_up_at = clock.monotonic() + min(SOURCE_GRACE, objects.timeout)
     while pruner := await find_pruner(CachedReader(objects), target):
@@ -58,6 +55,13 @@ async def check_not_deleted_again(objects: ObjectClient, target: ObjectView) -> 
                 raise CommandError(f"{cause}. Put it back there first", advise_cancellation(target))
             raise CommandError(cause, advise_cancellation(target))
         await clock.sleep(1)
+
+
+async def check_no_deleting_owner(objects: ObjectClient, target: ObjectView) -> None:
+    deleter = await find_deleter(CachedReader(objects), target)
+    if deleter is not target:
+        cause = f"{deleter.key} is being deleted, and would delete {target.key}{' again' * target.deleting}"
+        raise CommandError(cause, advise_cancellation(deleter))
 
 
 def too_late_message(key: ObjectKey) -> str:

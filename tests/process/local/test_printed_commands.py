@@ -45,7 +45,9 @@ def test_they_lead_to_a_running_server(laptop, checkout):
 
 @pytest.mark.parametrize("operator", ["component", "both"])
 def test_they_work_with_components(laptop, operator):
-    laptop.run("\n".join(printed(laptop, f"make local OPERATOR={operator}")))
+    *steps, delete = printed(laptop, f"make local OPERATOR={operator}")
+    assert "Edited" not in laptop.run("\n".join([*steps, "aruba-hooks tree"]))
+    laptop.run(delete)
     # The user's own python is not replaced, and the commands work without another folder that has them.
     added = laptop.run('ls "${PATH%%:*}"').split()
     assert [name for name in added if not name.startswith("kubectl")] == ["aruba-hooks"]
