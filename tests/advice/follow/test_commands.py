@@ -417,6 +417,7 @@ async def pruned_by_component(_tool: Tool) -> AsyncIterator[Scripted]:
         manifests = [yaml.safe_dump(project()), yaml.safe_dump(protected)]
         await user.apply(blueprint("app", *manifests), component("app"))
         await user.until_state("Ready", "app")
+        await system.delete("VPC", "net-a")  # the Component would not begin to delete a protected object
         await user.apply(blueprint("app", manifests[0]))
         await asyncio.sleep(10)
 
