@@ -9,7 +9,7 @@ import yaml
 
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.component.model.names import CONFIRM, DELETE_POLICY, DRIFT, MOVED, OWNER_ID, PRUNE
-from tests.support.component.app import asked_confirmation, job, manifest
+from tests.support.component.app import asked_confirmation, deployment, job, manifest
 from tests.support.component.cloud_objects import (
     BOOT,
     KEEP,
@@ -170,6 +170,33 @@ async def test_a_parent_deletes_the_cloud_objects_of_its_child_and_two_component
         assert await platform.cloud_kinds() == []
 
 
+@pytest.mark.parametrize("between", ["snapshot", "key", "copy"])
+async def test_two_components_that_need_each_other_stop_together_and_go_together(between: str) -> None:
+    """The first has the Project, the second a part of it, and that part is needed by an object in the Project."""
+    first, second = {
+        "snapshot": ((cloud("Snapshot", volumeReference="data"),), (disk(),)),
+        "key": (
+            (cloud("KMSKey", kmsReference="data", algorithm="Aes"),),
+            (cloud("KMS", "data", projectReference="shop"),),
+        ),
+        "copy": ((), (disk(), schedule())),
+    }[between]
+    kind = "KMS" if between == "key" else "BlockStorage"
+    async with running_both() as platform:
+        await platform.deploy(PROJECT)
+        await platform.deploy(*second, name="second")
+        await platform.deploy(PROJECT, *first)
+        if between == "copy":
+            await make_copies(platform, 1)
+        await platform.annotate(kind, "data", PROTECTED)
+        await platform.blocked_deletion("second")
+        await platform.blocked_deletion()
+        await platform.annotate(kind, "data", dict.fromkeys(PROTECTED))
+        for name in ("app", "second"):
+            await platform.user.until_gone("Component", name, within=600)
+        assert await platform.cloud_kinds() == []
+
+
 async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> None:
     async with running_both() as platform:
         everything = (*NETWORK, rule(), dbaas(PROTECTED), database())
@@ -262,6 +289,16 @@ async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> 
         assert f"disk-{names[-1]} keeps its name instead of disk-a" in await platform.roll_back()
         await platform.assert_untouched(["BlockStorage", "Project", "Snapshot"])
         assert len(await platform.system.list("BlockStorage")) == 1
+
+
+async def test_a_rollback_prunes_the_old_object_of_a_rename_also_if_it_was_adopted() -> None:
+    async with running_both() as platform:
+        await platform.user.apply(PROJECT, disk())
+        await platform.deploy(PROJECT, disk(), **HISTORY)
+        renamed = disk("new", {f"{A}moved-from": "data"})
+        await platform.deploy(PROJECT, renamed, deployment("broken"), state="Processing", **HISTORY)
+        await platform.roll_back()
+        assert [obj["metadata"]["name"] for obj in await platform.system.list("BlockStorage")] == ["new"]
 
 
 async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_not() -> None:

@@ -167,7 +167,7 @@ class DependentWriter:
 
     async def _keep(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
         result = await self._delete_or_patch(step, live, resource) if step.metadata_patch else live
-        return Kept(f"{step.item.key} is kept for {step.item.keptFor}") if isinstance(result, dict) else result
+        return Kept(f"{step.item.key} is kept for {step.item.keptFor}", result) if isinstance(result, dict) else result
 
     async def _create(self, dependent: Dependent, resource: ApiResource) -> WriteResult | RefusedWrite:
         result, namespace = await self._send_create(dependent, resource), dependent.key.namespace
@@ -285,6 +285,8 @@ def _record_result(applied: ApplyResult, step: Step, result: StepResult) -> None
         applied.error_code = applied.error_code or refusal.failure.code
     elif isinstance(result, Kept):
         applied.items[key] = step.item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
+        if result.live:
+            applied.live[key] = result.live
     elif isinstance(result, StaleObject):
         applied.live[key] = result.live
     else:

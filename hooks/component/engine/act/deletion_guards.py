@@ -40,6 +40,8 @@ class Kept(NamedTuple):
     """The object is kept permanently; `text` says why."""
 
     text: str
+    live: Raw | None = None
+    """The object after a change of its metadata."""
 
 
 async def check_namespace(

@@ -17,7 +17,7 @@ from hooks.component.engine.decide.volume_growth import VolumeGrowth, needs_grow
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.observe.relations import Relatives
-from hooks.component.engine.observe.relatives import read_relatives
+from hooks.component.engine.observe.relatives import add_peers, read_relatives
 from hooks.component.engine.observe.remains import Remains, find_remains
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import claim_names, config_sources, value_at, values_at
@@ -105,7 +105,10 @@ class RelatedReader:
         new = {key: snapshot.live[key] for key in keys if has_related or key[:2] == COMPONENT_KIND}
         if new.keys() - self._candidates.keys():
             self._candidates |= new
-            found = await read_relatives(self._candidates, kinds, self._resources, self._client, self._deadline)
+            access = self._resources, self._client, self._deadline
+            found = await read_relatives(self._candidates, kinds, *access)
+            if snapshot.deleting and not isinstance(found, KubeFailure):
+                found = await add_peers(found, self._candidates, snapshot.owner, kinds, *access)
             if isinstance(found, KubeFailure):
                 return found
             outside = {key: obj for key, obj in found.objects.items() if key not in snapshot.live}

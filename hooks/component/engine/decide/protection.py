@@ -136,7 +136,9 @@ def _is_kept(
     if item.deletePolicy.keeps(deleting) or (policies.orphan and not says_delete):
         return True
     adopted = reason is DeleteReason.PRUNE and policies.rolls_back and item.adopted  # it existed before the upgrade
-    if adopted or (kind == NAMESPACE and not says_delete and _existed_before(item, live, policies)):
+    if (adopted and item.key not in policies.renamed) or (
+        kind == NAMESPACE and not says_delete and _existed_before(item, live, policies)
+    ):
         return True
     is_implicit_recreate = reason is DeleteReason.RECREATE and not explicit
     return is_implicit_recreate and any(policy is not DeletePolicy.DELETE for policy in own_policies)

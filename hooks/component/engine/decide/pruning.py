@@ -137,6 +137,8 @@ class PrunePlanner(PlanBuilder):
             self._postponed = True
         elif item.key in self._removal.held:
             pass
+        elif user := self._removal.awaited.get(item.key):
+            self._waits.append(about(item.key, f"{item.key} is deleted after {user} of another Component"))
         elif item.key[:2] == NAMESPACE and (inner := next(self._remaining_in(item.name), None)):
             self._waits.append(about(item.key, f"{item.key} is deleted after {inner}"))
         else:

@@ -56,6 +56,8 @@ class Removal(NamedTuple):
     """Those of them that are left to a parent of another Component, so that they are deleted with it."""
     held: frozenset[Key] = frozenset()
     """The objects that wait, because the deletion of one that needs them waits."""
+    awaited: Mapping[Key, Key] = MappingProxyType({})
+    """The objects that wait until another Component has deleted an object that needs them, each with that object."""
     obstacles: tuple[Obstacle, ...] = ()
     token: str = ""
     """Confirms that the obstacles are kept, together with what they need."""
@@ -69,12 +71,23 @@ def plan_removal(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], s
     """`verdicts` are those of the owned objects that are no longer needed, and are not being deleted yet."""
     if snapshot.related.relatives is None or all(verdict is Verdict.NO for verdict in verdicts.values()):
         return Removal()
-    return _RemovalPlanner(verdicts, records, snapshot).plan()
+    removal = _RemovalPlanner(verdicts, records, snapshot).plan()
+    if removal.obstacles and (peers := snapshot.related.relatives.peers):  # each could be the obstacle of the other
+        together = _RemovalPlanner(verdicts, records, snapshot, peers).plan()
+        return removal if together.obstacles else together
+    return removal
 
 
 class _RemovalPlanner:
-    def __init__(self, verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> None:
+    def __init__(
+        self,
+        verdicts: Mapping[Key, Verdict],
+        records: Mapping[Key, Item],
+        snapshot: Snapshot,
+        peers: frozenset[Key] = frozenset(),
+    ) -> None:
         assert snapshot.related.relatives is not None
+        self._peers = peers
         self._verdicts, self._records, self._snapshot = verdicts, records, snapshot
         self._relatives, self._kinds = snapshot.related.relatives, snapshot.policies.kinds
         self._objects = {**self._relatives.objects, **snapshot.live}
@@ -97,7 +110,7 @@ class _RemovalPlanner:
         unmarked = (key for key, verdict in self._verdicts.items() if verdict is not Verdict.NO)
         kept, going = {key: self._kept[key] for key in unmarked if key in self._kept}, self._find_going()
         parts, orphaned = frozenset(going - self._doomed), frozenset(self._keep_needs_of_orphaned())
-        return Removal(kept, released, self._find_held(), parts=parts, orphaned=orphaned)
+        return Removal(kept, released, self._find_held(), self._find_awaited(), parts=parts, orphaned=orphaned)
 
     def _keep(self, key: Key, cause: Key, kept: dict[Key, Key], whole: set[Key], with_contents: bool) -> None:
         """Keeps an object and what it needs. A parent is kept without its other contents."""
@@ -137,13 +150,14 @@ class _RemovalPlanner:
 
     def _keep_contents_of_staying_parents(self) -> frozenset[Key]:
         """Keeps the data of a parent that has a keep policy or belongs to another Component."""
-        released, going = set(), self._find_going()
+        released, going = set(), self._find_going() - self._peers
         for key, parent in sorted(self._relations.content_of.items()):
             obj = self._objects.get(parent)
             if key in self._doomed and obj and not (parent in going or is_deleting(obj) or self._is_released(key)):
                 if key not in self._kept and is_foreign(obj, self._snapshot.owner):
                     released.add(key)
-                if key in released or self._has_keep_policy(obj):
+                    self._kept[key] = parent  # without its other parents, which would outlast the parent
+                elif self._has_keep_policy(obj):
                     self._keep(key, parent, self._kept, self._with_contents, False)
         return frozenset(released)
 
@@ -157,7 +171,7 @@ class _RemovalPlanner:
 
     def _find_going(self) -> set[Key]:
         """Returns the objects that would be deleted: by this Component, with their parent, or by a child Component."""
-        going, members = self._doomed - self._kept.keys(), self._relatives.members
+        going, members = (self._doomed | self._peers) - self._kept.keys(), self._relatives.members
         level = set(going)
         while level:
             parts = {part for key in level for part in self._relations.parts[key] if self._has_no_component(part)}
@@ -216,6 +230,12 @@ class _RemovalPlanner:
             if verdict in (Verdict.AFTER_CONSENT, Verdict.AFTER_UPGRADE) and key not in self._kept:
                 self._keep(key, key, held, whole, True)
         return frozenset(held)
+
+    def _find_awaited(self) -> dict[Key, Key]:
+        awaited: dict[Key, Key] = {}
+        for key in sorted(self._peers - self._kept.keys()):
+            self._keep(key, key, awaited, set(), False)
+        return awaited
 
     def _find_switch(self, key: Key, switches: Iterable[Switch]) -> Switch | None:
         return find_switch(switches, self._objects[key], self._objects.get(Key(*NAMESPACE, "", key.namespace)))

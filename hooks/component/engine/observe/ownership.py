@@ -30,6 +30,10 @@ class OwnerId(NamedTuple):
     """The hashed form, because a label value has at most 63 characters."""
 
     @property
+    def cluster(self) -> str:
+        return self.text.split("/")[0]
+
+    @property
     def namespace(self) -> str:
         """The Component's own Namespace."""
         return self.text.split("/")[1]

@@ -22,6 +22,8 @@ class Relatives(NamedTuple):
     """The objects that child Components would delete, each with its Component."""
     unread: frozenset[GroupKind] = frozenset()
     """The kinds that the Component may not list."""
+    peers: frozenset[Key] = frozenset()
+    """What other Components would delete that are being deleted too, and whose objects need those of this one."""
 
 
 class Relations:

@@ -7,13 +7,14 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.observe.relations import Relatives
+from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_foreign, owner_of
+from hooks.component.engine.observe.relations import Relations, Relatives
 from hooks.component.engine.read.workloads import value_at, values_at
 from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT, NAMESPACES
-from hooks.component.model.status import Key
+from hooks.component.model.status import Key, State
 from hooks.kube.dynamic import DynamicClient
 
 _DELETING_POLICIES = (DeletePolicy.DELETE, DeletePolicy.ORPHAN_ON_APPLY)
@@ -54,6 +55,54 @@ async def read_relatives(
     if isinstance(lists, KubeFailure):
         return lists
     return Relatives({Key.of(obj): obj for listing in lists for obj in listing}, members, frozenset(unread))
+
+
+async def add_peers(
+    relatives: Relatives,
+    candidates: Mapping[Key, Raw],
+    owner: OwnerId,
+    kinds: Kinds,
+    resources: ApiResources,
+    client: DynamicClient,
+    deadline: Deadline,
+) -> Relatives | KubeFailure:
+    """Adds the objects of the Components that are being deleted too, and would delete a user of the `candidates`."""
+    access = resources, client, deadline
+    objects = {**relatives.objects, **candidates}
+    relations = Relations(objects, kinds)
+    users = [key for key in relatives.objects if key not in candidates and relations.needed_by(key) & candidates.keys()]
+    unowned = (key for key in users if not has_owner(objects[key]))
+    parents = await _read_all({key for user in unowned for key in relations.parents[user]} - candidates.keys(), *access)
+    if isinstance(parents, KubeFailure):
+        return parents
+    owners = (
+        owner_of(obj).split("/") for obj in (*map(objects.__getitem__, users), *parents) if is_foreign(obj, owner)
+    )
+    names = {Key(*COMPONENT_KIND, *parts[1:]) for parts in owners if len(parts) == 3 and parts[0] == owner.cluster}
+    components = await _read_all(names, *access)
+    if isinstance(components, KubeFailure):
+        return components
+    peers = {Key.of(obj): obj for obj in components if value_at(obj, "status", "state") == State.DELETING}
+    if not peers:
+        return relatives
+    more = await read_relatives({**candidates, **peers}, kinds, *access)
+    if isinstance(more, KubeFailure):
+        return more
+    return more._replace(members=relatives.members, peers=frozenset(more.members.keys() - relatives.members.keys()))
+
+
+async def _read_all(
+    keys: Iterable[Key], resources: ApiResources, client: DynamicClient, deadline: Deadline
+) -> list[Raw] | KubeFailure:
+    """Leaves out the objects that do not exist, or that the Component may not read."""
+
+    async def read(key: Key) -> Raw | KubeFailure | None:
+        resource = resources.find(*key[:2])
+        found = resource and await client.get(resource, key.namespace, key.name, deadline)
+        return None if isinstance(found, KubeFailure) and found.permanent else found
+
+    found = await gather_or_fail(map(read, sorted(keys)))
+    return found if isinstance(found, KubeFailure) else [obj for obj in found if obj]
 
 
 def _kinds_to_list(deleted: Collection[GroupKind], kinds: Kinds) -> set[GroupKind]:
