@@ -21,6 +21,7 @@ TRIALS = {
     "resize": "tests.properties.campaign.resize:trial",
     "schedules": "tests.properties.campaign.schedules:trial",
     "data": "tests.properties.data_campaign.trial:trial",
+    "together": "tests.properties.data_campaign.components.trial:trial",
     "component": "tests.properties.component_campaign:trial",
     "transitions": "tests.properties.component_campaign.transitions.trial:trial",
 }

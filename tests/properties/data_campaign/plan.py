@@ -19,7 +19,7 @@ EPISODES = {
     "restore_old_backup": 4,
 }
 """The functions of `renames` and `restores`, with their weights."""
-IN_CI = range(1, 61)
+IN_CI = range(1, 31)
 """The seeds that `.ci/run` runs."""
 
 

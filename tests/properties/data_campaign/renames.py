@@ -13,14 +13,14 @@ REPLACEABLE = ("BlockStorage", "Snapshot", "Backup", "ElasticIP", "DBaaSDatabase
 
 async def move(scene: Scene) -> None:
     """Renames some objects, or all, with `moved-from`."""
-    await _move(scene, {entry: _unused_name(scene, entry) for entry in _some(scene)})
+    await _move(scene, {entry: unused_name(scene, entry) for entry in _some(scene)})
     if scene.sometimes(0.3):
         await _remove_annotations(scene)
 
 
 async def move_and_back(scene: Scene) -> None:
     names = {entry: entry.name for entry in _some(scene)}
-    await _move(scene, {entry: _unused_name(scene, entry) for entry in names})
+    await _move(scene, {entry: unused_name(scene, entry) for entry in names})
     await _move(scene, names)
 
 
@@ -68,7 +68,7 @@ async def forget_annotation(scene: Scene) -> None:
         subject.annotations["resource-id"] = (await scene.cluster.system.status(*identity(old[subject])))["resourceID"]
     for entry in renamed:
         back = entry.name != entry.cloud_name and entry.kind not in NAMED_IN_SPEC and scene.sometimes(0.5)
-        entry.name, entry.former_name = entry.cloud_name if back else _unused_name(scene, entry), None
+        entry.name, entry.former_name = entry.cloud_name if back else unused_name(scene, entry), None
         entry.annotations.pop("moved-from", None)
         if not (by_id and entry is subject):
             _pin_cloud_name(entry)
@@ -96,7 +96,7 @@ async def mistype_annotation(scene: Scene) -> None:
         return
     entry, before, since = scene.chance.choice(candidates), scene.git.manifests(), scene.observer.last_call()
     old_name = entry.name
-    _rename(entry, _unused_name(scene, entry), update_references=True)
+    rename(entry, unused_name(scene, entry), update_references=True)
     entry.annotations["moved-from"] = f"{old_name}-typo"
     async with scene.cluster.disturbed(12.0):
         await _commit(scene, scene.git.changes_since(before))
@@ -114,7 +114,7 @@ async def replace(scene: Scene) -> None:
     entry, before = scene.chance.choice(candidates), scene.git.manifests()
     old_resource = scene.observer.resource(entry)
     scene.observer.allow_deletion(entry)
-    entry.name = entry.cloud_name = _unused_name(scene, entry)
+    entry.name = entry.cloud_name = unused_name(scene, entry)
     entry.former_name = None
     for name in ("moved-from", "resource-name", "resource-id"):
         entry.annotations.pop(name, None)
@@ -144,7 +144,7 @@ async def _move(scene: Scene, names: dict[Entry, str]) -> None:
     await prune_old_objects(scene)
     before, since = scene.git.manifests(), scene.observer.last_call()
     for entry, name in names.items():
-        _rename(entry, name, update_references=scene.sometimes(0.6))
+        rename(entry, name, update_references=scene.sometimes(0.6))
         if scene.sometimes(0.2):
             _pin_cloud_name(entry)
     changes = scene.git.changes_since(before)
@@ -194,7 +194,7 @@ async def _remove_annotations(scene: Scene) -> None:
     await _finish_hand_over(scene, since)
 
 
-def _rename(entry: Entry, name: str, update_references: bool) -> None:
+def rename(entry: Entry, name: str, update_references: bool) -> None:
     """A second rename replaces the annotation, so the manifests must no longer depend on its first value."""
     old_name, entry.name = entry.name, name
     _pin_cloud_name(entry, unless=old_name)
@@ -208,7 +208,7 @@ def _pin_cloud_name(entry: Entry, unless: str = "") -> None:
         entry.annotations["resource-name"] = entry.cloud_name
 
 
-def _unused_name(scene: Scene, entry: Entry) -> str:
+def unused_name(scene: Scene, entry: Entry) -> str:
     return f"{entry.role}-v{next(scene.numbers)}"
 
 

@@ -25,24 +25,24 @@ class Backup(NamedTuple):
 
 async def restore(scene: Scene) -> None:
     source = scene.chance.choice(("Git", "saved objects", "saved objects with status"))
-    await _restore(scene, await _back_up(scene), source)
+    await restore_from(scene, await back_up(scene), source)
 
 
 async def restore_old_backup(scene: Scene) -> None:
     """Restores a backup that is older than the last rename."""
-    backup = await _back_up(scene)
+    backup = await back_up(scene)
     await renames.move(scene)
-    await _restore(scene, backup, scene.chance.choice(("saved objects", "saved objects with status")))
+    await restore_from(scene, backup, scene.chance.choice(("saved objects", "saved objects with status")))
 
 
-async def _back_up(scene: Scene) -> Backup:
+async def back_up(scene: Scene) -> Backup:
     scene.note("back up the objects")
     secrets = await scene.cluster.secrets(scene.git.namespace)
     secrets.pop("password", None)
     return deepcopy(Backup(scene.git, await scene.cluster.system.objects(), list(secrets.values())))
 
 
-async def _restore(scene: Scene, backup: Backup, source: str) -> None:
+async def restore_from(scene: Scene, backup: Backup, source: str) -> None:
     scene.note(f"the cluster is lost, and the user restores it from {source}")
     scene.git, policy = backup.git, scene.chance.choice(("restore", "restore", "always"))
     await scene.running.aclose()

@@ -15,7 +15,7 @@ from tests.properties.campaign.result import Result
 from tests.properties.campaign.trial import PATIENCE
 from tests.properties.data_campaign.cluster import Cluster, running_cluster
 from tests.properties.data_campaign.observer import Observer, ViolationError
-from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, identity
+from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, Object, identity
 from tests.properties.data_campaign.stacks import repository_of
 from tests.support.checks import condition, settled
 from tests.support.databases import set_password, word
@@ -31,12 +31,12 @@ SECRET_KEYS = {"DBaaSGrant": {"host", "port", "database", "username", "password"
 class Scene:
     cluster: Cluster
 
-    def __init__(self, plan: Plan, result: Result) -> None:
+    def __init__(self, plan: Plan, seed: int) -> None:
         self.plan = plan
-        self.result = result
-        self.chance = seeded_random(result.seed)
+        self.result = Result(seed, " ".join([plan.objects, *plan.extras]))
+        self.chance = seeded_random(seed)
         self.clock = LoopClock()
-        self.cloud = Simulator(self.clock, seed=result.seed, timings=FAST)
+        self.cloud = Simulator(self.clock, seed=seed, timings=FAST)
         self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))
         self.observer = Observer(self.cloud.world)
         self.git = repository_of(plan.objects, self.chance)
@@ -49,20 +49,29 @@ class Scene:
     def note(self, text: str) -> None:
         self.result.story.append(f"{self.clock.monotonic():8.2f} {text}")
 
+    async def told(self) -> str:
+        """Returns the state of the cluster, for a failing seed."""
+        return await self.cluster.system.told()
+
     def sometimes(self, share: float) -> bool:
         return self.chance.random() < share
 
     async def start_cluster(self) -> None:
         """Starts a cluster that has only the Namespace. Closing `running` ends it without any deletion."""
-        seed, kinds = self.chance.getrandbits(40), sorted({entry.kind for entry in self.git})
-        if "KMS" in kinds:
-            kinds.append("KMSKey")  # a real installation knows the kind of a key that somebody makes in the console
-        if "DBaaSBackup" in kinds:
-            kinds += ["DBaaSRestore", "BlockStorage"]  # without an inventory, only known kinds are listed
+        seed, kinds = self.chance.getrandbits(40), self.kinds()
         environ = {"ARUBA_TENANT_POLICY": "namespace"} if "tenants" in self.git.namespace_annotations else {}
         starting = running_cluster(seed, self.cloud, self.plan, self.result, self.note, kinds=kinds, environ=environ)
         self.cluster = await self.running.enter_async_context(starting)
         await self.create_namespace()
+
+    def kinds(self) -> list[str]:
+        """Returns the kinds that the cluster serves."""
+        kinds = sorted({entry.kind for entry in self.git})
+        if "KMS" in kinds:
+            kinds.append("KMSKey")  # a real installation knows the kind of a key that somebody makes in the console
+        if "DBaaSBackup" in kinds:
+            kinds += ["DBaaSRestore", "BlockStorage"]  # without an inventory, only known kinds are listed
+        return kinds
 
     async def create_namespace(self) -> None:
         await self.cluster.system.namespace(self.git.namespace)
@@ -107,9 +116,12 @@ class Scene:
                 raise ViolationError(problem)
             await asyncio.sleep(1.0)
 
+    async def objects_from_git(self) -> dict[tuple[str, str, str], Object]:
+        return await self.cluster.objects()
+
     async def not_ready(self) -> str | None:
         """Describes the first difference between the cluster and Git, or returns None."""
-        objects = await self.cluster.objects()
+        objects = await self.objects_from_git()
         for entry in self.git.managed():
             live = objects.pop(identity(self.git.manifest(entry)), None)
             if live is None or "deletionTimestamp" in live["metadata"]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable
 from hashlib import sha256
 
 from tests.properties.campaign.result import Result
@@ -12,14 +13,17 @@ from tests.properties.data_campaign.scene import Scene
 
 
 async def trial(seed: int) -> Result:
-    plan = plan_of(seed)
-    result = Result(seed, " ".join([plan.objects, *plan.extras]))
-    scene = Scene(plan, result)
+    scene = Scene(plan_of(seed), seed)
+    return await judge(scene, _play(scene))
+
+
+async def judge(scene: Scene, story: Awaitable[None]) -> Result:
+    result = scene.result
     async with scene.running:
         try:
-            await _play(scene)
+            await story
         except ViolationError as violation:
-            result.problems.append(f"{violation}\n{await scene.cluster.system.told()}")
+            result.problems.append(f"{violation}\n{await scene.told()}")
     result.figures = f"{scene.clock.monotonic():.0f} s, {scene.observer.last_call()} cloud calls"
     result.digest = sha256(result.digest.encode()).hexdigest()[:12]
     return result

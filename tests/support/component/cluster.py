@@ -28,9 +28,9 @@ Object = dict[str, Any]
 class Cluster:
     """Call `prepare` first. A test acts as the user, and in `run_component` as the controller of a Component."""
 
-    def __init__(self) -> None:
+    def __init__(self, api: KubernetesApi | None = None) -> None:
         self.clock = LoopClock()
-        self.api = KubernetesApi(self.clock, seeded_random(1))
+        self.api = api or KubernetesApi(self.clock, seeded_random(1))
         self.net = Loopback({KUBE: self.api.app})
         self.client = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
         self.objects = DynamicClient(self.client, self.clock, SAP_OPERATOR_NAME)

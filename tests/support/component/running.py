@@ -20,6 +20,7 @@ from hooks.component.operator import assemble
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.component.sources import flux
+from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import OperatorNames, all_controllers
@@ -41,9 +42,15 @@ def with_flux(names: OperatorNames) -> list[Object]:
 class RunningCluster(Cluster):
     """A test acts as the user, and the operator does the rest."""
 
-    def __init__(self, delivery: Delivery | None = None, controllers=all_controllers, **settings: Any) -> None:
+    def __init__(
+        self,
+        delivery: Delivery | None = None,
+        controllers=all_controllers,
+        api: KubernetesApi | None = None,
+        **settings: Any,
+    ) -> None:
         """`controllers` returns the installed controllers for the operator's names."""
-        super().__init__()
+        super().__init__(api)
         self.log = io.StringIO()
         self.requests: list[tuple[str, str]] = []
         """Method and path of each request of the webhooks to the Kubernetes API."""

@@ -1,0 +1,138 @@
+"""What a user asks for by removing manifests from a Component, or by deleting Components.
+
+It states the rules of docs/reference/component-operator/deletion.md, and knows no order, no times and no status.
+A Component either stops and deletes nothing, or finishes. Then each resource must stay, or must be deleted.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from tests.properties.data_campaign.components.sources import Sources
+from tests.properties.data_campaign.repository import CONTENTS, Entry
+
+GUARDS = ("deletion-protection", "suspend")
+
+
+def obstacles_of(git: Sources, deleted: list[str]) -> dict[str, str]:
+    """Says for each of these deleted Components that must stop why. What one of them keeps may stop the other."""
+    obstacles: dict[str, str] = {}
+    while True:
+        going = [name for name in deleted if name not in obstacles]
+        departure = Departure.of_components(git, going)
+        if not (found := {name: obstacle for name in going if (obstacle := departure.obstacle(name))}):
+            return obstacles
+        obstacles |= found
+
+
+@dataclass
+class Departure:
+    git: Sources
+    leaving: list[Entry]
+    """The entries that their Components give up."""
+    across: bool = False
+    """Whether an orphaned resource keeps what it needs in another Component. That depends on which is deleted first."""
+
+    @classmethod
+    def of_components(cls, git: Sources, names: list[str]) -> Departure:
+        return cls(git, [entry for name in names for entry in git.inside(name)])
+
+    @cached_property
+    def kept(self) -> dict[Entry, str]:
+        """Returns the entries that no Component may delete, each with the reason."""
+        git, kept = self.git, {}
+        for entry in filter(self._is_kept, git):
+            self._keep(entry, f"it is kept with {entry}", kept, with_parts=True)
+        for entry in (entry for entry in self.leaving if entry.kind in CONTENTS):
+            parent = git.owners(entry)[0]
+            if git.place(parent).keep:
+                self._keep(entry, f"it is the data of {parent}, which is kept", kept)
+            elif parent not in self.leaving and git.place(parent).component != git.place(entry).component:
+                kept.setdefault(entry, f"it is the data of {parent}, which belongs to another Component")
+        for entry in (entry for entry in self._with_followers(kept) if self._is_released(entry)):
+            for needed in (needed for needed in self._needs_of_orphan(entry) if not self._is_released(needed)):
+                reason = f"the resource of {entry} stays and needs it"
+                self._keep(needed, reason, kept, with_parts=needed.role in entry.uses)
+        return kept
+
+    def _needs_of_orphan(self, entry: Entry) -> list[Entry]:
+        home, needs = self.git.place(entry).component, self.git.needs(entry)
+        return needs if self.across or not home else [item for item in needs if self.git.place(item).component == home]
+
+    def _keep(self, entry: Entry, reason: str, kept: dict[Entry, str], with_parts: bool = False) -> None:
+        """An object keeps its parts and what it uses. It also keeps its parents, but not their other parts."""
+        git, is_new = self.git, entry not in kept
+        kept.setdefault(entry, reason)
+        for needed in git.needs(entry) if is_new else ():
+            self._keep(needed, reason, kept, with_parts=needed.role in entry.uses)
+        place = git.place(entry)
+        homes = {*place.placeholders, place.component if entry in self.leaving else ""}
+        for part in git.parts(entry) if with_parts else ():
+            if git.place(part).component in homes or (entry in self.leaving and not git.place(part).component):
+                self._keep(part, reason, kept, with_parts=True)
+
+    @cached_property
+    def deleted(self) -> list[Entry]:
+        return self._with_followers(self.kept)
+
+    def _with_followers(self, kept: dict[Entry, str]) -> list[Entry]:
+        """Returns what the Components delete, and the objects of no Component that an owner takes with it."""
+        git, direct = self.git, [entry for entry in self.leaving if entry not in kept]
+        loose = (entry for entry in git if not git.place(entry).component and entry not in (*kept, *direct))
+        return direct + [entry for entry in loose if set(git.owners(entry)) & set(direct)]
+
+    def obstacle(self, component: str) -> str | None:
+        """Says why this Component may delete nothing, or returns None."""
+        for entry in self._deleted_by(component):
+            if self._is_guarded(entry) and not self._is_released(entry):
+                return f"{entry} is protected or suspended"
+            if user := next((other for other in self.git.needed_by(entry) if other not in self.deleted), None):
+                return f"{user} stays and needs {entry}"
+        return None
+
+    def may_stop(self, component: str) -> bool:
+        """Whether the rules also allow it to stop: for a guarded orphan, or for what another Component keeps."""
+        git = self.git
+        own = [entry for entry in self.leaving if git.place(entry).component == component]
+        others = (other for entry in own for other in git.needed_by(entry) if other in self.kept)
+        is_needed = any(git.place(other).component != component for other in others)
+        return is_needed or any(map(self._is_guarded, self._deleted_by(component)))
+
+    def reason_to_stay(self, entry: Entry) -> str | None:
+        """Says why a resource must stay although nothing stops the deletion, or returns None."""
+        if entry not in self.deleted:
+            return self.kept.get(entry, "nobody deleted it")
+        return "it is orphaned or adopted" if self._is_released(entry) else None
+
+    def must_be_deleted(self, entry: Entry) -> bool:
+        return not self.reason_to_stay(entry) and not self._at_most.reason_to_stay(entry)
+
+    @cached_property
+    def _at_most(self) -> Departure:
+        return replace(self, across=True)
+
+    def _deleted_by(self, component: str) -> list[Entry]:
+        git = self.git
+        own = [entry for entry in self.deleted if git.place(entry).component == component]
+        loose = (entry for entry in self.deleted if not git.place(entry).component)
+        return own + [entry for entry in loose if set(git.owners(entry)) & set(own)]
+
+    def _is_kept(self, entry: Entry) -> bool:
+        """An object that is still in the source of the Component is not kept. It is an obstacle."""
+        place, acting = self.git.place(entry), {self.git.place(other).component for other in self.leaving}
+        if entry in self.leaving:
+            return bool(place.keep) or self.git.specs[place.component].get("deletePolicy") == "Orphan"
+        return place.component not in acting and bool(place.keep or acting & place.placeholders.keys())
+
+    def _is_released(self, entry: Entry) -> bool:
+        """Whether the deletion of the object leaves its resource in the cloud."""
+        owners = self.git.owners(entry)
+        owners = owners[: entry.kind in CONTENTS] + [owner for owner in owners if owner in self.leaving]
+        adopted = entry.adopted and entry.annotations.get("delete-policy") != "delete"
+        return adopted or any(self.git.policy(holder, "delete-policy") == "orphan" for holder in (entry, *owners))
+
+    def _is_guarded(self, entry: Entry) -> bool:
+        holders = [entry, *self.git.owners(entry)[: entry.kind in CONTENTS]]
+        is_protected = any(self.git.policy(holder, "deletion-protection") for holder in holders)
+        return is_protected or bool(self.git.policy(entry, "suspend"))

@@ -1,0 +1,273 @@
+"""A scene in which the Component operator is the deployment tool."""
+
+from __future__ import annotations
+
+import json
+from contextlib import AbstractAsyncContextManager, nullcontext
+from copy import deepcopy
+from typing import NamedTuple
+
+from hooks.common.clock import seeded_random
+from tests.properties.campaign.chaos import Lagging
+from tests.properties.campaign.plan import Plan
+from tests.properties.campaign.traffic import Traffic
+from tests.properties.component_campaign.reapply import COMPONENTS
+from tests.properties.component_campaign.transitions.faults import Faults
+from tests.properties.data_campaign.cluster import MERGE
+from tests.properties.data_campaign.components.sources import FIRST, KEEP, SECOND, Sources, core_object
+from tests.properties.data_campaign.observer import ViolationError
+from tests.properties.data_campaign.repository import DATA, PREFIX, Change, Entry, Object, identity
+from tests.properties.data_campaign.scene import LONG_ENOUGH, Scene
+from tests.support import schedules
+from tests.support.checks import condition
+from tests.support.component.running import RunningCluster
+from tests.support.component.user import blueprint, component, marks
+from tests.support.system import GROUP
+
+UPDATE_POLICIES = {None: 4, "Replace": 3, "Recreate": 2, "SsaMerge": 1}
+
+
+class Version(NamedTuple):
+    """What the user has given to one Component."""
+
+    number: int
+    manifests: list[Object]
+    git: Sources
+
+
+class ComponentScene(Scene):
+    """The Components are in the Namespace `default`. Each has a ConfigMap with the number of its version."""
+
+    git: Sources
+    operator: RunningCluster
+    faults: Faults
+
+    def __init__(self, plan: Plan, seed: int) -> None:
+        super().__init__(plan, seed)
+        self.git = Sources(self.git.entries, namespace_annotations=self.git.namespace_annotations)
+        names = (FIRST, SECOND) if "hand_over" in plan.extras or self.sometimes(0.25) else (FIRST,)
+        self.git.specs = {name: self._draw_spec() for name in names}
+        self._corrects_drift = self.sometimes(0.2)
+        for entry in self.git:
+            if SECOND in names and self.sometimes(0.4 if entry.kind in DATA else 0.1):
+                self.git.place(entry).component = SECOND
+        if self.sometimes(0.25):
+            self.git.namespace_marks = self.chance.choice(({}, marks({"delete-policy": "delete"})))
+        self.versions: dict[str, Version] = {}
+        """The last version of each Component in the present cluster."""
+        self.revisions: dict[tuple[str, int], Version] = {}
+        """The versions that became ready, by their Component and revision."""
+        self._specs: dict[str, Object] = {}
+        self._annotated: dict[str, Object] = {}
+        """For each role, the object that the user has last annotated by hand."""
+
+    def _draw_spec(self) -> Object:
+        [policy] = self.chance.choices(list(UPDATE_POLICIES), list(UPDATE_POLICIES.values()))
+        spec: Object = {"updatePolicy": policy} if policy else {}
+        if {"roll_back", "stay_rolled_back", "fail_upgrade"} & set(self.plan.extras) or self.sometimes(0.3):
+            spec["rollback"] = {"history": 5, "automatic": self.sometimes(0.5)}
+        return spec
+
+    def kinds(self) -> list[str]:
+        kinds = [kind for kind in super().kinds() if kind != "BackupSchedule"]
+        return kinds + [*schedules.KINDS] * ("schedule" in self.plan.extras)
+
+    async def start_cluster(self) -> None:
+        await super().start_cluster()
+        seed = self.chance.getrandbits(40)
+        delivery = Lagging(seeded_random(seed))
+        self.operator = await RunningCluster(delivery, api=self.cluster.system.kubernetes).prepare()
+        self.kubectl = self.operator.user()
+        self.faults = Faults(self.operator, delivery, seeded_random(seed + 1), self.note)
+        self.running.push_async_callback(self._stop_operator, Traffic(self.operator.net))
+        self.versions, self.revisions, self._specs, self._annotated = {}, {}, {}, {}
+
+    async def _stop_operator(self, traffic: Traffic) -> None:
+        await self.faults.end()
+        errors = [line for line in self.operator.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
+        self.result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]
+        self.result.digest += traffic.digest
+
+    async def told(self) -> str:
+        return "\n".join([*map(self.shown, self.versions), await super().told()])
+
+    def disturbed(self) -> AbstractAsyncContextManager[None]:
+        """Sometimes disturbs the Aruba operator and the cloud. Each commit disturbs the Component operator."""
+        return self.cluster.disturbed(4.0) if self.sometimes(0.3) else nullcontext()
+
+    # actions of the user
+
+    async def send(self, changes: list[Change], within: float = 0.0) -> None:
+        """Commits, and waits until the new objects exist. The Components choose the requests and their order."""
+        await self.commit()
+
+        async def missing() -> str | None:
+            return next((f"not applied: {entry}" for entry in self.git.managed() if not self.live(entry)), None)
+
+        await self.until(missing)
+
+    async def commit(self) -> None:
+        """Writes the Blueprints and Components that have changed."""
+        git = self.git
+        for entry in git:
+            if identity(self._annotated.get(entry.role, git.manifest(entry))) != identity(git.manifest(entry)):
+                git.place(entry).by_hand.clear()  # a renamed object inherits nothing, so its manifest gets them
+        for name in self.shuffled(list(git.specs)):
+            await self._write_source(name)
+            if git.specs[name] != self._specs.get(name):
+                self._specs[name] = deepcopy(git.specs[name])
+                manifest = component(name, **git.specs[name])
+                manifest["metadata"]["annotations"] = marks({"drift": "correct"}) if self._corrects_drift else {}
+                self.note(f"Component {name}: {git.specs[name]}{', drift: correct' * self._corrects_drift}")
+                await self.kubectl.apply(manifest)
+
+    async def _write_source(self, name: str) -> None:
+        manifests, last = self.git.source(name), self.versions.get(name)
+        if last and last.manifests == manifests:
+            return
+        version = self.versions[name] = Version(next(self.numbers), manifests, deepcopy(self.git))
+        self.note(f"version {version.number} of {name}")
+        before, after = (
+            {_label(item): item for item in items} for items in (last.manifests if last else [], manifests)
+        )
+        for label in (label for label in before | after if before.get(label) != after.get(label)):
+            self.note(f"  {label}: {_summary(after[label]) if label in after else 'removed'}")
+        self.faults.arm()
+        settings = core_object("ConfigMap", name, {}) | {"data": {"version": str(version.number)}}
+        items = {"apiVersion": "v1", "kind": "List", "items": [settings, *manifests]}
+        await self.kubectl.apply(blueprint(name, json.dumps(items)))
+
+    async def annotate(self, entry: Entry, annotations: dict[str, str | None]) -> None:
+        """Commits the annotations."""
+        entry.annotations = {name: value for name, value in (entry.annotations | annotations).items() if value}
+        await self.commit()
+
+    async def annotate_by_hand(self, entry: Entry, annotations: dict[str, str | None]) -> None:
+        """Runs `kubectl annotate`, with full names. The manifest must not have them."""
+        manifest, place = self.git.manifest(entry), self.git.place(entry)
+        self.note(f"annotate {entry} {annotations}")
+        self._annotated[entry.role] = manifest
+        for name, value in annotations.items():
+            (place.by_hand.add if value else place.by_hand.discard)(name)
+            if not name.startswith(PREFIX):
+                place.keep = {name: value}
+            elif value:
+                entry.annotations[name.removeprefix(PREFIX)] = value
+            else:
+                entry.annotations.pop(name.removeprefix(PREFIX), None)
+        patch, url = (
+            {"metadata": {"annotations": annotations}},
+            f"{self.cluster.url(manifest)}?fieldManager=kubectl-annotate",
+        )
+        response = await self.cluster.system.kube.patch(url, json=patch, headers=MERGE)
+        assert response.is_success, response.text
+
+    async def annotate_component(self, name: str, **annotations: str | None) -> None:
+        self.note(f"annotate the Component {name} {annotations}")
+        self.faults.arm()
+        values = dict(zip(marks(annotations), annotations.values(), strict=True))
+        url = f"/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/{name}"
+        response = await self.cluster.system.kube.patch(url, json={"metadata": {"annotations": values}}, headers=MERGE)
+        assert response.is_success, response.text
+
+    # what the user sees
+
+    def live(self, entry: Entry) -> Object:
+        """Returns the object, or nothing."""
+        plural = self.cluster.system.path(self.git.manifest(entry)).rpartition("/")[2]
+        return self._stored(f"{plural}.{GROUP}", entry.name, self.git.namespace)
+
+    def component(self, name: str) -> Object:
+        return self._stored(COMPONENTS, name)
+
+    def status(self, name: str) -> Object:
+        """Returns the status of a Component if it describes the present spec."""
+        live = self.component(name)
+        status = live.get("status", {})
+        return status if live and status.get("observedGeneration") == live["metadata"]["generation"] else {}
+
+    def reason(self, name: str) -> str | None:
+        return condition({"status": self.status(name)}, "Ready").get("reason")
+
+    def shown(self, name: str) -> str:
+        ready = condition(self.component(name), "Ready")
+        return f"the Component {name} shows {ready.get('reason')}: {ready.get('message')}"
+
+    def applied(self, name: str) -> int | None:
+        """Returns the number of the version that the Component has applied last."""
+        settings = self._stored("configmaps", name)
+        return int(settings["data"]["version"]) if settings else None
+
+    def _stored(self, resource: str, name: str, namespace: str = "default") -> Object:
+        return self.operator.api._store.get(resource, (namespace, name)) or {}
+
+    # checks
+
+    async def objects_from_git(self) -> dict[tuple[str, str, str], Object]:
+        others = {identity(self.git.manifest(entry)) for entry in self.git if not entry.has_manifest}
+        return {key: item for key, item in (await self.cluster.objects()).items() if key not in others}
+
+    async def not_ready(self) -> str | None:
+        self.check_instructions()
+        for name in self.versions:
+            if problem := self.not_applied(name):
+                return problem
+        await self._delete_kept_predecessors()
+        return await super().not_ready()
+
+    async def _delete_kept_predecessors(self) -> None:
+        """A Component never deletes an object that it must keep. After a rename, the user deletes the old one."""
+        for item in (await self.cluster.objects()).values():
+            is_kept = any(keep.items() <= item["metadata"].get("annotations", {}).items() for keep in KEEP)
+            if is_kept and condition(item, "Ready").get("reason") == "Moved":
+                await self.cluster.send(Change(item, None))
+
+    def not_applied(self, name: str) -> str | None:
+        version = self.versions[name]
+        if self.reason(name) != "Ready" or self.applied(name) != version.number:
+            return f"not Ready: {self.shown(name)}"
+        if not all(revision.get("secret") for revision in self.status(name).get("history", ())[-1:]):
+            return f"not stored: {self.shown(name)}"
+        self.revisions[name, self.status(name)["operation"]["revision"]] = version
+        return None
+
+    async def settle(self) -> None:
+        await self.commit()
+        await self.until(self.not_ready)
+
+    async def linger(self, seconds: float = LONG_ENOUGH) -> None:
+        await super().linger(seconds)
+        self.check_instructions()
+
+    def check_instructions(self) -> None:
+        """What the user has set by hand must stay for as long as its object exists."""
+        wanted = {PREFIX + name: value for name, value in self.git.namespace_annotations.items()}
+        _check_annotations(self._stored("namespaces", self.git.namespace, ""), wanted)
+        for entry in self.git:
+            if by_hand := self.git.place(entry).by_hand:
+                instructions = self.git.instructions(entry).items()
+                _check_annotations(self.live(entry), {name: value for name, value in instructions if name in by_hand})
+
+    def check_no_calls(self, since: int, action: str, methods: tuple[str, ...] = ("DELETE",)) -> None:
+        self.observer.check()
+        for call in self.cloud.world.calls.since(since):
+            if call["method"] in methods and call["path"].startswith("/projects"):
+                raise ViolationError(f"{action} sent {call['method']} {call['path']}")
+
+
+def _check_annotations(live: Object, wanted: dict[str, str]) -> None:
+    for name, value in wanted.items() if live else ():
+        if live["metadata"].get("annotations", {}).get(name) != value:
+            raise ViolationError(f"lost {name}, which was set by hand on {_label(live)}")
+
+
+def _label(item: Object) -> str:
+    return f"{item['kind']} {item['metadata']['name']}"
+
+
+def _summary(manifest: Object) -> Object:
+    """Returns the parts of a manifest that the episodes edit."""
+    spec = manifest.get("spec", {})
+    references = {field: value["name"] for field, value in spec.items() if field.endswith("Reference")}
+    fields = {field: spec[field] for field in ("sizeGB", "keep", "tags") if field in spec}
+    return references | fields | manifest["metadata"]["annotations"]

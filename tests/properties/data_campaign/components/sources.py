@@ -1,0 +1,109 @@
+"""Which Component has which manifest, and what the user has set with kubectl instead."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+
+import yaml
+
+from tests.properties.data_campaign.repository import DATA, PREFIX, Entry, Object, Repository
+from tests.support.component.app import deployment
+from tests.support.component.user import marks
+
+FIRST, SECOND = "base", "data"
+KEEP = (marks({"delete-policy": "orphan"}), {"helm.sh/resource-policy": "keep"})
+"""The annotations with which a Component keeps an object."""
+NEVER_READY = yaml.safe_load(deployment("broken"))
+WITHOUT_RESOURCE = ("BackupSchedule", "DBaaSRestore")
+
+
+@dataclass
+class Placement:
+    """How one entry gets into the cluster."""
+
+    component: str | None = FIRST
+    """None for an object that a person or a schedule has created, or that a Component has left behind."""
+    keep: dict[str, str] = field(default_factory=dict)
+    """One of `KEEP`, or nothing."""
+    by_hand: set[str] = field(default_factory=set)
+    """The full names of its annotations that are not in the manifest."""
+    placeholders: dict[str, Object] = field(default_factory=dict)
+    """By the Components from which it has moved."""
+
+
+@dataclass
+class Sources(Repository):
+    """The annotations of an entry are all that the user has set, in its manifest or by hand.
+
+    `managed` has the cloud resources of Components. The others lack `has_manifest`, so no episode renames them.
+    """
+
+    specs: dict[str, Object] = field(default_factory=dict)
+    """The spec of each Component, without its source."""
+    placements: dict[str, Placement] = field(default_factory=lambda: defaultdict(Placement))
+    namespace_marks: dict[str, str] | None = None
+    """The annotations of the Namespace's manifest, if the first Component has one."""
+    broken: str | None = None
+    """The Component whose source has an object that never becomes ready."""
+
+    def place(self, entry: Entry) -> Placement:
+        return self.placements[entry.role]
+
+    def inside(self, component: str) -> list[Entry]:
+        return [entry for entry in self if self.place(entry).component == component]
+
+    def resources(self) -> list[Entry]:
+        return [entry for entry in self if entry.kind not in WITHOUT_RESOURCE]
+
+    def parts(self, entry: Entry) -> list[Entry]:
+        """A schedule counts as a part of its volume."""
+        is_volume = entry.role == "volume"
+        return [other for other in self if other.owner == entry.role or (is_volume and other.role == "schedule")]
+
+    def needs(self, entry: Entry) -> list[Entry]:
+        """Returns its owners and what it uses."""
+        return [*self.owners(entry), *(self.entries[role] for role in entry.uses if role in self.entries)]
+
+    def needed_by(self, entry: Entry) -> list[Entry]:
+        return [other for other in self if entry in self.needs(other)]
+
+    def policy(self, entry: Entry, name: str) -> str | None:
+        return entry.annotations.get(name, self.namespace_annotations.get(name))
+
+    def manifest(self, entry: Entry) -> Object:
+        manifest = super().manifest(entry)
+        if entry.kind == "BackupSchedule":
+            volume = self.entries["volume"]
+            manifest["spec"]["template"]["spec"] = {"volumeReference": {"name": volume.former_name or volume.name}}
+        return manifest
+
+    def instructions(self, entry: Entry) -> dict[str, str]:
+        return {PREFIX + name: value for name, value in entry.annotations.items()} | self.place(entry).keep
+
+    def forget(self, entry: Entry) -> None:
+        del self.entries[entry.role]
+        self.placements.pop(entry.role, None)
+
+    def source(self, component: str) -> list[Object]:
+        manifests = [self._in_source(entry, component) for entry in self.inside(component)]
+        places = map(self.place, self)
+        manifests += [place.placeholders[component] for place in places if component in place.placeholders]
+        if component == FIRST and self.namespace_marks is not None:
+            manifests.append(core_object("Namespace", self.namespace, self.namespace_marks))
+        if component == self.broken:
+            manifests.append(NEVER_READY)
+        return manifests
+
+    def _in_source(self, entry: Entry, component: str) -> Object:
+        manifest, by_hand = self.manifest(entry), self.place(entry).by_hand
+        annotations = {name: value for name, value in self.instructions(entry).items() if name not in by_hand}
+        is_free = entry.kind not in DATA and not self.needed_by(entry) and entry.kind != "Project"
+        if is_free and self.specs[component].get("updatePolicy") == "Recreate":  # each edit would ask for its deletion
+            annotations |= marks({"update-policy": "ssa-override"})
+        manifest["metadata"]["annotations"] = annotations
+        return manifest
+
+
+def core_object(kind: str, name: str, annotations: dict[str, str]) -> Object:
+    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "annotations": annotations}}
