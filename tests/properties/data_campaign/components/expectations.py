@@ -114,9 +114,14 @@ class Departure:
 
     def _deleted_by(self, component: str) -> list[Entry]:
         git = self.git
-        own = [entry for entry in self.deleted if git.place(entry).component == component]
+        own = [entry for entry in self.deleted if self._deleter(entry) == component]
         loose = (entry for entry in self.deleted if not git.place(entry).component)
         return own + [entry for entry in loose if set(git.owners(entry)) & set(own)]
+
+    def _deleter(self, entry: Entry) -> str | None:
+        """The data in a server of another Component is deleted with that server."""
+        holders = [*self.git.owners(entry)[: entry.kind in CONTENTS], entry]
+        return next((self.git.place(holder).component for holder in holders if holder in self.leaving), None)
 
     def _is_kept(self, entry: Entry) -> bool:
         """An object that is still in the source of the Component is not kept. It is an obstacle."""

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from tempfile import TemporaryDirectory
+from unittest.mock import patch
 
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.components import upgrades
@@ -11,6 +14,7 @@ from tests.properties.data_campaign.components.expectations import GUARDS, Depar
 from tests.properties.data_campaign.components.scene import ComponentScene
 from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.repository import ACCESS, DATA, PREFIX, Change, Entry
+from tests.support.component.commands import Commands
 
 AFTERMATH = 12.0
 """Seconds in which a deletion that has started would reach the cloud."""
@@ -52,7 +56,7 @@ async def prune(scene: ComponentScene) -> None:
 
 
 async def delete_components(scene: ComponentScene) -> None:
-    """Deletes both Components at once or in turn, and then lifts the protections that are in the way."""
+    """Deletes both Components at once or in turn, and then undeletes what has stopped, or lifts the protections."""
     git, names = scene.git, scene.shuffled(list(scene.git.specs))
     await _complicate(scene, names[0])
     stopped: list[str] = []
@@ -62,8 +66,33 @@ async def delete_components(scene: ComponentScene) -> None:
                 scene.note(f"delete the Component {name}")
                 await scene.kubectl.delete("Component", name)
         stopped = [name for name in stopped + group if name in git.specs]
+    if stopped and scene.sometimes(0.3) and "stay_rolled_back" not in scene.plan.extras:
+        await _undelete(scene, stopped)
+    elif stopped:
+        await _lift_guards(scene, stopped)
+
+
+async def _undelete(scene: ComponentScene, names: list[str]) -> None:
+    since = scene.observer.last_call()
+    with TemporaryDirectory() as journals, patch.dict(os.environ, XDG_STATE_HOME=journals):
+        for name in names:
+            scene.note(f"undelete the Component {name}")
+            await Commands(scene.kubectl)(f"component undelete {name}")
+
+    async def missing() -> str | None:
+        return next(filter(None, map(scene.not_applied, names)), None)
+
+    await scene.until(missing)
+    await scene.linger(6.0)
+    for name in names:
+        _check_intact(scene, name)
+    scene.observer.check_no_writes(since)
+
+
+async def _lift_guards(scene: ComponentScene, stopped: list[str]) -> None:
+    git = scene.git
     guarded = [entry for entry in git if entry.annotations.keys() & GUARDS]
-    if not stopped or not (guarded or git.namespace_annotations.keys() & GUARDS):
+    if not (guarded or git.namespace_annotations.keys() & GUARDS):
         return
     for policies in (git.namespace_annotations, *(entry.annotations for entry in guarded)):
         for name in GUARDS:
