@@ -69,7 +69,7 @@ async def add_peers(
     """Adds the objects of the Components that are being deleted too, and would delete a user of the `candidates`."""
     access = resources, client, deadline
     objects = {**relatives.objects, **candidates}
-    relations = Relations(objects, kinds)
+    relations = Relations(objects, (), kinds)
     users = [key for key in relatives.objects if key not in candidates and relations.needed_by(key) & candidates.keys()]
     unowned = (key for key in users if not has_owner(objects[key]))
     parents = await _read_all({key for user in unowned for key in relations.parents[user]} - candidates.keys(), *access)
