@@ -44,6 +44,7 @@ nav:
       - start/faq.md
   - Cloud resources:
       - Tutorial: cloud/tutorial.md
+      - With a Component or GitOps: cloud/with-gitops.md
       - Servers:
           - cloud/user-data.md
           - cloud/resize-server.md
@@ -133,6 +134,7 @@ nav:
       - Back up:
           - operate/restore-cloud.md
           - operate/restore-components.md
+          - operate/restore-both.md
           - operate/move-project.md
       - Teams and security:
           - operate/teams-cloud.md

@@ -88,12 +88,12 @@ def _staged(cases: list[pytest.Function]) -> Iterator[pytest.Function]:
 
 
 def _sampled(cases: list[pytest.Function]) -> list[pytest.Function]:
-    """Keeps the cases of `make test`, and as many of the others as the marker `sample` says."""
-    marker = cases[0].get_closest_marker("sample") if cases else None
-    if marker is None:
+    """Keeps the cases of `make test`, and as many of the others as the marker `sample` says, if they have it."""
+    marked = [item for item in cases if item.get_closest_marker("sample")]
+    if not marked:
         return cases
-    slow = [item.name for item in cases if item.get_closest_marker("sweep") or item.nodeid.startswith("tests/e2e/")]
-    dropped = set(slow) - sample(slow, *marker.args)
+    slow = [item.name for item in marked if item.get_closest_marker("sweep") or item.nodeid.startswith("tests/e2e/")]
+    dropped = set(slow) - sample(slow, *marked[0].get_closest_marker("sample").args)
     return [item for item in cases if item.name not in dropped]
 
 

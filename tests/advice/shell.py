@@ -1,6 +1,7 @@
 """Runs a printed command line with a real shell and the real kubectl, against an API server in virtual time.
 
-The event loop is blocked while the shell runs, except to answer its requests. Virtual time therefore stands still.
+The event loop is blocked while the shell runs, except to answer its requests. Virtual time therefore stands still,
+unless `kubectl wait` asks for it to pass.
 Our own commands wait for an operator, so they run in this process instead.
 """
 
@@ -8,6 +9,7 @@ Our own commands wait for an operator, so they run in this process instead.
 
 from __future__ import annotations
 
+import asyncio
 import os
 import shlex
 import socket
@@ -28,8 +30,17 @@ from tests.fakes.kubernetes.real_kubectl import KUBECTL
 from tests.support.daily import entry_point
 from tests.support.time import LoopClock
 
-_KUBECTL = 'kubectl() { [[ " $* " == *" delete "* ]] && set -- "$@" --wait=false; command kubectl "$@"; }'
-"""`kubectl delete` must not wait for a controller, because no time passes."""
+_PASS_TIME = "/pass-time"
+_KUBECTL = f"""kubectl() {{
+  case " $* " in
+    *" delete "*) command kubectl "$@" --wait=false;;
+    *" wait "*)
+      for _ in {{1..20}}; do command kubectl get --raw {_PASS_TIME}; command kubectl "$@" --timeout=0 && return; done
+      false;;
+    *) command kubectl "$@";;
+  esac
+}}"""
+"""kubectl itself must not wait for a controller, because no time passes."""
 OUR_COMMAND = f"env PYTHONPATH={Path(__file__).parents[2]} {sys.executable} -m hooks"
 _OURS = f'aruba-hooks() {{ {OUR_COMMAND} "$@"; }}'
 _FORWARDED_HEADERS = ("Accept", "Content-Type", "User-Agent")
@@ -83,6 +94,10 @@ async def _answer_next(server: socket.socket, client: AsyncClient) -> None:
         except TimeoutError:  # kubectl opens spare connections
             return
         if not request.is_valid:
+            return
+        if request.path == _PASS_TIME:
+            await asyncio.sleep(30)
+            connection.sendall(b"HTTP/1.0 200 -\r\n\r\n")
             return
         headers = {name: request.headers[name] for name in _FORWARDED_HEADERS if name in request.headers}
         response = await client.request(request.command, request.path, content=request.body, headers=headers)

@@ -133,8 +133,14 @@ class Newcomer:
 
 
 @pytest.fixture
-def newcomer(checkout: Path) -> Iterator[Newcomer]:
-    made = Newcomer(checkout)
+def reader_type() -> type[Newcomer]:
+    """A test can set this parameter to a reader who follows the steps in another way."""
+    return Newcomer
+
+
+@pytest.fixture
+def newcomer(checkout: Path, reader_type: type[Newcomer]) -> Iterator[Newcomer]:
+    made = reader_type(checkout)
     yield made
     made.end()
 

@@ -1,4 +1,7 @@
-"""Follows the tutorial and the guides about cloud resources in local mode, and compares the output that they show."""
+"""Follows the tutorial and the guides about cloud resources in local mode, and compares the output that they show.
+
+Each guide is followed twice: with kubectl alone, and with its objects inside a Component.
+"""
 
 from __future__ import annotations
 
@@ -11,9 +14,10 @@ from typing import Any
 import pytest
 
 from hooks.common.http import AsyncClient
+from tests.process.local.component_reader import ComponentReader
 from tests.process.local.conftest import Newcomer
 from tests.support.foreign_project import ForeignProject, make_foreign_project
-from tests.support.pages import TOP, steps
+from tests.support.pages import TOP, Step, steps
 from tests.support.plausible import plausible_quirks
 
 pytestmark = pytest.mark.real_time
@@ -27,6 +31,12 @@ type ssh-keygen >/dev/null || ssh-keygen() { grep -o 'ssh-ed.*' docs/reference/s
 """
 """Replaces the commands that need a real server, and ssh-keygen if it is not installed."""
 SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
+
+
+def for_both_readers(sampled: int = 0) -> pytest.MarkDecorator:
+    """Also runs a test inside a Component. The CI runs only `sampled` of those cases."""
+    inside = pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(sampled))
+    return pytest.mark.parametrize("reader_type", [pytest.param(Newcomer, id="kubectl"), inside])
 
 
 def in_cloud(address: str, action: Callable[[AsyncClient], Awaitable[Any]]) -> Any:
@@ -58,7 +68,13 @@ def apply_diffs(page: str, file: Path) -> None:
         file.write_text(file.read_text().replace(old, new))
 
 
-@pytest.mark.quick
+@pytest.mark.parametrize(
+    "reader_type",
+    [
+        pytest.param(Newcomer, id="kubectl", marks=pytest.mark.quick),
+        pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(0)),
+    ],
+)
 def test_the_tutorial(reader: Newcomer) -> None:
     printed = follow_tutorial(reader, "")
     assert "Warning" not in printed
@@ -82,6 +98,7 @@ def test_the_samples_become_ready_and_an_invalid_name_warns(reader: Newcomer) ->
 
 
 @pytest.mark.sweep
+@for_both_readers()
 def test_the_guides_that_change_the_server(reader: Newcomer, checkout: Path) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     apply_diffs("docs/cloud/resize-server.md", checkout / "website/server.yaml")
@@ -99,6 +116,7 @@ def test_the_guides_that_change_the_server(reader: Newcomer, checkout: Path) -> 
     [("firewall", "user-data", "schedule", "volume-backups", "peering"), ("database", "kubernetes", "vpn")],
     ids=lambda guides: guides[0],
 )
+@for_both_readers()
 def test_the_guides_that_add_resources_also_remove_them(reader: Newcomer, guides: tuple[str, ...]) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     before = resources(reader.cloud)
@@ -108,6 +126,7 @@ def test_the_guides_that_add_resources_also_remove_them(reader: Newcomer, guides
 
 
 @pytest.mark.sweep
+@for_both_readers(sampled=1)
 def test_the_guide_to_backups(reader: Newcomer) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     reader.walk("docs/cloud/database.md", "1.", "2.")
@@ -118,6 +137,7 @@ def test_the_guide_to_backups(reader: Newcomer) -> None:
     assert [call["method"] for call in calls if call["path"].endswith("/restore")] == ["POST"]
 
 
+@for_both_readers()
 def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: Newcomer) -> None:
     foreign = in_cloud(reader.cloud, lambda http: make_foreign_project(http, server=False))
     before = resources(reader.cloud)
@@ -125,8 +145,8 @@ def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: Newcom
         reader.follow(step._replace(text=f"PROJECT_ID={foreign.project}\n{step.text}"))
     assert resources(reader.cloud) == before
 
-    reader.run("kubectl apply -f shop/; kubectl wait --for=condition=Ready -f shop/ --timeout=1m")
+    reader.follow(Step("", "kubectl apply -f shop/\nkubectl wait --for=condition=Ready -f shop/ --timeout=1m"))
     reader.walk("docs/cloud/from-terraform.md")
     assert set(reader.run(IDS).split()) == before
-    reader.run("kubectl delete -f shop/elasticip-spare-ip.yaml")
+    reader.follow(Step("", "kubectl delete -f shop/elasticip-spare-ip.yaml"))
     assert before - resources(reader.cloud) == {foreign.id("ElasticIP", "Spare-Ip")}

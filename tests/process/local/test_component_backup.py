@@ -9,6 +9,7 @@ import pytest
 
 from tests.process.local.conftest import Newcomer
 from tests.support.component.user import blueprint, component, config_map
+from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
@@ -36,9 +37,12 @@ def test_generated_passwords_survive_a_restore(
     new.start_local_mode()
     new.run("kubectl create namespace component-system")  # as the installation does
     new.walk(PAGE, "2.")
-    new.run(STOPPED)
+    (step,) = (step for step in steps(PAGE) if step.section.startswith("3."))
+    create, fingerprints = step.text.split("\n", 1)
+    new.run(f"{create}; {STOPPED}")
     assert new.run(WORD) == word
-    new.walk(PAGE, "3.", "4.")
+    new.run(fingerprints)
+    new.walk(PAGE, "4.")
     assert not set(new.run(IDS).split()) & set(ids)
     assert new.run(WORD) == word
 

@@ -1,0 +1,106 @@
+"""The guides that concern both operators, with the platform example and the real kubectl, in virtual time."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from pathlib import Path
+
+import pytest
+
+from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
+from tests.advice.shell import run_line
+from tests.support.databases import password_in_cloud
+from tests.support.pages import TOP, steps
+from tests.support.platform import Platform, running_platform, value_of
+from tests.support.system import BEHIND, CLOUD
+
+pytestmark = [pytest.mark.sweep, pytest.mark.usefixtures("_in_empty_folder")]
+
+BACKING_UP, RESTORING = (TOP / "docs/operate/restore-both.md").read_text().split("## The order")
+PROTECTION = "arubacloud.com/deletion-protection"
+COMPONENTS = ("shop", "shop-app")
+
+
+@pytest.fixture
+def _in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+async def follow(platform: Platform, page: str, *sections: str, without: str = "") -> None:
+    """Runs the commands of these sections in the Namespace `default`, except the words `without`."""
+    for step in steps(page):
+        if step.section.startswith(sections):
+            block = re.sub(r"(-n|namespace) shop", r"\1 default", step.text).replace(without, "")
+            await run_line(f"set -e\n{block}", platform.user.client)
+
+
+async def follow_links(platform: Platform, text: str, without: str = "") -> None:
+    for page, number in re.findall(r"\]\(([\w-]+\.md)#(\d)-", text):
+        await follow(platform, f"docs/operate/{page}", f"{number}.", without=without)
+
+
+async def reapply(platform: Platform) -> None:
+    await run_line("kubectl component reconcile shop", platform.user.client)
+    await asyncio.sleep(PROPAGATION_TIMEOUT)
+
+
+@asynccontextmanager
+async def successor_of(old: Platform) -> AsyncIterator[Platform]:
+    """Starts an empty cluster with both operators, which reach the cloud and the managed cluster of `old`."""
+    async with running_platform(cluster_seed=2) as new:
+        new.system.net.hosts |= dict.fromkeys((CLOUD, BEHIND), old.system.simulator.app)
+        new.cluster.net.hosts["kaas.test"] = old.cluster.net.hosts["kaas.test"]
+        await new.user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "component-system"}})
+        yield new
+
+
+@pytest.mark.parametrize("event", ["loss", pytest.param("move", marks=pytest.mark.sample(0))])
+async def test_a_platform_continues_in_another_cluster(event: str) -> None:
+    async with running_platform() as old:
+        there = await old.new_cluster()
+
+        async def state(platform: Platform) -> tuple[object, ...]:
+            return (
+                [(await platform.cluster.status(name))["state"] for name in COMPONENTS],
+                {item["status"]["resourceID"] for item in await platform.system.objects()},
+                {row["id"] for row in await platform.system.resources()},
+                await password_in_cloud(platform.system),
+                await value_of(there, "database", "password"),
+                (await there.live("Deployment", "web"))["metadata"]["uid"],
+                (await platform.user.live("DBaaS", "shop"))["metadata"]["annotations"].get(PROTECTION),
+            )
+
+        await old.user.apply(MANIFESTS.read_text())
+        await old.until_ready()
+        await run_line(f"kubectl annotate dbaas shop {PROTECTION}=true", old.user.client)
+        before = await state(old)
+        await follow_links(old, BACKING_UP)
+        if event == "move":
+            await run_line("kubectl delete components --all --cascade=orphan", old.user.client)
+            for name in COMPONENTS:
+                await old.cluster.until_gone(name)
+            await follow(old, "docs/operate/move-project.md", "1.", "2.", without="--context old")
+            await asyncio.sleep(PROPAGATION_TIMEOUT)
+            assert await old.system.objects() == []
+
+    async with successor_of(old) as new:
+        await follow_links(new, RESTORING, without="-f passwords.yaml")
+        await reapply(new)
+        assert await state(new) == before
+
+
+@pytest.mark.sample(0)
+async def test_a_changed_password_is_kept_although_the_source_has_its_secret() -> None:
+    (annotation,) = re.findall(r"```yaml\n(.*)\n```", (TOP / "docs/cloud/with-gitops.md").read_text())
+    async with running_platform() as platform:
+        await platform.new_cluster()
+        await platform.user.apply(re.sub(r"\S+/reconcile-policy: once", annotation, MANIFESTS.read_text()))
+        await platform.until_ready()
+        first = await password_in_cloud(platform.system)
+        await follow(platform, "docs/cloud/database.md", "Change the password")
+        await reapply(platform)
+        assert await password_in_cloud(platform.system) == await value_of(platform.user, "shop-password", "password")
+        assert await password_in_cloud(platform.system) != first

@@ -1,0 +1,60 @@
+"""A reader whose objects a Component applies, and who changes the steps as docs/cloud/with-gitops.md says."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+from typing import Any
+
+from tests.process.local.conftest import Newcomer
+from tests.support.pages import Step
+
+_WITH_FILES = re.compile(r"^kubectl (apply|delete)((?: -f [\w./][\w./-]*)+).*$", re.MULTILINE)
+_REMOVE = "kubectl component remove guides --delete-data"
+_DEPLOY = f"""if [ -n "$(find source -type f)" ]; then kubectl component deploy guides source; else {_REMOVE}; fi"""
+_OWN_STEPS = {
+    "kubectl delete projects.arubacloud.com website": f"rm -r source/*; {_REMOVE}",  # tutorial.md
+    "kubectl delete blockstorages.arubacloud.com web-boot\n": "",  # rename.md
+}
+"""What the guides tell this reader to do instead of a command."""
+_SET_BY_GUIDES = ("suspend", "run-at", "allow-restore", "mode", "allow-adoption-in", "delete-policy")
+
+
+def _edit_source(command: re.Match[str]) -> str:
+    files = command[2].replace(" -f ", " ").split()
+    if command[1] == "delete":
+        return f"(cd source; rm -r {' '.join(files)}); {_DEPLOY}"
+    return f"mkdir -p source; cp -r --parents {' '.join(files)} source; find source -name '*.bak' -delete; {_DEPLOY}"
+
+
+class ComponentReader(Newcomer):
+    """The folder `source` is the source of the Component `guides`. A reapply follows each step, and must undo nothing."""
+
+    def __init__(self, checkout: Path) -> None:
+        super().__init__(checkout)
+        self._source = checkout / "source"
+
+    def follow(self, step: Step) -> str:
+        if step.file:
+            return super().follow(step)
+        text = _WITH_FILES.sub(_edit_source, step.text)
+        for printed, instead in _OWN_STEPS.items():
+            text = text.replace(printed, instead)
+        shown = step.output.replace("11 of 11 Ready", "12 of 12 Ready")  # `tree` counts the Component too
+        output = super().follow(step._replace(text=text, output=shown))
+        if any(self._source.rglob("*.yaml")):
+            before = self._instructions()
+            self.run("kubectl component reconcile guides")
+            after = self._instructions()
+            assert {uid: after.get(uid) for uid in before} == before, f"a reapply undoes this step:\n{step.text}"
+        return output
+
+    def _instructions(self) -> dict[str, Any]:
+        """Returns what the reader has asked of each object."""
+        found = {}
+        for item in json.loads(self.run("kubectl get aruba,namespaces -A -o json"))["items"]:
+            annotations = item["metadata"].get("annotations", {})
+            wishes = [annotations.get(f"arubacloud.com/{key}") for key in _SET_BY_GUIDES]
+            found[item["metadata"]["uid"]] = item["kind"], item["metadata"]["name"], item.get("spec"), wishes
+        return found
