@@ -11,6 +11,7 @@ import pytest
 from hooks.common.clock import SystemClock
 from tests.e2e.components import real_components, real_scene
 from tests.e2e.controlplane.cluster import Cluster
+from tests.process.local import cloudnative_pg
 from tests.process.local.conftest import Newcomer
 from tests.support.component import scenarios_access as scenarios
 from tests.support.component.user import User
@@ -63,6 +64,12 @@ async def _walk(cluster: Cluster, folder: Path, page: str) -> None:
 async def test_the_page_on_rights(cluster: Cluster, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path):
         await _walk(cluster, tmp_path, "docs/operate/teams-components.md")
+
+
+@pytest.mark.sample(0)
+async def test_the_page_on_other_operators(cluster: Cluster, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path):
+        await asyncio.to_thread(cloudnative_pg.follow_guide, Newcomer(tmp_path, KUBECONFIG=str(cluster.admin)))
 
 
 async def test_the_page_on_remote_clusters(cluster: Cluster, other: Cluster, tmp_path: Path) -> None:

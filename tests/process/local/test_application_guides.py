@@ -7,6 +7,7 @@ from pathlib import Path
 import pyrage
 import pytest
 
+from tests.process.local import cloudnative_pg
 from tests.process.local.conftest import Newcomer
 from tests.support.pages import steps
 
@@ -61,6 +62,11 @@ def test_the_guide_about_secrets(reader: Newcomer, checkout: Path) -> None:
         reader.follow(step if step.file else step._replace(text=f"{keygen}\n{step.text}"))
     assert "ENC[" in (checkout / "encrypted/password.yaml").read_text()
     assert reader.run(LEFT) == ""
+
+
+@pytest.mark.sweep
+def test_the_guide_about_other_operators(reader: Newcomer) -> None:
+    cloudnative_pg.follow_guide(reader)
 
 
 def test_the_environment(reader: Newcomer) -> None:
