@@ -29,7 +29,7 @@ def _edit_source(command: re.Match[str]) -> str:
 
 
 class ComponentReader(Newcomer):
-    """The folder `source` is the source of the Component `guides`. A reapply follows each step, and must undo nothing."""
+    """The folder `source` is the source of the Component `guides`. A reapply after each step must undo nothing."""
 
     def __init__(self, checkout: Path) -> None:
         super().__init__(checkout)
