@@ -94,7 +94,7 @@ nav:
           - apps/rollback.md
           - apps/drift.md
           - apps/protect-data.md
-          - apps/other-operators.md
+          - apps/describe-kind.md
       - Existing applications:
           - apps/from-helm.md
           - apps/from-flux.md

@@ -84,7 +84,7 @@ class Settings(CommonSettings):
 
     @property
     def token_url(self) -> str:
-        """Returns the URL that issues tokens (go §3.1)."""
+        """Returns the URL that issues tokens."""
         return f"{self.keycloak_url}/realms/{self.realm_api}/protocol/openid-connect/token"
 
     def required(self) -> Mapping[str, str]:

@@ -1,6 +1,6 @@
 """The log: JSON lines on stderr, one for each pass, without secrets.
 
-Field names are those of the Go operator where it has them (go §3.3).
+Field names are those of the Go operator where it has them.
 """
 
 import json

@@ -37,7 +37,7 @@ class Metrics:
             "Duration of reconciliations.",
             *pass_labels,
             buckets=Histogram.DEFAULT_BUCKETS,
-        )  # name, labels and buckets are those of the Go operator (go §3.4)
+        )  # name, labels and buckets are those of the Go operator
         self._transitions = self.counter("phase_transitions", "Replies with a new phase.", "kind", "from", "to")
         request_labels = ("verb", "resource", "status")
         description = "Duration of Kubernetes requests."

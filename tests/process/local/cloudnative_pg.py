@@ -6,7 +6,7 @@ from tests.process.local.conftest import Newcomer
 from tests.support.pages import Step
 from tests.support.shared import shared
 
-PAGE = "docs/apps/other-operators.md"
+PAGE = "docs/apps/describe-kind.md"
 USERS = """
 apiVersion: postgresql.cnpg.io/v1
 kind: Pooler

@@ -15,6 +15,7 @@ _REMOVE = "kubectl component remove guides --delete-data"
 _DEPLOY = f"""if [ -n "$(find source -type f)" ]; then kubectl component deploy guides source; else {_REMOVE}; fi"""
 _OWN_STEPS = {
     "kubectl delete projects.arubacloud.com website": f"rm -r source/*; {_REMOVE}",  # tutorial.md
+    "kubectl delete dbaasbackups.arubacloud.com shop-year-end": "kubectl delete -f database-backup.yaml",  # database.md
     "kubectl delete blockstorages.arubacloud.com web-boot\n": "",  # rename.md
 }
 """What the guides tell this reader to do instead of a command."""
@@ -38,9 +39,10 @@ class ComponentReader(Newcomer):
     def follow(self, step: Step) -> str:
         if step.file:
             return super().follow(step)
-        text = _WITH_FILES.sub(_edit_source, step.text)
+        text = step.text
         for printed, instead in _OWN_STEPS.items():
             text = text.replace(printed, instead)
+        text = _WITH_FILES.sub(_edit_source, text)
         shown = step.output.replace("11 of 11 Ready", "12 of 12 Ready")  # `tree` counts the Component too
         output = super().follow(step._replace(text=text, output=shown))
         if any(self._source.rglob("*.yaml")):

@@ -1,4 +1,4 @@
-"""Checks the spec before any request: alone, and against the objects that it refers to (go §2.4)."""
+"""Checks the spec before any request: alone, and against the objects that it refers to."""
 
 from collections.abc import Collection, Iterator
 from datetime import datetime
