@@ -11,6 +11,8 @@ from pathlib import Path
 import pytest
 
 from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
+from hooks.common.clock import seeded_random
+from hooks.fakes.kubernetes import KubernetesApi
 from tests.advice.shell import run_line
 from tests.support.databases import password_in_cloud
 from tests.support.pages import TOP, steps
@@ -50,7 +52,7 @@ async def reapply(platform: Platform) -> None:
 @asynccontextmanager
 async def successor_of(old: Platform) -> AsyncIterator[Platform]:
     """Starts an empty cluster with both operators, which reach the cloud and the managed cluster of `old`."""
-    async with running_platform(cluster_seed=2) as new:
+    async with running_platform(KubernetesApi(old.cluster.clock, seeded_random(99))) as new:
         new.system.net.hosts |= dict.fromkeys((CLOUD, BEHIND), old.system.simulator.app)
         new.cluster.net.hosts["kaas.test"] = old.cluster.net.hosts["kaas.test"]
         await new.user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "component-system"}})

@@ -57,9 +57,9 @@ async def value_of(user: User, secret: str, key: str) -> str:
 
 
 @asynccontextmanager
-async def running_platform(**options: Any) -> AsyncIterator[Platform]:
+async def running_platform(api: KubernetesApi | None = None, **options: Any) -> AsyncIterator[Platform]:
     async with (
-        running_components() as cluster,
+        running_components(api=api) as cluster,
         running_system(kubernetes=cluster.api, kinds=KINDS, **options) as system,
     ):
         yield Platform(cluster, cluster.user(), system)
