@@ -39,7 +39,7 @@ def test_case_107_the_crds_stay_after_an_uninstallation():
     found = of("CustomResourceDefinition", objects(BASE))
     assert len(found) == len(kinds.ALWAYS)
     for item in found:
-        assert item["metadata"]["annotations"] == {"helm.sh/resource-policy": "keep"}
+        assert item["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
 
 
 def test_case_107_no_value_removes_the_resource_policy():

@@ -47,7 +47,8 @@ def test_the_crds(catalog):
     for kind in catalog:
         committed = yaml.safe_load((REPO_ROOT / "crds" / f"{kind.names.plural}.yaml").read_text())
         item = only("CustomResourceDefinition", found, committed["metadata"]["name"])
-        assert item == {**committed, "metadata": {**committed["metadata"], "annotations": KEEP_ANNOTATION}}
+        annotations = committed["metadata"]["annotations"] | KEEP_ANNOTATION
+        assert item == {**committed, "metadata": {**committed["metadata"], "annotations": annotations}}
     assert len(found) == len(list(catalog))
 
 
