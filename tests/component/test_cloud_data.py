@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+from base64 import b64decode
 
 import pytest
 import yaml
 
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
-from hooks.component.model.names import CONFIRM, DELETE_POLICY, DRIFT, MOVED, OWNER_ID, PRUNE
+from hooks.component.model.names import CONFIRM, DELETE_ORDER, DELETE_POLICY, DRIFT, MOVED, OWNER_ID, PRUNE
 from tests.support.component.app import asked_confirmation, deployment, job, manifest
 from tests.support.component.cloud_objects import (
     BOOT,
@@ -21,6 +22,7 @@ from tests.support.component.cloud_objects import (
     database,
     dbaas,
     disk,
+    password,
     rule,
     running_both,
     schedule,
@@ -97,8 +99,12 @@ async def test_an_invalid_description_stops_the_component_until_it_is_corrected(
         ((*NETWORK, rule(), dbaas({"helm.sh/resource-policy": "keep"}), database(), disk()), WITH_DATABASE),
         ((*NETWORK, rule(), dbaas(), database(KEEP), disk()), WITH_DATABASE),
         ((cloud("Project", "shop", {f"{A}delete-policy": "orphan"}), disk()), ["BlockStorage", "Project"]),
+        (
+            (cloud("Project", "shop", {f"{A}delete-policy": "orphan", DELETE_ORDER: "1"}), disk()),
+            ["BlockStorage", "Project"],
+        ),
     ],
-    ids=["disk", "resource of a disk", "server", "database", "resource of the project"],
+    ids=["disk", "resource of a disk", "server", "database", "resource of the project", "the same in a later wave"],
 )
 async def test_what_is_kept_keeps_what_it_needs_and_contains(manifests: tuple[str, ...], left: list[str]) -> None:
     async with running_both() as platform:
@@ -310,6 +316,31 @@ async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_n
         await platform.assert_untouched(["BlockStorage", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"])
         assert [obj["spec"]["sizeGB"] for obj in await platform.system.list("BlockStorage")] == [40]
         assert str((await platform.user.live("SecurityRule", "shop"))["spec"]["port"]) == "80"
+
+
+async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret_of_the_application() -> None:
+    async with running_both() as platform:
+        for value in ("Old-secret-12!", "New-secret-34!"):
+            await platform.deploy(*NETWORK, dbaas(), *password(value), **HISTORY)
+        await asyncio.sleep(120)
+        since = len(await platform.system.calls())
+        message = await platform.roll_back()
+        assert ("Secret default/app keeps the present password in url" in message, "secret-" in message) == (
+            True,
+            False,
+        )
+        data = {key: b64decode(text) for key, text in (await platform.user.live("Secret", "app"))["data"].items()}
+        assert data == {"url": b"mysql://shop:New-secret-34!@db", "note": b"Old"}
+        assert await platform.system.writes(since) == []
+
+
+async def test_a_rollback_adopts_the_resource_that_the_upgrade_has_orphaned() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk("data", {f"{A}delete-policy": "orphan"}), **HISTORY)
+        await platform.deploy(PROJECT, **HISTORY)
+        await platform.roll_back()
+        (resource,) = await platform.system.resources("BlockStorage")
+        assert (await platform.system.status("BlockStorage", "data"))["resourceID"] == resource["id"]
 
 
 async def test_a_rollback_does_not_repeat_a_restore() -> None:

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.annotations import (
+    ADOPTION_POLICY,
     ALLOW_DELETE,
     DELETE_POLICY,
     HANDED_OVER,
@@ -46,6 +47,7 @@ def describe_for_components(kind: Kind, catalog: Catalog) -> KindDescription:
             _policy(DELETE_POLICY, off="delete", on="orphan"),
             Switch(annotation=DELETE_POLICY, off="delete", field="status.origin", on="Adopted", inherited=False),
         ),
+        adoptWith={} if kind.overwrites else {ADOPTION_POLICY: "always"},
         partOf=tuple(found for field in parents for found in _references(kind, field, catalog)),
         uses=(
             *(
@@ -54,7 +56,10 @@ def describe_for_components(kind: Kind, catalog: Catalog) -> KindDescription:
                 if not _is_implied(field, used, catalog)
                 for found in _references(kind, field, catalog)
             ),
-            *(Reference(field=f"spec.{field.name}", kind="Secret", group="") for field in secrets),
+            *(
+                Reference(field=f"spec.{field.name}", kind="Secret", group="", follows=field.name in kind.mutable)
+                for field in secrets
+            ),
         ),
         idField="status.resourceID",
         releasedBy=ALLOW_DELETE,
@@ -113,7 +118,8 @@ def _irreversible(kind: Kind, field: FieldSpec) -> IrreversibleField | None:
     if mutability in (Mutability.GROWS, Mutability.RESIZES):
         actual = f"status.{field.name}" if field.name in kind.status.model_fields else None
         return IrreversibleField(field=path, grows=field.grows, ifFailed=actual)
-    if mutability in (Mutability.REPLACES, Mutability.RENAMES) or field.keyed or field.exclusive:
+    is_password = field.confidential and field.name in kind.mutable
+    if mutability in (Mutability.REPLACES, Mutability.RENAMES) or field.keyed or field.exclusive or is_password:
         return IrreversibleField(field=path, ifFailed=RESTORE)
     return IrreversibleField(field=path) if mutability is not Mutability.FREE or field.on_delete else None
 

@@ -10,7 +10,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
 from hooks.component.engine.decide.ignored_fields import with_live_values
-from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback
+from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests, adapt_to_rollback
 from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds
@@ -19,7 +19,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.validation import read_defaults, read_dependents
 from hooks.component.model.faults import Fault
-from hooks.component.model.kinds import is_custom
+from hooks.component.model.kinds import SECRET, is_custom
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Key
 from hooks.kube.dynamic import DynamicClient
@@ -32,7 +32,7 @@ class RollbackForecast(NamedTuple):
     manifests: RollbackManifests
     removal: RemovalForecast
     applied: list[Raw]
-    """The custom objects as the rollback would leave them, as far as a dry run shows that."""
+    """The custom objects and Secrets as the rollback would leave them, as far as a dry run shows that."""
 
     @property
     def deleted(self) -> list[Raw]:
@@ -62,7 +62,7 @@ async def forecast_rollback(
     if isinstance(kinds, KubeFailure) or isinstance(stored, Fault):
         return None
     dependents = {obj.key: obj._replace(instructions=kinds.instructions) for obj in stored if not obj.given_up}
-    live = await read_live_objects(inventory, dependents, owner, resources, client, deadline)
+    live = await read_live_objects(inventory, dependents, owner, resources, client, deadline, custom_kinds=READ_WHOLE)
     if isinstance(live, KubeFailure):
         return None
     manifests = adapt_to_rollback(dependents, inventory, live, kinds, now)
@@ -71,7 +71,9 @@ async def forecast_rollback(
     removal = await forecast_removal(inventory, snapshot, resources, client, deadline)
     applied = []
     for key, dependent in manifests.dependents.items():
-        if key[:2] in kinds.related and (resource := resources.find(key.group, key.kind, dependent.version)):
+        if key[:2] == SECRET:
+            applied.append(with_live_values(dependent, live.get(key)).body)
+        elif key[:2] in kinds.related and (resource := resources.find(key.group, key.kind, dependent.version)):
             update = with_live_values(dependent, live.get(key))
             after = await try_update(update, live[key], resource, client, deadline) if key in live else update.body
             applied += [after] if isinstance(after, dict) else []

@@ -14,6 +14,7 @@ from hooks.component.engine.decide.volume_growth import size_changes
 from hooks.component.engine.observe.ownership import has_owner, owner_of
 from hooks.component.engine.observe.remains import UNKNOWN_REMAINS, find_remains
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.described import find_switch
 from hooks.component.engine.read.digest import ONCE_DIGEST, digest
 from hooks.component.engine.read.gitops_annotations import is_create_only, is_skipped, update_policy
 from hooks.component.engine.read.helm_hooks import events_of, split_hooks
@@ -72,6 +73,8 @@ class _Preview:
         self._reader = OwnedObjectReader(cluster)
         self._is_local = component.status.cluster in (None, LOCAL)
         self._kinds = default_kinds()
+        self._secrets: dict[Key, Raw] = {}
+        """The Secrets with the passwords that the rollback keeps."""
 
     async def find_effects(self, stored: StoredManifests) -> AsyncIterator[Effect]:
         items = {item.key: item for item in self._component.status.inventory}
@@ -81,6 +84,7 @@ class _Preview:
             self._kinds, adapted = forecast.removal.snapshot.policies.kinds, forecast.manifests
             self.applied, self.deleted = forecast.applied, forecast.deleted
             bodies = {adapted.renamed.get(key, key): body for key, body in bodies.items()}
+            self._secrets = {Key.of(body): body for body in forecast.applied if is_secret(body)}
         for key, item in items.items():
             if key not in bodies and item.lastAppliedAt and (effect := await self._prune(item, forecast)):
                 yield effect
@@ -89,7 +93,8 @@ class _Preview:
             effect = None if is_given_up else await self._apply(key, body, items.get(key))
             if forecast and (left := forecast.manifests.left.get(key)):
                 verb = "skip" if key not in forecast.manifests.dependents else effect.verb if effect else "keep"
-                effect = Effect(verb, str(key), f"it {left}")
+                other = f"; {effect.remark}" if effect and effect.remark and is_secret(body) else ""
+                effect = Effect(verb, str(key), f"it {left}{other}")
             if effect:
                 yield effect
         runs_hooks = stored.crds is not None and not (self._component.spec and self._component.spec.skipHooks)
@@ -128,7 +133,7 @@ class _Preview:
         live = await self._read(key, body["apiVersion"].rpartition("/")[2], whole=whole)
         kept = await self._describe_kept(key, body, item, live) if key[:2] == STATEFUL_SET else ""
         if live is None or not (live or item):
-            return _describe_creation(key, kept, self._kinds, is_certain=live is None)
+            return _describe_creation(key, body, kept, self._kinds, is_certain=live is None)
         if live and self._belongs_to_another(live):
             return Effect("skip", str(key), "it now belongs to another Component")
         if unchanged or is_create_only(body):
@@ -136,7 +141,7 @@ class _Preview:
         if key[:2] in RUN_KINDS and (has_ttl(body) or self._is_recreated(body)):
             return Effect("run", str(key), "it runs again, with its older manifest")
         if is_secret(body):
-            return Effect("restore", str(key), _describe_secret(body, live))
+            return Effect("restore", str(key), _describe_secret(self._secrets.get(key, body), live))
         return Effect("restore", str(key), _REMARKS.get(key[:2], kept))
 
     def _is_recreated(self, body: Raw) -> bool:
@@ -175,10 +180,12 @@ def _has_applied(item: Item, body: Raw) -> bool:
     return item.digest == ONCE_DIGEST or (is_written and item.digest.partition("@")[0] == digest(body))
 
 
-def _describe_creation(key: Key, kept: str, kinds: Kinds, *, is_certain: bool) -> Effect:
+def _describe_creation(key: Key, body: Raw, kept: str, kinds: Kinds, *, is_certain: bool) -> Effect:
     condition = "" if is_certain else "if it does not exist, "
     if key[:2] in RUN_KINDS:
         return Effect("run", str(key), f"{condition}it runs again")
+    if kinds[key[:2]].adoptWith and find_switch(kinds[key[:2]].orphanedBy, body):
+        return Effect("create", str(key), f"{condition}it adopts its kept resource, if that still exists")
     if kinds[key[:2]].data:
         return Effect("create", str(key), f"{condition}it comes back EMPTY, without its earlier data")
     return Effect("create", str(key), f"{condition}{kept}".rstrip(", "))

@@ -52,6 +52,8 @@ class Reference(_Model):
     """The default is the group of the described kind."""
     content: bool = False
     """In `partOf`: the object is the data of its parent, such as a database in a server."""
+    follows: bool = False
+    """In `uses`: the field also has the `key` of a Secret, and each new value there overwrites the external one."""
     idField: FieldPath | None = None
     """The field with the target's ID. Without that ID, a reference from another Namespace does not count."""
 
@@ -96,6 +98,8 @@ class KindDescription(_Model):
     pausedBy: tuple[Switch, ...] = ()
     orphanedBy: tuple[Switch, ...] = ()
     """The settings with which the external resource outlives its object."""
+    adoptWith: dict[str, str] = Field(default_factory=dict)
+    """The annotations with which a new object gets the resource that an orphaning one has left."""
     partOf: tuple[Reference, ...] = ()
     """The objects whose deletion deletes this one."""
     uses: tuple[Reference, ...] = ()

@@ -48,6 +48,19 @@ def database(annotations: dict[str, str] | None = None) -> str:
     return cloud("DBaaSDatabase", "shop", annotations, dbaasReference="shop", name="shop")
 
 
+def password(value: str) -> tuple[str, ...]:
+    """Returns a DBaaSUser, its Secret, and the application's Secret with the same password."""
+    head = {"apiVersion": "v1", "kind": "Secret"}
+    own = head | {"metadata": {"name": "login"}, "type": "arubacloud.com/password", "stringData": {"word": value}}
+    copy = head | {"metadata": {"name": "app"}, "stringData": {"url": f"mysql://shop:{value}@db", "note": value[:3]}}
+    source = {"secretKeyRef": {"name": "login", "key": "word"}}
+    return (
+        yaml.safe_dump(own),
+        yaml.safe_dump(copy),
+        cloud("DBaaSUser", dbaasReference="shop", username="shop", passwordFrom=source),
+    )
+
+
 def schedule(keep: int = 1) -> str:
     template = {"kind": "Backup", "spec": {"volumeReference": {"name": "data"}}}
     return cloud("BackupSchedule", "nightly", schedule="0 3 * * *", keep=keep, template=template)

@@ -16,7 +16,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
-from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback
+from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests, adapt_to_rollback
 from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.shared_crds import is_shared_with
@@ -178,7 +178,7 @@ class Rollout(NamedTuple):
         absent = frozenset(self.absent_cache or ())
         if self.absent_cache:
             self.absent_cache.clear()  # if the reply is lost, the next pass must see what this one has created
-        whole = _kinds_with_health_check(component) + [CRD] * policies.rolls_back  # a rollback keeps a CRD's spec
+        whole = [*_kinds_with_health_check(component), *(READ_WHOLE if policies.rolls_back else ())]
         live = await read_live_objects(
             inventory, dependents, owner, resources, client, deadline, custom_kinds=whole, absent=absent
         )

@@ -3,7 +3,8 @@
 A reapply uses a part of that: it keeps the fields that can only grow.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from base64 import b64decode
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
 from types import MappingProxyType
 from typing import Any, NamedTuple
@@ -18,6 +19,7 @@ from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import (
+    field_values,
     find_switch,
     former_key,
     has_handed_over,
@@ -28,12 +30,14 @@ from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.engine.read.workloads import value_at
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import is_custom
+from hooks.component.model.kinds import CRD, SECRET, is_custom
 from hooks.component.model.messages import about
 from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key, Readiness
 
 _AT_ONCE = timedelta(seconds=1)
+READ_WHOLE = (CRD, SECRET)
+"""The kinds of which a rollback needs more than the metadata."""
 
 
 class RollbackManifests(NamedTuple):
@@ -54,16 +58,22 @@ def adapt_to_rollback(
     """`dependents` are those of the earlier revision."""
     renamed = _find_renamed(dependents, inventory, live, kinds)
     former, adapted, left = {new: old for old, new in renamed.items()}, {}, {}
+    passwords = set(_followed_values(live, kinds, now))
     for stored in dependents.values():
         dependent = _with_new_names(stored, renamed, kinds[stored.key[:2]])
         key, found = dependent.key, live.get(dependent.key)
         if found is None or is_deleting(found):
-            if kinds[key[:2]].runsOnce:
+            description, annotations = kinds[key[:2]], annotations_of(dependent.body)
+            if description.runsOnce:
                 left[key] = "is not created again, because that would overwrite data"
-            else:
-                adapted[key] = _without_stale_rename(dependent, live, kinds)
+                continue
+            if find_switch(description.orphanedBy, dependent.body):
+                dependent = dependent.with_annotations(description.adoptWith | annotations)
+            adapted[key] = _without_stale_rename(dependent, live, kinds)
             continue
         adapted[key] = _keep_instructions(keep_irreversible(dependent, found, kinds, now), found, kinds)
+        if key[:2] == SECRET:
+            adapted[key] = _keep_passwords(adapted[key], found, passwords)
         kept = [f"its name instead of {former[key].name}"] if key in former else []
         kept += _describe_differences(dependent, adapted[key], found)
         if kept:
@@ -127,6 +137,25 @@ def _keep_instructions(dependent: Dependent, live: Raw, kinds: Kinds) -> Depende
     return dependent._replace(body=body, ignored=tuple(ignored))
 
 
+def _followed_values(live: Mapping[Key, Raw], kinds: Kinds, now: datetime) -> Iterator[bytes]:
+    """Yields the passwords and keys that external resources have got from Secrets of the Component."""
+    for key, obj in live.items():
+        for reference in (reference for reference in kinds[key[:2]].uses if reference.follows):
+            found = assess_readiness(obj, now)
+            has_failed = isinstance(found, ReadinessResult) and found.readiness is Readiness.FAILED
+            for value in () if has_failed else field_values(obj, reference.field):
+                secret = live.get(referenced_key(key, reference, value) or key)
+                if data := value_at(secret, "data", str(value_at(value, "key"))):
+                    yield b64decode(data)
+
+
+def _keep_passwords(secret: Dependent, live: Raw, passwords: Collection[bytes]) -> Dependent:
+    """Keeps each key that contains such a value, so that the application's copy still matches."""
+    data = ((name, b64decode(text or "")) for name, text in (live.get("data") or {}).items())
+    names = (name for name, value in data if any(password in value for password in passwords))
+    return secret._replace(ignored=(*secret.ignored, *(("data", name) for name in names)))
+
+
 def _describe_differences(stored: Dependent, adapted: Dependent, live: Raw) -> Iterator[str]:
     """Names the kept values that the earlier revision has set differently. A default is no difference."""
     for pointer in adapted.ignored[len(stored.ignored) :]:
@@ -134,6 +163,8 @@ def _describe_differences(stored: Dependent, adapted: Dependent, live: Raw) -> I
         if pointer[0] == "metadata":
             if wanted != current:
                 yield f"{pointer[2]}={current}"
+        elif stored.key[:2] == SECRET:
+            yield from [f"the present password in {pointer[1]}"] * (wanted != current)
         elif is_custom(stored.key) and wanted is not None and not _is_within(wanted, current):
             yield ".".join(pointer) + (f" ({current})" if isinstance(current, str | int) else "")
 

@@ -127,7 +127,11 @@ class _RemovalPlanner:
 
     def _is_leaving(self, key: Key) -> bool:
         """Says whether this deletion concerns the object. Any other one keeps only the contents that are its data."""
-        return key in self._verdicts or key in self._relatives.members or key in self._snapshot.given_up
+        return key in self._verdicts or key in self._relatives.members or self._is_moving(key)
+
+    def _is_moving(self, key: Key) -> bool:
+        """A placeholder may stay in the manifests long after the move."""
+        return key in self._snapshot.given_up and key in self._records
 
     def _is_released(self, key: Key) -> bool:
         """Says whether the user has asked for the deletion of this very object."""
@@ -142,9 +146,8 @@ class _RemovalPlanner:
     def _keep_marked_objects(self) -> None:
         """Keeps what a policy keeps now, and what a Component has left behind earlier."""
         for key, obj in sorted(self._objects.items()):
-            if self._verdicts.get(key) is Verdict.NO or key in self._snapshot.given_up:
-                is_root = key not in self._records or not self._records[key].keptFor
-                self._keep(key, key, self._kept, self._with_contents, is_root)
+            if self._verdicts.get(key) is Verdict.NO or self._is_moving(key):
+                self._keep(key, key, self._kept, self._with_contents, not self._records[key].keptFor)
             elif self._is_outsider(key) and (self._has_keep_policy(obj) or self._was_left_behind(obj)):
                 self._keep(key, key, self._kept, self._with_contents, True)
 
@@ -189,7 +192,9 @@ class _RemovalPlanner:
         orphaned = {key: True for key, switch in switches.items() if switch}
         pending = [key for key, switch in switches.items() if switch and switch.inherited]
         while pending:
-            parts = (self._relations.parts[pending.pop()] & going) - orphaned.keys()
+            parts = (self._relations.parts[parent := pending.pop()] & going) - orphaned.keys()
+            for part in sorted(part for part in parts if self._is_deleted_earlier(part, parent)):
+                self._keep(part, parent, self._kept, self._with_contents, True)  # too early to inherit the setting
             orphaned |= dict.fromkeys(parts, False)
             pending += parts
         for key in sorted(orphaned):
@@ -197,6 +202,10 @@ class _RemovalPlanner:
                 if needed[:2] in self._kinds.related and needed not in self._relations.successors:
                     self._keep(needed, key, self._kept, self._with_contents, needed in self._relations.used[key])
         return orphaned
+
+    def _is_deleted_earlier(self, key: Key, other: Key) -> bool:
+        records = self._records
+        return key in records and other in records and records[key].deleteOrder < records[other].deleteOrder
 
     def _check_switches(self, key: Key, going: set[Key]) -> Obstacle | None:
         description, parent = self._kinds[key[:2]], self._relations.content_of.get(key)
@@ -229,6 +238,8 @@ class _RemovalPlanner:
         for key, verdict in sorted(self._verdicts.items()):
             if verdict in (Verdict.AFTER_CONSENT, Verdict.AFTER_UPGRADE) and key not in self._kept:
                 self._keep(key, key, held, whole, True)
+        for key in self._snapshot.dependents if self._snapshot.policies.rolls_back else ():
+            held |= dict.fromkeys(self._relations.used[key], key)  # it may have kept a reference of the newer revision
         return frozenset(held)
 
     def _find_awaited(self) -> dict[Key, Key]:
