@@ -10,6 +10,7 @@ import yaml
 
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.component.model.names import CONFIRM, DELETE_ORDER, DELETE_POLICY, DRIFT, MOVED, OWNER_ID, PRUNE
+from tests.support import rights
 from tests.support.component.app import asked_confirmation, deployment, job, manifest
 from tests.support.component.cloud_objects import (
     BOOT,
@@ -248,6 +249,29 @@ async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its
         stranger["spec"]["projectReference"]["namespace"] = "default"
         await platform.user.apply(manifest("Namespace", "other"), stranger)
         await platform.remove()
+
+
+async def test_a_project_is_not_deleted_while_its_account_cannot_list_the_kinds_with_data() -> None:
+    async def allow(*resources: str) -> None:
+        granted = {"apiGroups": ["arubacloud.com"], "resources": list(resources), "verbs": ["*"]}
+        await platform.user.apply(rights.role("team", "default", granted), rights.binding("team", "default"))
+
+    async with running_both() as platform:
+        await allow("projects")
+        await platform.deploy(PROJECT, serviceAccountName="team")
+        assert "may contain objects of the kind Backup.arubacloud.com" in await platform.blocked_deletion()
+        await allow("*")
+        await platform.user.until_gone("Component", "app", within=900)
+
+
+async def test_a_namespace_with_a_protected_object_is_kept() -> None:
+    async with running_both() as platform:
+        await platform.deploy(manifest("Namespace", "team"))
+        by_hand = yaml.safe_load(cloud("Project", "shop", PROTECTED))
+        by_hand["metadata"]["namespace"] = "team"
+        await platform.user.apply(by_hand)
+        await platform.remove()
+        assert "deletionTimestamp" not in (await platform.user.live("Namespace", "team"))["metadata"]
 
 
 async def test_a_used_object_is_updated_instead_of_being_re_created() -> None:
