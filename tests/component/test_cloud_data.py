@@ -380,6 +380,16 @@ async def test_a_rollback_does_not_repeat_a_restore() -> None:
         assert f"{A}allow-restore" not in await platform.annotations("BlockStorage", "data")
 
 
+async def test_a_rollback_does_not_bring_back_a_schedule_that_would_delete_copies() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk(), schedule(1), **HISTORY)
+        await platform.deploy(PROJECT, disk(), schedule(14), **HISTORY)
+        await make_copies(platform, 2)
+        await platform.deploy(PROJECT, disk(), **HISTORY)
+        assert "BackupSchedule default/nightly is not created again" in await platform.roll_back()
+        await platform.assert_untouched(["Backup", "Backup", "BlockStorage", "Project"])
+
+
 async def test_a_reapply_keeps_a_disk_that_was_grown_by_hand() -> None:
     async with running_both() as platform:
         await platform.deploy(PROJECT, disk())

@@ -7,13 +7,16 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import pytest
+import yaml
 
 from hooks.cli.plan import cloud as cloud_plan
 from hooks.cli.plan.components import find_rendered
 from hooks.cli.plan.output import as_text
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.live_edits import find_live_edits
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.http import AsyncClient
+from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.planning.planner import ComponentPlan
 from tests.support.component import deploying
 from tests.support.component.cloud_objects import (
@@ -77,6 +80,9 @@ async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch)
         assert shown.says("delete BlockStorage default/data (WITH ITS DATA)")
         assert (succeeds, "this cannot be undone" in text) == (True, True)
 
+        recreated = disk("data", {UPDATE_POLICY: "recreate"}, tags=["other"])
+        assert "1 to destroy" in (await plan_both(platform, PROJECT, recreated, disk("safe", PROTECTED)))[2]
+
         shown, _, _ = await plan_both(platform, PROJECT, disk())
         assert (shown.code, shown.changes) == (1, [])
         assert shown.says("BlockStorage default/safe is protected")
@@ -118,3 +124,28 @@ async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest
         ):
             assert line in text
         assert "EMPTY" not in text
+        await platform.roll_back()
+        cluster = ApiClient(platform.user.client, platform.user.clock)
+        found = await find_live_edits(cluster, await platform.user.live("Component", "app"))
+        assert [edit.summary for edit in found.edits if edit.fate.reverted is not False] == []
+
+
+async def test_previews_include_the_objects_of_a_child_component(monkeypatch: pytest.MonkeyPatch) -> None:
+    def manifests(*disks: str) -> tuple[str, ...]:
+        return PROJECT, *map(yaml.safe_dump, (blueprint("child", disk("first"), *disks), component("child")))
+
+    async with with_credentials(monkeypatch) as platform:
+        assert await deploying.deploy(platform.user, deploying.manifests(*manifests(disk()))) == 0
+        shown, _, text = await plan_both(platform, *manifests())
+        assert shown.says("Component default/child")
+        assert shown.says("delete BlockStorage default/data (WITH ITS DATA)")
+        assert "1 to destroy" in text
+        assert "3 to destroy" in await Commands(platform.user)("component remove app --dry-run")
+
+
+async def test_a_plan_with_a_placeholder_reports_no_edit(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with with_credentials(monkeypatch) as platform:
+        await platform.deploy(PROJECT, disk())
+        shown, _, _ = await plan_both(platform, PROJECT, disk("data", {MOVED: "true"}))
+        assert "somebody" not in shown.text
+        assert shown.says("orphan BlockStorage default/data")

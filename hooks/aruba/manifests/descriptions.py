@@ -39,7 +39,7 @@ def describe_for_components(kind: Kind, catalog: Catalog) -> KindDescription:
     return KindDescription(
         data=kind.may_contain_data,
         external=not kind.overwrites,
-        runsOnce=bool(kind.overwrites),
+        unsafeToCreate=bool(kind.overwrites),
         instructions=_INSTRUCTIONS,
         protectedBy=(_policy(PROTECTION),),
         pausedBy=(_policy(SUSPEND), _policy(MODE, off="manage", on="observe")),
@@ -72,6 +72,7 @@ def describe_for_components(kind: Kind, catalog: Catalog) -> KindDescription:
 def describe_schedule_for_components() -> KindDescription:
     """A schedule is a part of its source, so that a kept volume or database still gets copies."""
     return KindDescription(
+        unsafeToCreate=True,  # an older value of `keep` would delete the copies of its predecessor
         instructions=_INSTRUCTIONS,
         partOf=tuple(Reference(field=f"spec.template.spec.{name}", kind=kind) for name, kind in SOURCE_FIELDS.items()),
         irreversible=(

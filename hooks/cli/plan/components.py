@@ -72,9 +72,12 @@ async def plan_components(
 
 
 def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
+    """A re-created object counts as deleted, because its resource is destroyed before the new one is planned."""
     changes = [change for plan in plans if plan.is_local for change in plan.changes]
-    deleted = (change.before for change in changes if change.verb is ChangeVerb.DELETE)
-    return RenderedObjects.of(filter(None, (change.after for change in changes)), filter(None, deleted))
+    removals = (ChangeVerb.DELETE, ChangeVerb.RECREATE)
+    applied = (change.after for change in changes if change.verb not in removals)
+    deleted = (change.before for change in changes if change.verb in removals)
+    return RenderedObjects.of(filter(None, applied), filter(None, deleted))
 
 
 async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan]) -> dict[ComponentName, LiveEdits]:

@@ -97,7 +97,7 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
     if isinstance(related, KubeFailure):
         raise CommandError(f"cannot check what depends on the objects, so nothing was deleted: {related.text}")
     forecasts = list(_keep_containers(list(_with_relations(forecasts, related)), inventory))
-    return Deletion(forecasts, related.obstacles, [owned[key] for key in related.deleted])
+    return Deletion(forecasts, related.obstacles, related.deleted_objects)
 
 
 def _with_relations(forecasts: Iterable[Forecast], related: RemovalForecast) -> Iterator[Forecast]:

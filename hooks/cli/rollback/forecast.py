@@ -34,10 +34,6 @@ class RollbackForecast(NamedTuple):
     applied: list[Raw]
     """The custom objects and Secrets as the rollback would leave them, as far as a dry run shows that."""
 
-    @property
-    def deleted(self) -> list[Raw]:
-        return [self.removal.snapshot.live[key] for key in self.removal.deleted]
-
 
 async def forecast_rollback(
     cluster: ApiClient, component: Component, bodies: Mapping[Key, Raw]

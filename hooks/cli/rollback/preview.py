@@ -82,7 +82,7 @@ class _Preview:
         forecast = await forecast_rollback(self._cluster, self._component, bodies) if self._is_local else None
         if forecast:
             self._kinds, adapted = forecast.removal.snapshot.policies.kinds, forecast.manifests
-            self.applied, self.deleted = forecast.applied, forecast.deleted
+            self.applied, self.deleted = forecast.applied, forecast.removal.deleted_objects
             bodies = {adapted.renamed.get(key, key): body for key, body in bodies.items()}
             self._secrets = {Key.of(body): body for body in forecast.applied if is_secret(body)}
         for key, item in items.items():

@@ -17,22 +17,28 @@ from hooks.cli.shared.revisions import current_revision, read_revision
 from hooks.cli.shared.views import ObjectKey, parse_component
 from hooks.common.advice import Advice
 from hooks.common.advice.details import advice_as_json
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.autoscaling import scale_targets
 from hooks.component.engine.decide.edits import FieldEdit, describe_edits, find_edits, may_differ
+from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.ownership import owner_of
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.gitops_annotations import is_create_only
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
-from hooks.component.model.descriptions import default_kinds
-from hooks.component.model.kinds import HPA, JOB, has_ttl
-from hooks.component.model.names import DIGEST
+from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import HPA, JOB, has_ttl, is_custom
+from hooks.component.model.names import DIGEST, MOVED, SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Key, Phase
+from hooks.kube.dynamic import DynamicClient
 
 MAX_SHOWN = 20
 _WRITTEN_PHASES = (Phase.CREATING, Phase.UPDATING, Phase.READY)
@@ -123,6 +129,7 @@ class LiveEditFinder:
         self._cluster = cluster
         self._reader = OwnedObjectReader(cluster)
         self._reads_history = reads_history
+        self._kinds, self._has_read_kinds = default_kinds(), False
         self._edited: dict[ObjectKey, tuple[Item, Raw]] = {}
 
     async def find(self, raw: Raw, manifests: Mapping[Key, Raw] | None = None) -> LiveEdits:
@@ -136,6 +143,7 @@ class LiveEditFinder:
         if (component.status.cluster or ("unknown" if dig(raw, "spec", "kubeConfig") else LOCAL)) != LOCAL:
             return LiveEdits(component, unread=("Live edits are unknown for objects in another cluster.",))
         known = await self._read_manifests(component) if manifests is None else manifests
+        await self._read_kinds(items)
         edits: list[LiveEdit] = []
         unread: dict[str, list[str]] = {}
         for item in sorted(items, key=lambda item: item.key):
@@ -156,6 +164,16 @@ class LiveEditFinder:
         after = await self._reader.read(item.key, item.version)
         return [field for field in edit.fields if isinstance(after, dict) and may_differ(before, after, field)]
 
+    async def _read_kinds(self, items: list[Item]) -> None:
+        if not self._has_read_kinds and any(is_custom(item.key) for item in items):
+            client = DynamicClient(self._cluster.client, self._cluster.clock, SAP_OPERATOR_NAME)
+            served, deadline = (
+                ApiResources(await self._reader.served_kinds()),
+                Deadline(self._cluster.clock.monotonic() + 30),
+            )
+            found = await read_kinds(served, client, deadline)
+            self._kinds, self._has_read_kinds = self._kinds if isinstance(found, KubeFailure) else found, True
+
     async def _read_manifests(self, component: Component) -> Mapping[Key, Raw] | str:
         """Returns the manifests of the revision in use, or why they are not available."""
         if not self._reads_history:
@@ -171,7 +189,7 @@ class LiveEditFinder:
 
     async def _check(self, component: Component, item: Item, manifest: Raw | None) -> list[LiveEdit] | KubeFailure:
         live = await self._reader.read_metadata(item.key, item.version)
-        if isinstance(live, dict) and _find_field_edits(component, item, live, manifest):
+        if isinstance(live, dict) and _find_field_edits(component, item, live, manifest, self._kinds):
             whole = await self._reader.read(item.key, item.version)  # a value may have been changed back by hand
             live = live if isinstance(whole, KubeFailure) else whole
         if isinstance(live, KubeFailure):
@@ -183,7 +201,7 @@ class LiveEditFinder:
         if not live["metadata"].get("managedFields"):
             return KubeFailure("there are no managedFields")
         by_fate: dict[Fate, list[FieldEdit]] = {}
-        for edit in _find_field_edits(component, item, live, manifest):
+        for edit in _find_field_edits(component, item, live, manifest, self._kinds):
             is_autoscaled = edit.field == "spec.replicas" and await self._is_autoscaled(item.key, live, manifest)
             fate = AUTOSCALED if is_autoscaled else fate_of_edit(component, item, live, edit, now)
             by_fate.setdefault(fate, []).append(edit)
@@ -196,13 +214,25 @@ class LiveEditFinder:
         return key in scale_targets(await self._reader.list_kind(HPA, key.namespace) or ())
 
 
-def _find_field_edits(component: Component, item: Item, live: Raw, manifest: Raw | None) -> list[FieldEdit]:
+def _find_field_edits(
+    component: Component, item: Item, live: Raw, manifest: Raw | None, kinds: Kinds
+) -> list[FieldEdit]:
     owner = owner_of(live)
     if "/" in owner and not owner.endswith(f"/{component.namespace}/{component.name}"):  # such as a shared CRD
         return []
     digest = dig(live, "metadata", "annotations", DIGEST)
     is_applied = digest in (item.digest, None) and item.digest != ONCE_DIGEST and not is_create_only(manifest or live)
-    return find_edits(live, manifest if is_applied else None, item.lastAppliedAt, default_kinds().instructions)
+    is_applied = is_applied and not (manifest and annotations_of(manifest).get(MOVED))
+    edits = find_edits(live, manifest if is_applied else None, item.lastAppliedAt, kinds.instructions)
+    return [edit for edit in edits if not _is_kept(edit, item.key, live, kinds, delete_policies(component).rolls_back)]
+
+
+def _is_kept(edit: FieldEdit, key: Key, live: Raw, kinds: Kinds, rolls_back: bool) -> bool:
+    """Says whether the operator itself keeps the field of a custom object different from the manifest."""
+    if rolls_back and edit.path[0] == "f:metadata" and edit.path[-1][2:].startswith(kinds.instructions):
+        return True
+    fields = (field for field in kinds[key[:2]].irreversible if is_custom(key) and (field.grows or rolls_back))
+    return any(edit.is_within(tuple(field.field.split(".")), live) for field in fields)
 
 
 def _advise(component: Component, edits: tuple[LiveEdit, ...]) -> Iterator[Advice]:

@@ -90,8 +90,8 @@ class KindDescription(_Model):
     """Deleting an object loses something that no manifest brings back."""
     external: bool = False
     """Deleting an object destroys something outside the cluster."""
-    runsOnce: bool = False
-    """Creating an object overwrites data."""
+    unsafeToCreate: bool = False
+    """Creating an object can overwrite or delete data."""
     instructions: tuple[Annotated[str, Field(pattern="^[-.a-z0-9]+/")], ...] = ()
     """The beginnings of the labels and annotations that the kind's operator reads or writes, on objects of any kind."""
     protectedBy: tuple[Switch, ...] = ()

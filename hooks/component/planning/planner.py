@@ -1,6 +1,7 @@
 """Runs passes over Components until each is Ready or cannot continue, and collects what they would write."""
 
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import partial
@@ -35,6 +36,7 @@ from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
 from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import CONFIRM, SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT, NAMESPACES
@@ -79,6 +81,7 @@ class ComponentPlan:
     changes: list[ObjectChange] = field(default_factory=list)
     notes: list[Message | str] = field(default_factory=list)
     obstacles: list[Message] = field(default_factory=list)
+    children: list[Key] = field(default_factory=list)
     is_local: bool = True
     """Its objects are in the Component's own cluster."""
     possible: bool = True
@@ -192,7 +195,34 @@ class ComponentPlanner:
         for raw in ordered:
             plans.append(await self._plan_component(raw))
             progress("Components planned", 1, len(ordered))
+        self._sources.files = None
+        for planned in plans:  # the list grows, so that children are planned at any depth
+            plans += [child async for child in self._plan_children(planned, {other.name for other in plans})]
         return plans
+
+    async def _plan_children(self, parent: ComponentPlan, known: set[ComponentName]) -> AsyncIterator[ComponentPlan]:
+        """Yields the plans of the child Components that the parent changes, directly or through their inputs.
+
+        A child that is not Ready yet may only need what the parent creates, so its obstacles are just notes.
+        """
+        written = {change.key[1:] for change in parent.changes if change.after}
+        for key in parent.children if parent.is_local and written else ():
+            raw = await self._read_child(key)
+            if (
+                raw
+                and ComponentName.of(raw) not in known
+                and (key[1:] in written or input_files.refers_to(raw, written))
+            ):
+                child = await self._plan_component({"status": {}} | raw)
+                if not child.possible or raw.get("status", {}).get("state") != State.READY:
+                    child.notes, child.obstacles = [*child.notes, *child.obstacles], []
+                if child.changes or child.obstacles or not child.possible:
+                    yield child
+
+    async def _read_child(self, key: Key) -> Raw | None:
+        with suppress(NoPlanError):  # the parent has read it with its own account
+            return await self._client.get(COMPONENT, key.namespace, key.name, self._deadline())
+        return None
 
     async def _overlay(
         self, manifests: Sequence[Manifest], namespace: str, progress: ProgressCallback
@@ -229,6 +259,7 @@ class ComponentPlanner:
             return planned
         state = observed.target.state
         writes, planned.is_local = state.writes[offsets.get(observed.server, 0) :], observed.server == LOCAL
+        planned.children = [key for key, item in items.items() if key[:2] == COMPONENT_KIND and item.is_needed]
         planned.changes += summarize_writes(writes, items, state.unchecked, await self._read_kinds(observed.target))
         if outcome.state is State.READY:
             recorded = {item.key for item in outcome.inventory or ()}

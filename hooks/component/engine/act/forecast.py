@@ -19,6 +19,7 @@ from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import find_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by, refuses_adoption
+from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.relatives import read_relatives
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -73,6 +74,13 @@ class RemovalForecast(NamedTuple):
         staying = {*self.removal.kept, *self.removal.held}
         allowed = (key for key, verdict in self.verdicts.items() if verdict is Verdict.YES)
         return [] if self.removal.obstacles else [key for key in allowed if key not in staying]
+
+    @property
+    def deleted_objects(self) -> list[Raw]:
+        """These objects, and those that child Components would delete."""
+        relatives = self.snapshot.related.relatives or Relatives()
+        members = (relatives.objects[key] for key in sorted(self.removal.parts) if key in relatives.members)
+        return [*(self.snapshot.live[key] for key in self.deleted), *members]
 
     @property
     def obstacles(self) -> Message:

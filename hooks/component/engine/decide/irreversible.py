@@ -64,8 +64,8 @@ def adapt_to_rollback(
         key, found = dependent.key, live.get(dependent.key)
         if found is None or is_deleting(found):
             description, annotations = kinds[key[:2]], annotations_of(dependent.body)
-            if description.runsOnce:
-                left[key] = "is not created again, because that would overwrite data"
+            if description.unsafeToCreate:
+                left[key] = "is not created again, because that could overwrite or delete data"
                 continue
             if find_switch(description.orphanedBy, dependent.body):
                 dependent = dependent.with_annotations(description.adoptWith | annotations)
