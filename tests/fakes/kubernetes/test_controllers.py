@@ -89,6 +89,7 @@ class TestNamespaces:
     async def test_deleting_one_takes_its_contents_and_waits_for_finalizers(self):
         async with serving() as client:
             await client.post(NAMESPACES, json=namespace("far"))
+            assert (await client.put(f"{NAMESPACES}/far", json=namespace("far"))).json()["spec"]["finalizers"]
             far = WIDGETS.replace("default", "far")
             await client.post(far, json=widget("one", metadata=HOLD))
             await client.post(far, json=widget("two"))

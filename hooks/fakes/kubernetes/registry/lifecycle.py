@@ -237,6 +237,8 @@ def _limit_to_subresource(resource: Resource, new: Object, old: Object, subresou
         new = {name: value for name, value in new.items() if name != "status"}
         if "status" in old:
             new["status"] = old["status"]
+    if old.get("kind") == "Namespace":  # its spec has only the finalizer that waits for its contents
+        new = {**new, "spec": old["spec"]}
     if resource.generations and _generation_fields(resource, new) != _generation_fields(resource, old):
         new = with_metadata(new, generation=metadata(old).get("generation", 0) + 1)
     return new
