@@ -34,6 +34,7 @@ from tests.support.component.user import blueprint, component, config_map
 A = "arubacloud.com/"
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
 WITH_DATABASE = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
+ORPHANED_PROJECT = cloud("Project", "shop", {f"{A}delete-policy": "orphan"})
 pytestmark = pytest.mark.sweep
 
 
@@ -202,6 +203,35 @@ async def test_two_components_that_need_each_other_stop_together_and_go_together
         for name in ("app", "second"):
             await platform.user.until_gone("Component", name, within=600)
         assert await platform.cloud_kinds() == []
+
+
+async def test_an_orphaned_project_does_not_wait_for_another_component() -> None:
+    async with running_both() as platform:
+        await platform.deploy(ORPHANED_PROJECT, disk())
+        await platform.deploy(disk("other"), config_map("slow", delete_order=-1), name="second")
+        await platform.user.patch("ConfigMap", "slow", {"metadata": {"finalizers": ["example.com/slow"]}})
+        await platform.user.delete("Component", "second")
+        await platform.user.until_state("Deleting", "second")
+        await platform.user.delete("Component", "app")
+        await platform.assert_untouched(["BlockStorage", "BlockStorage", "Project"])
+
+
+async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT)
+        project = (await platform.system.status("Project", "shop"))["resourceID"]
+        body = {"kind": "BlockStorage", "name": "data", "projectId": project, "properties": {"dataCenter": "ITBG-1"}}
+        made = await platform.system.admin("POST", "resources", body)
+        await platform.deploy(PROJECT, disk("data", {f"{A}resource-id": made["id"]}))
+        await platform.annotate("BlockStorage", "data", {f"{A}suspend": "true"})
+        await platform.blocked_deletion()
+
+
+async def test_an_orphaned_project_that_is_kept_keeps_its_other_disks() -> None:
+    async with running_both() as platform:
+        await platform.deploy(ORPHANED_PROJECT, disk("data", KEEP), disk("other"))
+        await platform.remove()
+        await platform.assert_untouched(["BlockStorage", "BlockStorage", "Project"])
 
 
 async def test_a_blocked_pruning_deletes_nothing_and_a_revert_cancels_it() -> None:

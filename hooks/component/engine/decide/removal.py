@@ -110,7 +110,7 @@ class _RemovalPlanner:
         unmarked = (key for key, verdict in self._verdicts.items() if verdict is not Verdict.NO)
         kept, going = {key: self._kept[key] for key in unmarked if key in self._kept}, self._find_going()
         parts, orphaned = frozenset(going - self._doomed), frozenset(self._keep_needs_of_orphaned())
-        return Removal(kept, released, self._find_held(), self._find_awaited(), parts=parts, orphaned=orphaned)
+        return Removal(kept, released, self._find_held(), self._find_awaited(orphaned), parts=parts, orphaned=orphaned)
 
     def _keep(self, key: Key, cause: Key, kept: dict[Key, Key], whole: set[Key], with_contents: bool) -> None:
         """Keeps an object and what it needs. A parent is kept without its other contents."""
@@ -121,9 +121,14 @@ class _RemovalPlanner:
                 kept[key] = cause
                 pending += ((parent, False) for parent in sorted(relations.parents[key]))
                 pending += ((used, True) for used in sorted(relations.used[key]))
-            if with_contents and key not in whole and self._is_leaving(key):
+            if key not in whole and self._is_leaving(key) and (with_contents or self._orphans_parts(key)):
                 whole.add(key)
                 pending += ((part, True) for part in sorted(relations.parts[key]) if not self._is_released(part))
+
+    def _orphans_parts(self, key: Key) -> bool:
+        """Such a parent saves its parts only if it is deleted with them. If it is kept, they must be kept too."""
+        switch = self._find_switch(key, self._kinds[key[:2]].orphanedBy) if key in self._objects else None
+        return bool(switch and switch.inherited)
 
     def _is_leaving(self, key: Key) -> bool:
         """Says whether this deletion concerns the object. Any other one keeps only the contents that are its data."""
@@ -185,11 +190,11 @@ class _RemovalPlanner:
     def _keep_needs_of_orphaned(self) -> dict[Key, bool]:
         """Keeps what the external resources need that outlive their objects.
 
-        Returns these objects, and for each whether its own setting says so, not that of a parent.
+        Returns these objects, and for each whether that ends its protection. Adoption or inheritance does not.
         """
         going = self._find_going()
         switches = {key: self._find_switch(key, self._kinds[key[:2]].orphanedBy) for key in going}
-        orphaned = {key: True for key, switch in switches.items() if switch}
+        orphaned = {key: switch.inherited for key, switch in switches.items() if switch}
         pending = [key for key, switch in switches.items() if switch and switch.inherited]
         while pending:
             parts = (self._relations.parts[parent := pending.pop()] & going) - orphaned.keys()
@@ -242,11 +247,12 @@ class _RemovalPlanner:
             held |= dict.fromkeys(self._relations.used[key], key)  # it may have kept a reference of the newer revision
         return frozenset(held)
 
-    def _find_awaited(self) -> dict[Key, Key]:
+    def _find_awaited(self, orphaned: frozenset[Key]) -> dict[Key, Key]:
+        """An orphaned parent must not wait, because it keeps only the contents that are deleted together with it."""
         awaited: dict[Key, Key] = {}
         for key in sorted(self._peers - self._kept.keys()):
             self._keep(key, key, awaited, set(), False)
-        return awaited
+        return {key: user for key, user in awaited.items() if key not in orphaned}
 
     def _find_switch(self, key: Key, switches: Iterable[Switch]) -> Switch | None:
         return find_switch(switches, self._objects[key], self._objects.get(Key(*NAMESPACE, "", key.namespace)))
