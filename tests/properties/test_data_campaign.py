@@ -12,6 +12,8 @@ import pytest
 
 from hooks.aruba.engine.decide.deletion_guards import GUARDS
 from tests.properties.campaign.run import run
+from tests.properties.data_campaign.components import plan as together
+from tests.properties.data_campaign.components import planted
 from tests.properties.data_campaign.plan import EPISODES, IN_CI, plan_of
 from tests.properties.data_campaign.planted import WITNESSES, without
 from tests.properties.data_campaign.repository import DATA
@@ -53,6 +55,13 @@ def test_the_seeds_of_the_ci_contain_the_usual_episodes():
 
 
 @pytest.mark.quick
+def test_the_seeds_of_the_ci_contain_the_usual_episodes_inside_components():
+    assert f"make campaign OPERATOR=together SEEDS={len(together.IN_CI)}\n" in (ROOT / ".ci/run").read_text()
+    played = {episode for seed in together.IN_CI for episode in together.plan_of(seed).extras}
+    assert played >= {name for name, weight in together.EPISODES.items() if weight > 5}
+
+
+@pytest.mark.quick
 def test_every_rule_has_a_seed():
     assert WITNESSES.keys() == {rule.__name__ for rule in GUARDS}
 
@@ -70,6 +79,15 @@ def test_a_seed_fails_without_a_rule(rule):
         result = run("data", seed)
     assert any(re.match(finding, problem) for problem in result.problems), f"without {rule}: {result}"
     assert not run("data", seed).problems, f"seed {seed} fails with the rule too"
+
+
+@pytest.mark.parametrize("rule", planted.FAULTS)
+def test_a_seed_fails_without_a_rule_of_components(rule):
+    seed, finding = planted.WITNESSES[rule]
+    with planted.without(rule):
+        result = run("together", seed)
+    assert any(re.match(finding, problem) for problem in result.problems), f"without {rule}: {result}"
+    assert seed in together.IN_CI or not run("together", seed).problems, f"seed {seed} fails with the rule too"
 
 
 def test_a_seed_has_the_same_trace_in_another_process():

@@ -57,13 +57,13 @@ def without(name: str) -> AbstractContextManager[object]:
     return patch.object(deletion_guards, "GUARDS", remaining)
 
 
-def search(name: str) -> None:
+def search(operator: str, fault: AbstractContextManager[object]) -> None:
     prepare()
-    with without(name):
+    with fault:
         for seed in range(1, 1001):
-            if (result := run("data", seed)).problems:
+            if (result := run(operator, seed)).problems:
                 print(result, flush=True)  # noqa: T201 - the output of the command
 
 
 if __name__ == "__main__":
-    search(sys.argv[1])
+    search("data", without(sys.argv[1]))

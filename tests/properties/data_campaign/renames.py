@@ -32,7 +32,7 @@ async def move_namespace(scene: Scene) -> None:
     git.namespace = f"team-{next(scene.numbers)}"
     await scene.create_namespace()
     await scene.cluster.annotate_namespace(git.namespace, {"allow-adoption-in": "*"})
-    agreed = any(git.policy(entry, "deletion-protection") for entry in git) or scene.sometimes(0.4)
+    agreed = any(git.policy(entry, "deletion-protection") for entry in git) or scene.sometimes(0.4) or scene.prunes_last
     for entry, old in zip(git.managed(), before, strict=True):
         _pin_cloud_name(entry)
         entry.former_name = None

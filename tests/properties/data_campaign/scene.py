@@ -30,6 +30,8 @@ SECRET_KEYS = {"DBaaSGrant": {"host", "port", "database", "username", "password"
 
 class Scene:
     cluster: Cluster
+    prunes_last = False
+    """Whether the deployment tool deletes old objects only when the new ones are Ready."""
 
     def __init__(self, plan: Plan, seed: int) -> None:
         self.plan = plan

@@ -32,7 +32,7 @@ class Departure:
     leaving: list[Entry]
     """The entries that their Components give up."""
     across: bool = False
-    """Whether an orphaned resource keeps what it needs in another Component. That depends on which is deleted first."""
+    """Whether orphaning and placeholders also keep objects of another Component. The rules allow both results."""
 
     @classmethod
     def of_components(cls, git: Sources, names: list[str]) -> Departure:
@@ -51,12 +51,12 @@ class Departure:
             elif parent not in self.leaving and git.place(parent).component != git.place(entry).component:
                 kept.setdefault(entry, f"it is the data of {parent}, which belongs to another Component")
         for entry in (entry for entry in self._with_followers(kept) if self._is_released(entry)):
-            for needed in (needed for needed in self._needs_of_orphan(entry) if not self._is_released(needed)):
+            for needed in (needed for needed in self._needs_in_reach(entry) if not self._is_released(needed)):
                 reason = f"the resource of {entry} stays and needs it"
                 self._keep(needed, reason, kept, with_parts=needed.role in entry.uses)
         return kept
 
-    def _needs_of_orphan(self, entry: Entry) -> list[Entry]:
+    def _needs_in_reach(self, entry: Entry) -> list[Entry]:
         home, needs = self.git.place(entry).component, self.git.needs(entry)
         return needs if self.across or not home else [item for item in needs if self.git.place(item).component == home]
 
@@ -67,7 +67,7 @@ class Departure:
         for needed in git.needs(entry) if is_new else ():
             self._keep(needed, reason, kept, with_parts=needed.role in entry.uses)
         place = git.place(entry)
-        homes = {*place.placeholders, place.component if entry in self.leaving else ""}
+        homes = {*(place.placeholders if self.across else ()), place.component if entry in self.leaving else ""}
         for part in git.parts(entry) if with_parts else ():
             if git.place(part).component in homes or (entry in self.leaving and not git.place(part).component):
                 self._keep(part, reason, kept, with_parts=True)
@@ -132,8 +132,10 @@ class Departure:
 
     def _is_released(self, entry: Entry) -> bool:
         """Whether the deletion of the object leaves its resource in the cloud."""
-        owners = self.git.owners(entry)
-        owners = owners[: entry.kind in CONTENTS] + [owner for owner in owners if owner in self.leaving]
+        owners, in_reach = self.git.owners(entry), self._needs_in_reach(entry)
+        owners = owners[: entry.kind in CONTENTS] + [
+            item for item in owners if item in self.leaving and item in in_reach
+        ]
         adopted = entry.adopted and entry.annotations.get("delete-policy") != "delete"
         return adopted or any(self.git.policy(holder, "delete-policy") == "orphan" for holder in (entry, *owners))
 

@@ -7,17 +7,17 @@ from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.plan import FAULTS
 
 STACKS = {
-    "volume": 300,
-    "address": 90,
-    "address+volume": 60,
-    "snapshot": 110,
-    "backup": 110,
-    "key": 220,
-    "kmip": 30,
-    "database": 40,
-    "grant": 22,
-    "dump": 12,
-    "cluster": 4,
+    "volume": 390,
+    "address": 120,
+    "address+volume": 40,
+    "snapshot": 90,
+    "backup": 90,
+    "key": 200,
+    "kmip": 20,
+    "database": 25,
+    "grant": 12,
+    "dump": 8,
+    "cluster": 3,
     "registry": 2,
 }
 """The stacks, each with its share of 1,000 seeds. A Component's passes make large stacks more expensive."""
@@ -47,7 +47,7 @@ def plan_of(seed: int) -> Plan:
     chance = seeded_random(seed + 2**36)
     [stack] = chance.choices(list(STACKS), list(STACKS.values()))
     faults = chance.choices(list(FAULTS), list(FAULTS.values()), k=chance.choice((1, 2)))
-    [count] = chance.choices((1, 2, 3), (45, 40, 15))
+    [count] = chance.choices((1, 2, 3), (64, 30, 6))
     episodes = chance.choices(list(EPISODES), list(EPISODES.values()), k=count)
     if chance.random() < 0.35:
         episodes.insert(0, "guard")

@@ -11,13 +11,12 @@ from unittest.mock import patch
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.components import upgrades
 from tests.properties.data_campaign.components.expectations import GUARDS, Departure, obstacles_of
-from tests.properties.data_campaign.components.scene import ComponentScene
+from tests.properties.data_campaign.components.scene import AFTERMATH, ComponentScene
 from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.repository import ACCESS, DATA, PREFIX, Change, Entry
 from tests.support.component.commands import Commands
 
-AFTERMATH = 12.0
-"""Seconds in which a deletion that has started would reach the cloud."""
+STOPPED = "the deletion has stopped"
 
 
 async def prune(scene: ComponentScene) -> None:
@@ -127,22 +126,15 @@ async def _deletion(scene: ComponentScene, names: list[str]) -> AsyncIterator[No
     departure = Departure.of_components(git, going)
     may_stop = any(map(departure.may_stop, going))
     _tell_observer(scene, departure, {entry: obstacles[name] for name in obstacles for entry in git.inside(name)})
-    scene.faults.arm()
+    scene.arm_faults()
     async with scene.disturbed():
         yield
 
     async def missing() -> str | None:
-        if len(names) > 1 and sum(bool(scene.component(name)) for name in names) == 1:
-            await _delete_released(
-                scene, [entry for name in names if not scene.component(name) for entry in git.inside(name)]
-            )
-        for name in names:
-            has_stopped = scene.reason(name) == "DeletionBlocked"
-            if name in obstacles and not has_stopped:
-                return f"not stopped, although {obstacles[name]}: {scene.shown(name)}"
-            if name in going and scene.component(name) and not (has_stopped and may_stop):
-                return f"the deletion does not finish: {scene.shown(name)}"
-        return None
+        gone = [name for name in names if not scene.component(name)]
+        if gone != names:
+            await _delete_released(scene, [entry for name in gone for entry in git.inside(name)])
+        return next(filter(None, (_not_ended(scene, name, obstacles.get(name), may_stop) for name in names)), None)
 
     await scene.until(missing)
     if any(map(scene.component, names)):
@@ -159,6 +151,15 @@ async def _deletion(scene: ComponentScene, names: list[str]) -> AsyncIterator[No
         del git.specs[name], scene.versions[name]
 
 
+def _not_ended(scene: ComponentScene, name: str, obstacle: str | None, may_stop: bool) -> str | None:
+    has_stopped = scene.reason(name) == "DeletionBlocked"
+    if obstacle:
+        _check_intact(scene, name, obstacle)
+        return None if has_stopped else f"not stopped, although {obstacle}: {scene.shown(name)}"
+    has_ended = not scene.component(name) or (has_stopped and may_stop)
+    return None if has_ended else f"the deletion does not finish: {scene.shown(name)}"
+
+
 def _tell_observer(scene: ComponentScene, departure: Departure, obstacles: dict[Entry, str]) -> None:
     for entry in scene.git.resources():
         if reason := obstacles.get(entry) or departure.reason_to_stay(entry):
@@ -173,13 +174,13 @@ async def _check_nothing_deleted(scene: ComponentScene, entries: list[Entry], si
     scene.check_no_calls(since, "a pruning that has stopped")
 
 
-def _check_intact(scene: ComponentScene, name: str) -> None:
-    _check_objects_exist(scene, scene.git.inside(name))
+def _check_intact(scene: ComponentScene, name: str, reason: str = STOPPED) -> None:
+    _check_objects_exist(scene, scene.git.inside(name), reason)
     if not scene.applied(name):
-        raise ViolationError(f"deleted the ConfigMap of {name}, although the deletion has stopped")
+        raise ViolationError(f"deleted the ConfigMap of {name}, although {reason}")
 
 
-def _check_objects_exist(scene: ComponentScene, entries: list[Entry], reason: str = "the deletion has stopped") -> None:
+def _check_objects_exist(scene: ComponentScene, entries: list[Entry], reason: str = STOPPED) -> None:
     for entry in entries:
         if not (live := scene.live(entry)) or "deletionTimestamp" in live["metadata"]:
             raise ViolationError(f"deleted the object of {entry}, although {reason}")

@@ -5,13 +5,11 @@ from __future__ import annotations
 from copy import deepcopy
 
 from tests.properties.data_campaign.components import upgrades
-from tests.properties.data_campaign.components.scene import ComponentScene, Version
+from tests.properties.data_campaign.components.scene import AFTERMATH, ComponentScene, Version
 from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.repository import PREFIX, Entry
 
 LASTING = (f"{PREFIX}deletion-protection", f"{PREFIX}delete-policy")
-AFTERMATH = 12.0
-"""Seconds in which a deletion that the rollback has caused would reach the cloud."""
 
 
 async def roll_back(scene: ComponentScene) -> None:

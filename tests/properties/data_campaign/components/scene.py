@@ -10,7 +10,6 @@ from typing import NamedTuple
 from hooks.common.clock import seeded_random
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.plan import Plan
-from tests.properties.campaign.traffic import Traffic
 from tests.properties.component_campaign.reapply import COMPONENTS
 from tests.properties.component_campaign.transitions.faults import Faults
 from tests.properties.data_campaign.cluster import MERGE
@@ -24,6 +23,8 @@ from tests.support.component.running import RunningCluster
 from tests.support.component.user import blueprint, component, marks
 from tests.support.system import GROUP
 
+AFTERMATH = 12.0
+"""Seconds in which the deletion of an object would reach the cloud."""
 UPDATE_POLICIES = {None: 4, "Replace": 3, "Recreate": 2, "SsaMerge": 1}
 
 
@@ -41,6 +42,7 @@ class ComponentScene(Scene):
     git: Sources
     operator: RunningCluster
     faults: Faults
+    prunes_last = True
 
     def __init__(self, plan: Plan, seed: int) -> None:
         super().__init__(plan, seed)
@@ -79,21 +81,25 @@ class ComponentScene(Scene):
         self.operator = await RunningCluster(delivery, api=self.cluster.system.kubernetes).prepare()
         self.kubectl = self.operator.user()
         self.faults = Faults(self.operator, delivery, seeded_random(seed + 1), self.note)
-        self.running.push_async_callback(self._stop_operator, Traffic(self.operator.net))
+        self.running.push_async_callback(self._stop_operator)
         self.versions, self.revisions, self._specs, self._annotated = {}, {}, {}, {}
 
-    async def _stop_operator(self, traffic: Traffic) -> None:
+    async def _stop_operator(self) -> None:
         await self.faults.end()
         errors = [line for line in self.operator.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
         self.result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]
-        self.result.digest += traffic.digest
 
     async def told(self) -> str:
         return "\n".join([*map(self.shown, self.versions), await super().told()])
 
     def disturbed(self) -> AbstractAsyncContextManager[None]:
-        """Sometimes disturbs the Aruba operator and the cloud. Each commit disturbs the Component operator."""
-        return self.cluster.disturbed(4.0) if self.sometimes(0.3) else nullcontext()
+        """Sometimes disturbs the Aruba operator and the cloud."""
+        return self.cluster.disturbed(4.0) if self.sometimes(0.2) else nullcontext()
+
+    def arm_faults(self) -> None:
+        """Sometimes disturbs the next requests of the Component operator."""
+        if self.sometimes(0.4):
+            self.faults.arm()
 
     # actions of the user
 
@@ -132,7 +138,7 @@ class ComponentScene(Scene):
         )
         for label in (label for label in before | after if before.get(label) != after.get(label)):
             self.note(f"  {label}: {_summary(after[label]) if label in after else 'removed'}")
-        self.faults.arm()
+        self.arm_faults()
         settings = core_object("ConfigMap", name, {}) | {"data": {"version": str(version.number)}}
         items = {"apiVersion": "v1", "kind": "List", "items": [settings, *manifests]}
         await self.kubectl.apply(blueprint(name, json.dumps(items)))
@@ -164,7 +170,7 @@ class ComponentScene(Scene):
 
     async def annotate_component(self, name: str, **annotations: str | None) -> None:
         self.note(f"annotate the Component {name} {annotations}")
-        self.faults.arm()
+        self.arm_faults()
         values = dict(zip(marks(annotations), annotations.values(), strict=True))
         url = f"/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/{name}"
         response = await self.cluster.system.kube.patch(url, json={"metadata": {"annotations": values}}, headers=MERGE)
