@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import asyncio
 from base64 import b64decode
+from datetime import timedelta
 
 import pytest
 import yaml
 
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
+from hooks.common.times import format_time
 from hooks.component.model.names import CONFIRM, DELETE_ORDER, DELETE_POLICY, DRIFT, MOVED, OWNER_ID, PRUNE
 from tests.support import rights
 from tests.support.component.app import asked_confirmation, deployment, job, manifest
@@ -418,6 +420,16 @@ async def test_a_rollback_does_not_bring_back_a_schedule_that_would_delete_copie
         await platform.deploy(PROJECT, disk(), **HISTORY)
         assert "BackupSchedule default/nightly is not created again" in await platform.roll_back()
         await platform.assert_untouched(["Backup", "Backup", "BlockStorage", "Project"])
+
+
+async def test_a_rollback_skips_a_job_whose_time_has_passed() -> None:
+    async with running_both(kinds=("ScheduledJob", "CloudServer")) as platform:
+        at = format_time(platform.user.clock.now() + timedelta(minutes=20))
+        once = cloud("ScheduledJob", serverReference="shop", action="PowerOff", at=at)
+        await platform.deploy(*NETWORK, BOOT, server(), once, **HISTORY)
+        await platform.deploy(*NETWORK, BOOT, server(), **HISTORY)
+        await asyncio.sleep(1200)
+        assert "is not created again, because the time in spec.at has passed" in await platform.roll_back()
 
 
 async def test_a_reapply_keeps_a_disk_that_was_grown_by_hand() -> None:

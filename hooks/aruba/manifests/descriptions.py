@@ -40,6 +40,7 @@ def describe_for_components(kind: Kind, catalog: Catalog) -> KindDescription:
         data=kind.may_contain_data,
         external=not kind.overwrites,
         unsafeToCreate=bool(kind.overwrites),
+        endsAt=tuple(f"spec.{name}" for name in kind.ends),
         instructions=_INSTRUCTIONS,
         protectedBy=(_policy(PROTECTION),),
         pausedBy=(_policy(SUSPEND), _policy(MODE, off="manage", on="observe")),

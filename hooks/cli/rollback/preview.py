@@ -34,8 +34,8 @@ _REMARKS = {
     PVC: "it keeps its size and its data",
     CRD: "it keeps its newer schema",
     **dict.fromkeys(RUN_KINDS, "if Kubernetes refuses the change, the rollback waits until you delete it"),
-    COMPONENT_KIND: "its data is kept, as in a rollback of its own",
-    (GROUP, "Blueprint"): "the child Components that use it keep their data",
+    COMPONENT_KIND: "its data is kept, as in a rollback of its own; its objects are not listed here",
+    (GROUP, "Blueprint"): "the child Components that use it keep their data; their objects are not listed here",
 }
 
 

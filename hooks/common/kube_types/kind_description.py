@@ -92,6 +92,8 @@ class KindDescription(_Model):
     """Deleting an object destroys something outside the cluster."""
     unsafeToCreate: bool = False
     """Creating an object can overwrite or delete data."""
+    endsAt: tuple[FieldPath, ...] = ()
+    """The fields with a time after which the object can no longer be created."""
     instructions: tuple[Annotated[str, Field(pattern="^[-.a-z0-9]+/")], ...] = ()
     """The beginnings of the labels and annotations that the kind's operator reads or writes, on objects of any kind."""
     protectedBy: tuple[Switch, ...] = ()

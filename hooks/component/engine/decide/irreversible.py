@@ -13,6 +13,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.kind_description import RESTORE, IrreversibleField, KindDescription
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
+from hooks.common.times import parse_time
 from hooks.component.engine.decide.managed_fields import is_protection, own_metadata
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.ownership import is_deleting
@@ -64,8 +65,8 @@ def adapt_to_rollback(
         key, found = dependent.key, live.get(dependent.key)
         if found is None or is_deleting(found):
             description, annotations = kinds[key[:2]], annotations_of(dependent.body)
-            if description.unsafeToCreate:
-                left[key] = "is not created again, because that could overwrite or delete data"
+            if cause := _reason_not_to_create(dependent.body, description, now):
+                left[key] = f"is not created again, because {cause}"
                 continue
             if find_switch(description.orphanedBy, dependent.body):
                 dependent = dependent.with_annotations(description.adoptWith | annotations)
@@ -79,6 +80,13 @@ def adapt_to_rollback(
         if kept:
             left[key] = f"keeps {list_first(kept)}"
     return RollbackManifests(adapted, left, renamed)
+
+
+def _reason_not_to_create(manifest: Raw, description: KindDescription, now: datetime) -> str:
+    if description.unsafeToCreate:
+        return "that could overwrite or delete data"
+    times = ((path, parse_time(str(value))) for path in description.endsAt for value in field_values(manifest, path))
+    return next((f"the time in {path} has passed" for path, time in times if time and time <= now), "")
 
 
 def keep_irreversible(
