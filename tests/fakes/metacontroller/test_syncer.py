@@ -189,7 +189,7 @@ async def test_the_pauses_of_a_status_conflict():
 
 
 async def test_a_status_that_is_refused_for_another_reason_fails_the_pass():
-    """mc §3.3 step 10: only 404 and 409 are ignored."""
+    """mc §3.3 step 8: only 404 and 409 are ignored."""
     world = World(composite(hooks=("sync",)))
     await world.kube.put("vpcs", vpc())
     world.kube.refuse = [("PUT", "/status", 422)]
@@ -324,7 +324,7 @@ async def test_an_unselected_object_only_loses_our_finalizer_when_nobody_finaliz
 
 
 async def test_the_status_after_finalizing_carries_the_generation_of_the_object_let_go():
-    """mc §3.3 step 7: the pass continues with the object that the finalizer's PUT returned."""
+    """mc §3.3 step 6: the pass continues with the object that the finalizer's PUT returned."""
     world = World()
     gone = {"finalizers": [OURS, "example.com/other"], "deletionTimestamp": "2026-07-01T08:00:00Z"}
     await world.kube.put("vpcs", vpc(metadata=gone))
