@@ -80,6 +80,8 @@ async def forget_annotation(scene: Scene) -> None:
         scene.observer.allow_deletion(subject)
         scene.observer.expect_creation(subject)
         await scene.cluster.annotate(old[subject], {"allow-delete": old[subject]["metadata"]["name"]})
+        if scene.prunes_last:
+            await scene.cluster.send(Change(old[subject], None))
         await scene.until(scene.not_ready)
         return
     for entry in reversed(renamed):

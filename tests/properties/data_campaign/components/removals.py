@@ -133,7 +133,8 @@ async def _deletion(scene: ComponentScene, names: list[str]) -> AsyncIterator[No
     async def missing() -> str | None:
         gone = [name for name in names if not scene.component(name)]
         if gone != names:
-            await _delete_released(scene, [entry for name in gone for entry in git.inside(name)])
+            left = (entry for name in gone for entry in git.inside(name))
+            await _delete_released(scene, [entry for entry in left if not departure.must_be_deleted(entry)])
         return next(filter(None, (_not_ended(scene, name, obstacles.get(name), may_stop) for name in names)), None)
 
     await scene.until(missing)
