@@ -31,7 +31,7 @@ from tests.support.component.cloud_objects import (
     schedule,
     server,
 )
-from tests.support.component.user import blueprint, component, config_map
+from tests.support.component.user import blueprint, component, config_map, definition
 
 A = "arubacloud.com/"
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
@@ -70,6 +70,15 @@ async def test_no_update_removes_an_instruction_that_the_manifests_did_not_set(p
             assert annotations.keys().isdisjoint((f"{A}timeout", "example.com/note"))
         assert f"{A}created-id" in await platform.annotations("VPC", "shop")
         assert await platform.system.calls(method="DELETE") == []
+
+
+async def test_a_description_that_was_set_by_hand_outlasts_a_reapply_of_its_crd() -> None:
+    crd = ("CustomResourceDefinition", "widgets.things.example")
+    async with running_both() as platform:
+        await platform.deploy(definition("things.example"))
+        await platform.annotate(*crd, {KIND_DESCRIPTION: "{}"})
+        await platform.reapply()
+        assert KIND_DESCRIPTION in await platform.annotations(*crd)
 
 
 async def test_the_crds_of_an_older_release_are_described_too() -> None:
@@ -376,17 +385,17 @@ async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_n
 
 async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret_of_the_application() -> None:
     async with running_both() as platform:
-        for value in ("Old-secret-12!", "New-secret-34!"):
+        for value in ("Old-example-12!", "New-example-34!"):
             await platform.deploy(*NETWORK, dbaas(), *password(value), **HISTORY)
         await asyncio.sleep(120)
         since = len(await platform.system.calls())
         message = await platform.roll_back()
-        assert ("Secret default/app keeps the present password in url" in message, "secret-" in message) == (
+        assert ("Secret default/app keeps the present password in url" in message, "example-" in message) == (
             True,
             False,
         )
         data = {key: b64decode(text) for key, text in (await platform.user.live("Secret", "app"))["data"].items()}
-        assert data == {"url": b"mysql://shop:New-secret-34!@db", "note": b"Old"}
+        assert data == {"url": b"mysql://shop:New-example-34!@db", "note": b"Old"}
         assert await platform.system.writes(since) == []
 
 

@@ -23,9 +23,9 @@ from hooks.common.kube_types.kind_description import (
     RESTORE,
     IrreversibleField,
     KindDescription,
+    ObjectSwitch,
     Reference,
     Rename,
-    Switch,
 )
 
 _COPY_PATH = "hooks/component/model/older_crds.json"
@@ -46,7 +46,7 @@ def describe_for_components(kind: Kind, catalog: Catalog) -> KindDescription:
         pausedBy=(_policy(SUSPEND), _policy(MODE, off="manage", on="observe")),
         orphanedBy=(
             _policy(DELETE_POLICY, off="delete", on="orphan"),
-            Switch(annotation=DELETE_POLICY, off="delete", field="status.origin", on="Adopted", inherited=False),
+            ObjectSwitch(annotation=DELETE_POLICY, off="delete", field="status.origin", on="Adopted", inherited=False),
         ),
         adoptWith={} if kind.overwrites else {ADOPTION_POLICY: "always"},
         partOf=tuple(found for field in parents for found in _references(kind, field, catalog)),
@@ -92,9 +92,9 @@ def copy_for_older_crds(catalog: Catalog) -> dict[str, str]:
     return {_COPY_PATH: f'{{"note": "{BANNER}", "kinds": {{\n{lines}\n}}}}\n'}
 
 
-def _policy(annotation: str, off: str = "false", on: str = "true") -> Switch:
+def _policy(annotation: str, off: str = "false", on: str = "true") -> ObjectSwitch:
     default = f"status.inheritedPolicies.{annotation.removeprefix(f'{GROUP}/')}"
-    return Switch(annotation=annotation, off=off, namespace=True, field=default, on=on)
+    return ObjectSwitch(annotation=annotation, off=off, namespace=True, field=default, on=on)
 
 
 def _references(kind: Kind, field: FieldSpec, catalog: Catalog) -> Iterator[Reference]:

@@ -47,7 +47,7 @@ class Effect(NamedTuple):
     remark: str = ""
 
 
-class Preview(NamedTuple):
+class RollbackPreview(NamedTuple):
     effects: list[Effect]
     """Deletions come first. Objects that do not change are left out."""
     applied: list[Raw]
@@ -55,11 +55,11 @@ class Preview(NamedTuple):
     deleted: list[Raw]
 
 
-async def preview_rollback(cluster: ApiClient, component: Component, stored: StoredManifests) -> Preview:
+async def preview_rollback(cluster: ApiClient, component: Component, stored: StoredManifests) -> RollbackPreview:
     preview = _Preview(cluster, component)
     effects = [effect async for effect in preview.find_effects(stored)]
     effects.sort(key=lambda effect: (_VERBS.index(effect.verb), effect.subject))
-    return Preview(effects, preview.applied, preview.deleted)
+    return RollbackPreview(effects, preview.applied, preview.deleted)
 
 
 class _Preview:

@@ -22,7 +22,7 @@ class _Model(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
 
 
-class Switch(_Model):
+class ObjectSwitch(_Model):
     """A setting of one object. Its annotation decides, then that of its Namespace, then the field."""
 
     annotation: _Name | None = None
@@ -96,9 +96,9 @@ class KindDescription(_Model):
     """The fields with a time after which the object can no longer be created."""
     instructions: tuple[Annotated[str, Field(pattern="^[-.a-z0-9]+/")], ...] = ()
     """The beginnings of the labels and annotations that the kind's operator reads or writes, on objects of any kind."""
-    protectedBy: tuple[Switch, ...] = ()
-    pausedBy: tuple[Switch, ...] = ()
-    orphanedBy: tuple[Switch, ...] = ()
+    protectedBy: tuple[ObjectSwitch, ...] = ()
+    pausedBy: tuple[ObjectSwitch, ...] = ()
+    orphanedBy: tuple[ObjectSwitch, ...] = ()
     """The settings with which the external resource outlives its object."""
     adoptWith: dict[str, str] = Field(default_factory=dict)
     """The annotations with which a new object gets the resource that an orphaning one has left."""

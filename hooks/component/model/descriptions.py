@@ -9,7 +9,7 @@ from importlib.resources import files
 
 from pydantic import ValidationError
 
-from hooks.common.kube_types.kind_description import IrreversibleField, KindDescription, Reference
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION, IrreversibleField, KindDescription, Reference
 from hooks.common.text import list_first, one_line
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PVC, STATEFUL_SET, is_custom
 from hooks.component.model.names import PRUNE
@@ -24,7 +24,9 @@ _BUILT_IN = {
     COMPONENT_KIND: KindDescription(data=True, instructions=(PRUNE,)),
     ("", "PersistentVolume"): _DATA,
     ("snapshot.storage.k8s.io", "VolumeSnapshot"): _DATA,
-    CRD: KindDescription(data=True, irreversible=(IrreversibleField(field="spec"),)),  # objects would lose fields
+    CRD: KindDescription(  # with an older schema, objects would lose fields
+        data=True, instructions=(KIND_DESCRIPTION,), irreversible=(IrreversibleField(field="spec"),)
+    ),
     PVC: KindDescription(
         data=True, irreversible=(IrreversibleField(field="spec.resources.requests.storage", grows=True),)
     ),

@@ -9,7 +9,7 @@ from enum import Enum, auto
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.common.kube_types.kind_description import Switch
+from hooks.common.kube_types.kind_description import ObjectSwitch
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.protection import Verdict, consent_token
 from hooks.component.engine.decide.steps import Snapshot
@@ -43,7 +43,7 @@ class Obstacle(NamedTuple):
     key: Key
     problem: Problem
     other: Key | None = None
-    switch: Switch | None = None
+    switch: ObjectSwitch | None = None
     kind: GroupKind | None = None
 
 
@@ -254,7 +254,7 @@ class _RemovalPlanner:
             self._keep(key, key, awaited, set(), False)
         return {key: user for key, user in awaited.items() if key not in orphaned}
 
-    def _find_switch(self, key: Key, switches: Iterable[Switch]) -> Switch | None:
+    def _find_switch(self, key: Key, switches: Iterable[ObjectSwitch]) -> ObjectSwitch | None:
         return find_switch(switches, self._objects[key], self._objects.get(Key(*NAMESPACE, "", key.namespace)))
 
     def _is_outsider(self, key: Key) -> bool:

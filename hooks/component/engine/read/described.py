@@ -3,7 +3,7 @@
 from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import Any
 
-from hooks.common.kube_types.kind_description import Reference, Switch
+from hooks.common.kube_types.kind_description import ObjectSwitch, Reference
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import Kinds, target_kind
@@ -17,12 +17,12 @@ def field_values(obj: Raw, path: str) -> Iterator[Any]:
         yield from value if isinstance(value, list) else (value,)
 
 
-def find_switch(switches: Iterable[Switch], obj: Raw, namespace: Raw | None = None) -> Switch | None:
+def find_switch(switches: Iterable[ObjectSwitch], obj: Raw, namespace: Raw | None = None) -> ObjectSwitch | None:
     """Returns the first setting that is on. A misspelt value of an annotation turns it on, which is the safe choice."""
     return next((switch for switch in switches if _is_on(switch, obj, namespace)), None)
 
 
-def _is_on(switch: Switch, obj: Raw, namespace: Raw | None) -> bool:
+def _is_on(switch: ObjectSwitch, obj: Raw, namespace: Raw | None) -> bool:
     for source in filter(None, (obj, namespace if switch.namespace else None)):
         if switch.annotation in (annotations := annotations_of(source)):
             return bool(annotations[switch.annotation] != switch.off)

@@ -8,7 +8,8 @@ from typing import Any
 
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.act.rollout import Rollout, find_foreign_instance
+from hooks.component.engine.act.deletion_checks import find_foreign_instance
+from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
