@@ -238,6 +238,22 @@ async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> N
         await platform.blocked_deletion()
 
 
+async def test_what_an_orphaned_disk_needs_is_recorded_before_the_disk_is_deleted(monkeypatch) -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk("data", {f"{A}delete-policy": "orphan"}))
+        store, recorded = platform.system.kubernetes._store, []
+
+        def put(table: str, obj: dict, put=store.put) -> dict:
+            if obj["kind"] == "BlockStorage" and "deletionTimestamp" in obj["metadata"] and not recorded:
+                [app] = store.objects("components.core.cs.sap.com")
+                recorded.extend(item.get("keptFor") for item in app["status"]["inventory"])
+            return put(table, obj)
+
+        monkeypatch.setattr(store, "put", put)
+        await platform.remove()
+        assert "BlockStorage default/data" in recorded
+
+
 async def test_an_orphaned_project_that_is_kept_keeps_its_other_disks() -> None:
     async with running_both() as platform:
         await platform.deploy(ORPHANED_PROJECT, disk("data", KEEP), disk("other"))

@@ -165,6 +165,10 @@ class Rollout(NamedTuple):
                 plan = Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
                 plan = plan._replace(throttled=writer.throttled, error_code=applied.error_code)
                 return _with_workloads(plan._replace(waves_ready=planned.waves_ready), snapshot)
+            if planned.steps[0].action is WriteAction.KEEP:  # the next deletion may remove the reason to keep them
+                return _with_workloads(
+                    planned._replace(inventory=tuple(inventory), steps=(), must_store=True), snapshot
+                )
 
     async def _observe(
         self, component: Component, inventory: Sequence[Item], dependents: Mapping[Key, Dependent]
