@@ -57,7 +57,7 @@ class Departure:
         return kept
 
     def _needs_in_reach(self, entry: Entry) -> list[Entry]:
-        home, needs = self.git.place(entry).component, self.git.needs(entry)
+        home, needs = self._deleter(entry), self.git.needs(entry)
         return needs if self.across or not home else [item for item in needs if self.git.place(item).component == home]
 
     def _keep(self, entry: Entry, reason: str, kept: dict[Entry, str], with_parts: bool = False) -> None:

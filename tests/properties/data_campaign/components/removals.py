@@ -13,7 +13,7 @@ from tests.properties.data_campaign.components import upgrades
 from tests.properties.data_campaign.components.expectations import GUARDS, Departure, obstacles_of
 from tests.properties.data_campaign.components.scene import AFTERMATH, ComponentScene
 from tests.properties.data_campaign.observer import ViolationError
-from tests.properties.data_campaign.repository import ACCESS, DATA, PREFIX, Change, Entry
+from tests.properties.data_campaign.repository import ACCESS, CONTENTS, DATA, PREFIX, Change, Entry
 from tests.support.component.commands import Commands
 
 STOPPED = "the deletion has stopped"
@@ -211,7 +211,8 @@ async def _delete_released(scene: ComponentScene, entries: list[Entry]) -> None:
     """Deletes in the console the resources that were orphaned. The remaining Component cannot know that they exist."""
     for entry in reversed(scene.git.resources()):
         if entry in entries and not scene.live(entry) and scene.observer.exists(entry):
-            scene.observer.allow_deletion(entry)
+            for part in (part for part in scene.git.subtree(entry) if part is entry or part.kind in CONTENTS):
+                scene.observer.allow_deletion(part)
             await console.delete(scene, entry)
 
 

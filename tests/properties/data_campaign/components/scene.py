@@ -18,7 +18,7 @@ from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.repository import DATA, PREFIX, Change, Entry, Object, identity
 from tests.properties.data_campaign.scene import LONG_ENOUGH, Scene
 from tests.support import schedules
-from tests.support.checks import condition
+from tests.support.checks import condition, settled
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import blueprint, component, marks
 from tests.support.system import GROUP
@@ -218,6 +218,9 @@ class ComponentScene(Scene):
         for name in self.versions:
             if problem := self.not_applied(name):
                 return problem
+        for entry in (entry for entry in self.git.resources() if not entry.has_manifest):
+            if not (live := self.live(entry)) or not settled(live):
+                return f"not Ready: {entry}"
         await self._delete_kept_predecessors()
         return await super().not_ready()
 

@@ -78,6 +78,10 @@ class Sources(Repository):
             manifest["spec"]["template"]["spec"] = {"volumeReference": {"name": volume.former_name or volume.name}}
         return manifest
 
+    def manifests(self) -> list[Object]:
+        """Includes scheduled copies, so that a restore waits for them too."""
+        return [self.manifest(entry) for entry in self.resources()]
+
     def instructions(self, entry: Entry) -> dict[str, str]:
         return {PREFIX + name: value for name, value in entry.annotations.items()} | self.place(entry).keep
 
