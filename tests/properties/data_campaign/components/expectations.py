@@ -105,6 +105,12 @@ class Departure:
             return self.kept.get(entry, "nobody deleted it")
         return "it is orphaned or adopted" if self._is_released(entry) else None
 
+    def is_left_to_parent(self, entry: Entry) -> bool:
+        """Whether it no longer belongs to any Component, and is later deleted with its server."""
+        if entry.kind not in CONTENTS or self._is_kept(entry):
+            return False
+        return self.git.place(self.git.owners(entry)[0]).component != self.git.place(entry).component
+
     def must_be_deleted(self, entry: Entry) -> bool:
         return not self.reason_to_stay(entry) and not self._at_most.reason_to_stay(entry)
 

@@ -201,7 +201,7 @@ async def _finish(scene: ComponentScene, departure: Departure) -> None:
         _check_objects_exist(scene, [entry], departure.kept[entry])
     if any(map(scene.component, git.specs)):
         await _delete_released(scene, list(git))
-    for entry in departure.leaving:
+    for entry in filter(departure.is_left_to_parent, departure.leaving):  # all else keeps its owner label
         git.place(entry).component = None
     for entry in [entry for entry in git if not scene.live(entry)]:
         git.forget(entry)
