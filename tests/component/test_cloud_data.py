@@ -388,6 +388,14 @@ async def test_a_rollback_prunes_the_old_object_of_a_rename_also_if_it_was_adopt
         assert [obj["metadata"]["name"] for obj in await platform.system.list("BlockStorage")] == ["new"]
 
 
+async def test_a_rollback_keeps_the_object_that_has_the_cloud_name_of_an_older_one() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk(), **HISTORY)
+        await platform.deploy(PROJECT, **HISTORY)
+        await platform.deploy(PROJECT, disk("other", {f"{A}resource-name": "data"}), **HISTORY)
+        assert "default/other keeps its name instead of data" in await platform.roll_back()
+
+
 async def test_an_automatic_rollback_undoes_what_has_failed_and_keeps_what_has_not() -> None:
     spec = {"rollback": {"history": 5}, "timeout": "2m"}
     async with running_both() as platform:

@@ -8,9 +8,9 @@ import pytest
 
 from hooks.common.http import AsyncClient
 from tests.e2e.browser import chromium
-from tests.process.local.conftest import STATE, Newcomer, checkout, newcomer
+from tests.process.local.conftest import STATE, Newcomer, checkout, newcomer, reader_type
 
-__all__ = ["checkout", "newcomer"]
+__all__ = ["checkout", "newcomer", "reader_type"]
 pytestmark = pytest.mark.real_time
 
 HOSTILE = "<img src=x onerror=alert(1)><script>alert(2)</script>" + "W" * 120

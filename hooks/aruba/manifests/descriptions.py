@@ -12,6 +12,7 @@ from hooks.aruba.model.annotations import (
     MODE,
     MOVED_FROM,
     PROTECTION,
+    RESOURCE_NAME,
     SUSPEND,
 )
 from hooks.aruba.model.catalog import Catalog
@@ -65,7 +66,7 @@ def describe_for_components(kind: Kind, catalog: Catalog) -> KindDescription:
         idField="status.resourceID",
         releasedBy=ALLOW_DELETE,
         irreversible=tuple(filter(None, (_irreversible(kind, field) for field in kind.fields))),
-        rename=Rename.model_validate({"from": MOVED_FROM, "done": HANDED_OVER}),
+        rename=Rename.model_validate({"from": MOVED_FROM, "done": HANDED_OVER, "externalName": RESOURCE_NAME}),
         optionalKinds={} if kind.owner else _optional_kinds(catalog),
     )
 

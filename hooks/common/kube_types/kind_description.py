@@ -81,6 +81,8 @@ class Rename(_Model):
     """On the new object. Its value is `NAME` or `NAMESPACE/NAME`."""
     done: _Name
     """On the old object, once its deletion no longer destroys anything."""
+    externalName: _Name | None = None
+    """On any object: the name of its resource, if that is not the object's name."""
 
 
 class KindDescription(_Model):

@@ -193,11 +193,16 @@ def _find_renamed(
     def has_resource(key: Key) -> bool:
         return key in live and not is_deleting(live[key]) and not has_handed_over(key, live[key], kinds)
 
-    renamed = {}
+    def external_key(key: Key, obj: Raw) -> Key:
+        rename = kinds[key[:2]].rename
+        return key._replace(name=annotations_of(obj).get(rename.externalName or "") or key.name) if rename else key
+
+    renamed, missing = {}, {external_key(key, obj.body): key for key, obj in dependents.items() if key not in live}
     for item in inventory:
         if kinds[item.key[:2]].rename and item.key not in dependents and has_resource(item.key):
             names = (key_with_name(item.key, name) for name in item.formerNames)
-            earlier = filter(None, (former_key(item.key, live[item.key], kinds), *names))
+            namesake = missing.get(external_key(item.key, live[item.key]))  # a second resource cannot have its name
+            earlier = filter(None, (former_key(item.key, live[item.key], kinds), *names, namesake))
             if old := next((key for key in earlier if key in dependents and not has_resource(key)), None):
                 renamed[old] = item.key
     return renamed
