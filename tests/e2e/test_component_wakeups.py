@@ -16,6 +16,7 @@ from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.status import Key
 from hooks.component.names import FLUX_API_VERSION, NAMESPACE, operator_names
@@ -61,7 +62,7 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
         client, deadline = DynamicClient(kube, clock, "component-operator.cs.sap.com"), Deadline(clock.monotonic() + 60)
         served = await client.resources(deadline)
         writer = DependentWriter(
-            client, served, owner_id("cluster", "default", "app"), False, clock, deadline, Advisor()
+            client, served, owner_id("cluster", "default", "app"), False, clock, deadline, Advisor(), default_kinds()
         )
         create = Step(WriteAction.CREATE, build_record(role), (), role)
         live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])
