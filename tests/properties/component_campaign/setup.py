@@ -47,6 +47,8 @@ class Setup:
         if request == "GET /api/v1/namespaces/default" and (live is None or "deletionTimestamp" in live["metadata"]):
             return  # a deletion without rights asks whether the Component's own Namespace is being deleted
         expected = username(ACCOUNT) if "serviceAccountName" in self.access[name] else ""
+        if request.endswith("/v1/customresourcedefinitions") and request.startswith("GET") and not impersonated:
+            expected = ""  # the operator reads the descriptions of kinds in its own name
         if observer is not self.observer(name) or impersonated != expected:
             observer.problems.append(f"{name} with {self.access[name]} sent {request} as {impersonated!r}")
 
