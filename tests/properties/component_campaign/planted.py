@@ -100,7 +100,7 @@ TRANSITION_FAULTS = {
         "72",
     ),
     "a reapply sends a size that a rollback has kept": Planted(
-        "engine.decide.kept_fields:_with_irreversible",
+        "engine.decide.kept_fields:_with_grown_fields",
         lambda _, wanted, *__: wanted,
         "was Ready, but is Error after a reapply",
         "102",
