@@ -78,7 +78,7 @@ class ShadowObjects(KubePort):
     def apply(self, manifest: Raw, now: str, replaces: bool = False) -> ObjectKey:
         """Creates or changes an object like `kubectl apply`; `now` is used as the creationTimestamp.
 
-        With `replaces`, the object loses what the manifest lacks, whoever has set it.
+        With `replaces`, it also removes the fields that other managers have set and the manifest does not have.
         """
         key = self.key(manifest)
         applied = deepcopy(manifest["metadata"])
