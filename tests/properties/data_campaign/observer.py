@@ -46,8 +46,11 @@ class Observer:
 
     def allow_deletion(self, entry: Entry) -> None:
         """Allows it from now on. A deletion that has already started is still a violation."""
+        self.release(self.resource(entry))
+
+    def release(self, resource: Resource) -> None:
         self.check()
-        self._must_stay.pop(self.resource(entry).id, None)
+        self._must_stay.pop(resource.id, None)
 
     def explain(self, entry: Entry, reason: str) -> None:
         """Records why the resource must stay, for the message. It does not take a permission back."""

@@ -114,8 +114,9 @@ async def replace(scene: Scene) -> None:
     if not candidates:
         return
     entry, before = scene.chance.choice(candidates), scene.git.manifests()
-    old_resource = scene.observer.resource(entry)
-    scene.observer.allow_deletion(entry)
+    old_resource, old, is_kept = scene.observer.resource(entry), scene.git.manifest(entry), scene.keeps(entry)
+    if not is_kept:
+        scene.observer.allow_deletion(entry)
     entry.name = entry.cloud_name = unused_name(scene, entry)
     entry.former_name = None
     for name in ("moved-from", "resource-name", "resource-id"):
@@ -126,6 +127,10 @@ async def replace(scene: Scene) -> None:
     # A database has no tags. After a lost reply to its create, the user has to confirm it: see `OPERATOR=managed`.
     async with nullcontext() if entry.kind == "DBaaSDatabase" else scene.cluster.disturbed(12.0):
         await _commit(scene, scene.git.changes_since(before))
+    if is_kept:
+        await scene.linger()
+        scene.observer.release(old_resource)
+        await scene.cluster.send(Change(old, None))
 
     async def missing() -> str | None:
         return await scene.not_ready() or (f"not deleted: the old resource of {entry}" if old_resource.alive else None)

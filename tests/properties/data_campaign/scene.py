@@ -81,6 +81,10 @@ class Scene:
         if "user" in self.git.entries:
             await set_password(self.cluster.system, word(), self.git.namespace)
 
+    def keeps(self, _entry: Entry) -> bool:
+        """Whether the deployment tool leaves the object in the cluster when its manifest is removed."""
+        return False
+
     def shuffled(self, items: list) -> list:
         """Returns the items in their order, in reverse order, or in a random order, as different tools send them."""
         return self.chance.choice((items, items[::-1], *[self.chance.sample(items, len(items))] * 2))

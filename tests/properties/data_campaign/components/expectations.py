@@ -93,6 +93,8 @@ class Departure:
 
     def may_stop(self, component: str) -> bool:
         """Whether the rules also allow it to stop: for a guarded orphan, or for what another Component keeps."""
+        if self._at_most.obstacle(component):  # such as a copy that stays because its Project is kept
+            return True
         git = self.git
         own = [entry for entry in self.leaving if git.place(entry).component == component]
         others = (other for entry in own for other in git.needed_by(entry) if other in self.kept)

@@ -48,7 +48,7 @@ async def prune(scene: ComponentScene) -> None:
     for entry in leaving:
         git.place(entry).component = name
     if not stopped:
-        await _finish(scene, departure)
+        await _finish(scene, departure, departure)
     for entry in (entry for entry in leaving if entry.role in git.entries):  # the user takes back what is still there
         git.place(entry).component = name
     await scene.settle()
@@ -145,7 +145,7 @@ async def _deletion(scene: ComponentScene, names: list[str]) -> AsyncIterator[No
     for name in (name for name in names if name not in finished):
         _check_intact(scene, name)
     if finished:
-        await _finish(scene, Departure.of_components(git, finished))
+        await _finish(scene, Departure.of_components(git, finished), departure)
     else:
         scene.check_no_calls(since, "a deletion that has stopped")
     for name in finished:
@@ -187,12 +187,15 @@ def _check_objects_exist(scene: ComponentScene, entries: list[Entry], reason: st
             raise ViolationError(f"deleted the object of {entry}, although {reason}")
 
 
-async def _finish(scene: ComponentScene, departure: Departure) -> None:
-    """Checks what a Component has left, and takes what is gone out of the repository."""
+async def _finish(scene: ComponentScene, departure: Departure, requested: Departure) -> None:
+    """Checks what a Component has left, and takes what is gone out of the repository.
+
+    `requested` includes the Components that have stopped. What their orphans need is kept too.
+    """
     git = scene.git
 
     async def missing() -> str | None:
-        billed = (entry for entry in git.resources() if departure.must_be_deleted(entry))
+        billed = filter(requested.must_be_deleted, filter(departure.must_be_deleted, git.resources()))
         return next((f"not deleted: {entry}" for entry in billed if scene.observer.exists(entry)), None)
 
     await scene.until(missing)

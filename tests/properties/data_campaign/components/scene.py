@@ -13,6 +13,7 @@ from tests.properties.campaign.plan import Plan
 from tests.properties.component_campaign.reapply import COMPONENTS
 from tests.properties.component_campaign.transitions.faults import Faults
 from tests.properties.data_campaign.cluster import MERGE
+from tests.properties.data_campaign.components.expectations import Departure
 from tests.properties.data_campaign.components.sources import FIRST, KEEP, SECOND, Sources, core_object
 from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.repository import DATA, PREFIX, Change, Entry, Object, identity
@@ -91,6 +92,9 @@ class ComponentScene(Scene):
 
     async def told(self) -> str:
         return "\n".join([*map(self.shown, self.versions), await super().told()])
+
+    def keeps(self, entry: Entry) -> bool:
+        return entry in Departure(self.git, [entry]).kept
 
     def disturbed(self) -> AbstractAsyncContextManager[None]:
         """Sometimes disturbs the Aruba operator and the cloud."""
