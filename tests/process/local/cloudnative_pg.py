@@ -1,10 +1,17 @@
-"""Follows the guide about another operator's kinds, with the real CRDs of CloudNativePG but without its operator."""
+"""Follows the guide about another operator's kinds, without that operator.
+
+`CLOUDNATIVE_PG_CRDS` names a folder with the real CRDs of CloudNativePG. Without it, the CRDs have the same names and
+accept any spec.
+"""
 
 from __future__ import annotations
 
+import os
+
+import yaml
+
 from tests.process.local.conftest import Newcomer
 from tests.support.pages import Step
-from tests.support.shared import shared
 
 PAGE = "docs/apps/describe-kind.md"
 USERS = """
@@ -18,11 +25,26 @@ kind: ScheduledBackup
 metadata: {name: shop}
 spec: {cluster: {name: shop}, schedule: 0 0 0 * * *}
 """
-KINDS = ",".join(f"{kind}.postgresql.cnpg.io" for kind in ("clusters", "databases", "poolers", "scheduledbackups"))
+GROUP, KINDS = "postgresql.cnpg.io", ("Cluster", "Database", "Pooler", "ScheduledBackup")
+PLURALS = ",".join(f"{kind.lower()}s.{GROUP}" for kind in KINDS)
+
+
+def schemaless_crd(kind: str) -> dict:
+    names = {"kind": kind, "singular": kind.lower(), "plural": f"{kind.lower()}s"}
+    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+    version = {"name": "v1", "served": True, "storage": True, "schema": schema}
+    return {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": f"{names['plural']}.{GROUP}"},
+        "spec": {"group": GROUP, "scope": "Namespaced", "names": names, "versions": [version]},
+    }
 
 
 def follow_guide(reader: Newcomer) -> None:
-    crds = shared("cloudnative-pg")
+    if not (crds := os.environ.get("CLOUDNATIVE_PG_CRDS")):
+        crds = "crds.yaml"
+        reader.follow(Step("", yaml.safe_dump_all(map(schemaless_crd, KINDS)), crds))
     reader.run(f"kubectl create -f {crds}; kubectl wait --for=condition=Established -f {crds}")
     reader.walk(PAGE)
 
@@ -30,5 +52,5 @@ def follow_guide(reader: Newcomer) -> None:
     reader.follow(Step("", USERS, "postgres/users.yaml"))
     reader.run("sed -i /orphan/d postgres/shop.yaml; kubectl component deploy again postgres")
     reader.run("kubectl component remove again")
-    left = reader.run(f"kubectl get {KINDS} -o name").split()
+    left = reader.run(f"kubectl get {PLURALS} -o name").split()
     assert {name.partition(".")[0] for name in left} == {"cluster", "database", "pooler"}
