@@ -36,6 +36,7 @@ COMMAND_GROUPS = MappingProxyType(
             "rollback": "roll a Component back to an earlier revision",
             "test": "run the tests of a Component's chart, and print their logs",
             "undelete": "cancel the deletion of a Component, or one that has not reached the cloud yet",
+            "download": "save a database backup to a file, also without a cluster",
             "dashboard": "serve a live page with objects and Events on this machine",
             "graph": "print a diagram of all objects and their references",
         },
@@ -69,7 +70,7 @@ COMMAND_GROUPS = MappingProxyType(
 )
 """Commands with their help. The module has underscores for hyphens, and a trailing one if the name is a keyword."""
 COMMANDS = MappingProxyType({name: text for group in COMMAND_GROUPS.values() for name, text in group.items()})
-_NOT_FOR_COMPONENTS = ("import", "simulator", "probe", "release", "completion", "generate", "new-kind")
+_NOT_FOR_COMPONENTS = ("download", "import", "simulator", "probe", "release", "completion", "generate", "new-kind")
 """The commands that `kubectl component` lacks."""
 _PLUGIN_NAME = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
 """Matches the names under which kubectl calls a plugin or its completion. pyproject.toml lists our plugins."""

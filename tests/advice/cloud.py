@@ -48,6 +48,8 @@ class CloudCase(NamedTuple):
     environ: Mapping[str, str] = MappingProxyType({})
     read: Callable[[CloudProblem], Awaitable[Message]] | None = None
     """Returns what a command prints. The default is the status."""
+    run: Callable[[CloudProblem, str], Awaitable[None]] | None = None
+    """Runs a command line that needs more than the Kubernetes API."""
 
 
 class CloudProblem:
@@ -110,7 +112,7 @@ class CloudProblem:
             await self._case.other_steps(self)
 
     async def run(self, line: str) -> None:
-        await run_line(line, self.system.kube)
+        await (self._case.run(self, line) if self._case.run else run_line(line, self.system.kube))
 
     async def apply_again(self) -> None:
         """Creates missing objects, and fails if the tool would change an annotation back.

@@ -239,6 +239,12 @@ ALLOW_RESTORE = Remedy(
     once=True,
     destroys_data=True,
 )
+DOWNLOAD_BACKUP = Remedy(
+    "download-backup",
+    "A database backup cannot be restored into another database or DBaaS",
+    "If the original is lost, delete this object, and load the backup with a database client. To save it to a file",
+    "kubectl aruba download {name} -n {namespace}",
+)
 RUN_NOW = Remedy(
     "run-now",
     "The last copy of a schedule is missing",

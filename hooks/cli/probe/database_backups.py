@@ -1,5 +1,7 @@
-"""The trials `database-backup` and `database-restore`. The probe cannot log in, so it does not see any data."""
+"""The trials `database-backup` and `database-restore`. The probe cannot log in, so its database has no tables."""
 
+import zlib
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.policies import EngineSettings
@@ -13,8 +15,12 @@ from hooks.cli.probe.databases import DBAAS_SPEC, PROBE_NAME, create_user
 from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.session import CreatedResource, ProbeSession, error_status, rejection_of
 from hooks.cli.probe.trials import TrialNetwork
+from hooks.cli.shared.backup_link import BackupLinkError, fetch_backup
 
 BACKUP_POLL = 60.0
+HEAD_BYTES = 4096
+"""How much of a downloaded file is kept to recognize its format."""
+_SQL_STARTS = (b"--", b"/*", b"SET ", b"CREATE ", b"USE ", b"DROP ")
 
 
 class _TrialBackup(NamedTuple):
@@ -25,8 +31,37 @@ class _TrialBackup(NamedTuple):
 
 async def probe_backup(session: ProbeSession, net: TrialNetwork) -> None:
     dbaas, database, backup = await _back_up_database(session, net, "probe-saved")
-    if await check_deletion(session, "database-backup-stays", database, backup):
-        await check_deletion(session, "database-backup-stays", dbaas, backup)
+    can_download = await _probe_download(session, "database-download", backup)
+    for source in (database, dbaas):
+        if not await check_deletion(session, "database-backup-stays", source, backup):
+            return
+    if can_download and await session.account.find_in_list(dbaas.found) is None:  # the cloud may refuse the deletion
+        await _probe_download(session, "database-download-stays", backup)
+
+
+async def _probe_download(session: ProbeSession, key: str, backup: FoundResource) -> bool:
+    """Fetches the file as `download` does, without saving it. Records and returns whether that works."""
+    head, record = bytearray(), session.findings.record
+    try:
+        received = await fetch_backup(
+            session.account.cloud, backup.item_path, lambda chunk, _: head.extend(chunk[: HEAD_BYTES - len(head)])
+        )
+    except BackupLinkError as error:
+        session.log(str(error))
+        record(key, error.summary)
+        return False
+    record(key)
+    listed = await session.account.find_in_list(backup)
+    if listed is not None and (size := listed.get("storage.size")) is not None:
+        record("database-download-size", "" if size == received.size else "another size")
+    record("database-download-format", "" if _is_sql(bytes(head)) else "another format")
+    return True
+
+
+def _is_sql(head: bytes) -> bool:
+    with suppress(zlib.error):
+        head = zlib.decompressobj(wbits=zlib.MAX_WBITS | 16).decompress(head, HEAD_BYTES)  # 16 selects gzip
+    return head.lstrip().upper().startswith(_SQL_STARTS)
 
 
 async def probe_restore(session: ProbeSession, net: TrialNetwork) -> None:

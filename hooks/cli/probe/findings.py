@@ -98,6 +98,10 @@ ASSUMPTIONS = MappingProxyType(
         "database-lag": "a new database can be backed up at once",
         "database-backup-tags": "the backup of a database keeps its tags",
         "database-backup-stays": "the backup of a database outlives the database and its DBaaS",
+        "database-download": "the backup of a database can be downloaded from a link that needs no token",
+        "database-download-size": "that file has the size that the cloud lists",
+        "database-download-format": "that file is SQL text, plain or compressed with gzip",
+        "database-download-stays": "the backup can still be downloaded after its database and its DBaaS are deleted",
         "database-restore": "the backup of a database can be restored",
         "database-restore-state": "a DBaaS or its backup shows that a restore is running",
         "database-restore-date": "a restored database keeps its creation date",
@@ -110,6 +114,7 @@ LIMITS = MappingProxyType(
     {
         "volume-grows": "the API cannot show the size that a server sees",
         "put-harmless": "the API cannot show a restart, or the tables",
+        "database-download-format": "only the start of the file is checked, and it is not loaded",
         "database-restore-scope": "the API cannot show whether the tables of that database are overwritten",
         **dict.fromkeys(("volumes-stay", "boot-reuse", "backup-stays", "incremental-stays"), _NO_CONTENTS),
         **dict.fromkeys(("database-backup-stays", "cluster-volumes-stay", "registry-volume-stays"), _NO_CONTENTS),

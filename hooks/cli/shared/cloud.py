@@ -1,4 +1,4 @@
-"""The cloud client for commands: it retries reads. Only `probe` writes."""
+"""The cloud client for commands: it retries reads. Only `probe` changes anything."""
 
 from collections.abc import Awaitable, Callable
 from copy import copy
@@ -41,6 +41,9 @@ class RetryingCloud:
         parser = BodyParser(kind.collection for kind in discover())
         rng = system_random()
         self._cloud = CloudClient(lambda: cloud_urls(settings), credentials, http, clock, rng, limits, shapes=parser)
+        self.http = http
+        """The client without credentials, for links to other hosts."""
+        self.is_encrypted = settings.api_gateway.lower().startswith("https:")
         self._clock = clock
         self._tenant = tenant
         self._log = log
@@ -79,6 +82,10 @@ class RetryingCloud:
     async def write(self, call: Call) -> Live | Failure:
         """Sends a write once, because it may have had an effect even if it failed."""
         return await self._cloud.write(self._tenant, call, self._deadline())
+
+    async def write_with_retries(self, call: Call) -> Live | Failure:
+        """Sends a write that changes no resource, such as the request for a link."""
+        return await self._with_retries(lambda: self.write(call))
 
     def _deadline(self) -> Deadline:
         return Deadline(self._clock.monotonic() + REQUEST_TIMEOUT)

@@ -1,8 +1,8 @@
-"""Shows on a terminal what a slow command has counted so far."""
+"""Shows on a terminal what a slow command has counted or transferred so far."""
 
 import sys
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from importlib.util import find_spec
 from threading import Event, Thread
@@ -26,7 +26,7 @@ class ProgressLine:
     @contextmanager
     def display(self) -> Iterator[None]:
         """Shows the line during a block, which must not write to stdout."""
-        if not (sys.stderr.isatty() and find_spec("rich")):  # the image of the Aruba operator lacks it
+        if not _can_draw():
             yield
             return
         ended = Event()
@@ -53,3 +53,24 @@ class ProgressLine:
             while not ended.wait(REFRESH_INTERVAL):
                 spinner.update(text=self.text)
                 live.refresh()
+
+
+@contextmanager
+def transfer_bar() -> Iterator[Callable[[int, int | None], None]]:
+    """Shows a bar on stderr during a block. Yields a function that takes the new bytes, and the total if known."""
+    if not _can_draw():
+        yield lambda _count, _total: None
+        return
+    from rich import progress  # noqa: PLC0415 - quick commands do not pay for the import
+    from rich.console import Console  # noqa: PLC0415 - as above
+
+    console = Console(file=sys.stderr)
+    columns = progress.BarColumn, progress.DownloadColumn, progress.TransferSpeedColumn, progress.TimeRemainingColumn
+    with progress.Progress(*(column() for column in columns), console=console, transient=True) as bar:
+        console.show_cursor()  # a command that is killed could not show it again
+        task = bar.add_task("", total=None)
+        yield lambda count, total: bar.update(task, advance=count, total=total)
+
+
+def _can_draw() -> bool:
+    return sys.stderr.isatty() and find_spec("rich") is not None  # the image of the Aruba operator lacks it

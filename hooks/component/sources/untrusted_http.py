@@ -21,6 +21,10 @@ class ForbiddenUrlError(Exception):
     """The setting does not allow an address. The text leaves it out, because the target of a redirect can be signed."""
 
 
+class UnencryptedUrlError(Exception):
+    """The caller requires TLS, but the address or a redirect target has none."""
+
+
 class Throttled(NamedTuple):
     """A server has asked to wait."""
 
@@ -54,16 +58,25 @@ def is_url(text: str) -> bool:
 
 @asynccontextmanager
 async def send_request(
-    client: AsyncClient, method: str, url: str, until: str = "", allowed: AllowedUrls = ANY_URL
+    client: AsyncClient,
+    method: str,
+    url: str,
+    until: str = "",
+    allowed: AllowedUrls = ANY_URL,
+    *,
+    https_only: bool = False,
 ) -> AsyncIterator[list[Response]]:
     """Yields the responses on the way, up to one that is no redirect or has the header `until`. Its body is unread.
 
-    The client must not follow redirects: it would read their bodies without a limit. Raises `ForbiddenUrlError`.
+    The client must not follow redirects: it would read their bodies without a limit. Raises `ForbiddenUrlError`,
+    and with `https_only` also `UnencryptedUrlError`.
     """
     responses: list[Response] = []
     for _ in range(MAX_REDIRECTS + 1):
         if not is_url(url):
             raise InvalidURL("the address or a redirect target is not an HTTP URL")
+        if https_only and URL(url).scheme != "https":
+            raise UnencryptedUrlError
         if not is_allowed(url, allowed):
             raise ForbiddenUrlError(
                 "the server redirects to a URL that the operator's setting http-sources does not allow, or for a Flux "

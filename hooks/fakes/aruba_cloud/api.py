@@ -32,6 +32,8 @@ class ApiRequest:
     ids: Mapping[str, str]
     query: Mapping[str, str]
     body: Any
+    origin: str
+    """The scheme, host and port at which the client has reached the simulator."""
 
 
 _ROUTING_ERRORS = MappingProxyType({404: not_found, 405: method_not_allowed})
@@ -49,8 +51,8 @@ def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
         if client is None:
             raise unauthorized()
         handler = handlers["GET" if request.method == "HEAD" else request.method]
-        original = request.scope[ORIGINAL_PATH]
-        return handler(ApiRequest(client, original, request.path_params, dict(request.query_params), body))
+        original, origin = request.scope[ORIGINAL_PATH], str(request.base_url).rstrip("/")
+        return handler(ApiRequest(client, original, request.path_params, dict(request.query_params), body, origin))
 
     return Route(path, handle, methods=list(handlers))
 

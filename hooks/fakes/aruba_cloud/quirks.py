@@ -235,6 +235,12 @@ class Quirks(BaseModel):
     """The backups of a database are deleted with it, and so also with its DBaaS."""
     dbaas_takes_backups: bool = False
     """The backups of a database outlive it, but are deleted with its DBaaS."""
+    backup_link_needs_dbaas: bool = False
+    """The request for the link to a database backup returns 404 once its DBaaS is deleted."""
+    backup_link_needs_token: bool = False
+    """That link returns 401 without the API's token. Off: it returns 400 with a token."""
+    database_backup_file: Literal["gzip", "binary"] | None = None
+    """The file is compressed, and `storage.size` is the size before that; or it is not SQL. Off: plain SQL."""
 
     # Scheduled jobs (api §8.18).
     deleted_job: Literal["Deleted", "Deleting"] | None = None

@@ -3,12 +3,20 @@
 from __future__ import annotations
 
 import asyncio
+import shlex
+from argparse import ArgumentParser
 from copy import deepcopy
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 
 from hooks.aruba.model import remedies
+from hooks.aruba.settings import Settings
+from hooks.cli import download
+from hooks.cli.shared.cluster import ApiClient
 from hooks.common.advice import ObjectName
+from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud.compute import flavors
 from tests.advice.cloud import CloudCase, CloudProblem, as_cases
 from tests.advice.harness import follow, parameters
@@ -119,7 +127,29 @@ async def volume_is_back(problem: CloudProblem) -> bool:
     return await is_ready(problem) and await is_ready(problem, ObjectName("BlockStorage", "default", "shop"))
 
 
+async def downloads_lost_database(problem: CloudProblem, line: str) -> None:
+    """Runs the command, and checks that the file has the data of the database that was lost."""
+    system, parser = problem.system, ArgumentParser()
+    download.add_arguments(parser)
+    [lost] = [item for item in system.simulator.world.store if item.kind.name == "DBaaSDatabase" and not item.alive]
+    with TemporaryDirectory() as folder:
+        args = parser.parse_args([*shlex.split(line.removeprefix("kubectl aruba download")), f"--output={folder}/file"])
+        settings, cluster = Settings.load({}, {}, system.environ).settings, ApiClient(system.kube, system.clock)
+        await download.run_download(args, settings, AsyncClient(transport=system.net), system.clock, cluster)
+        assert lost.id in Path(args.output).read_text()  # noqa: ASYNC240 - a small file
+
+
 # Problems
+
+
+async def restore_into_new_server(system):
+    await kinds.active(system, "DBaaSBackup")
+    await databases.drop(system, "DBaaS")
+    for kind in ("DBaaS", "DBaaSDatabase"):
+        await annotate(system, kind, "shop", on_external_delete="recreate")
+    await system.until(lambda: system.resources("DBaaSDatabase"), within=900, every=2)
+    await system.apply(make("DBaaSRestore", "undo", {"backupReference": ref("shop"), "databaseReference": ref("shop")}))
+    return "DBaaSRestore", "undo"
 
 
 async def database_of_protected_server(system):
@@ -511,6 +541,16 @@ ROWS = [
     CloudCase(remedies.RENAME_SERVER, "same name", server_name_is_taken, is_resized),
     CloudCase(remedies.FORGET_REPLACED, "forged", replaced_without_proof, has_resources("SecurityRule", 2)),
     CloudCase(remedies.ALLOW_RESTORE, "volume", creating.no_consent, is_ready, kinds=RESTORES),
+    CloudCase(
+        remedies.DOWNLOAD_BACKUP,
+        "lost server",
+        restore_into_new_server,
+        is_gone,
+        remove_manifest,
+        kinds=("DBaaSRestore",),
+        environ=SOON,
+        run=downloads_lost_database,
+    ),
     CloudCase(remedies.RUN_NOW, "failed copy", failed_copy, has_complete_copy, kinds=schedules.KINDS),
     CloudCase(
         remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}

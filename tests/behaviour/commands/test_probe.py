@@ -92,6 +92,9 @@ TRIAL_QUIRKS = [
     ("registry", "registry-create", {"registryNeedsPassword": True}),
     ("database-backup", "database-lag", {"databaseLag": 3000.0}),
     ("database-backup", "database-backup-tags", {"databaseBackupDropsTags": True}),
+    ("database-backup", "database-download", {"backupLinkNeedsToken": True}),
+    ("database-backup", "database-download-size", {"databaseBackupFile": "gzip"}),
+    ("database-backup", "database-download-format", {"databaseBackupFile": "binary"}),
     ("database-restore", "database-restore-state", {"silentDatabaseRestore": True}),
     ("database-restore", "database-restore-date", {"restoreRecreatesDatabase": True}),
 ]
@@ -105,6 +108,7 @@ DATA_QUIRKS = [
     ("--trial=restore", "incremental-stays", {"incrementalRestoreNeedsFull": True}),
     ("--trial=database-backup", "database-backup-stays", {"databaseTakesBackups": True}),
     ("--trial=database-backup", "database-backup-stays", {"dbaasTakesBackups": True}),
+    ("--trial=database-backup", "database-download-stays", {"backupLinkNeedsDbaas": True}),
     ("--trial=database-restore", "database-restore-scope", {"restoreOverwritesAll": True}),
     ("--trial=registry", "registry-volume-stays", {"registryTakesVolume": True}),
     ("--managed", "put-harmless", {"putResetsDatabases": True}),

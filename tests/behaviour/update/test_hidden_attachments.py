@@ -52,7 +52,7 @@ OF_OTHER_KINDS = {
     *("silent_database_restore", "restore_recreates_database", "copy_fails"),
     *("deleted_job", "kms_order_fails", "kms_ignores_deletes", "kmip_delete_errs", "registry_fails"),
     *("same_size_refused", "kms_hourly_only", "one_rule_per_port", "registry_needs_password"),
-    "rule_put_needs_properties",
+    *("rule_put_needs_properties", "backup_link_needs_token", "database_backup_file"),
 }
 """Quirks that no server meets. The tests of their kinds have them."""
 EDIT = {

@@ -30,6 +30,7 @@ async def use_job_and_backup(session: Session, made: dict[str, str]) -> None:
     shown = job["status"]["state"], job["properties"]["scheduleAt"], job["properties"]["steps"][0]["actionUri"]
     assert shown == ("Disabled", "2099-01-01T00:00:00+00:00", "/poweroff")
     assert (await session.get(added["dump"]))["metadata"]["name"].startswith("mysql_shop_")
+    assert (await session.call("POST", f"{added['dump']}/download")).is_success
     for uri in added.values():
         collection = uri.rpartition("/")[0]
         await session.get(collection)

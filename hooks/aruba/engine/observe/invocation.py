@@ -26,6 +26,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, dig
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
+from hooks.aruba.model.remedies import DOWNLOAD_BACKUP
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.needs import missing_members
 from hooks.common.deadline import Deadline
@@ -104,7 +105,7 @@ async def _check_source(ctx: Context, cloud: CloudPort, deadline: Deadline) -> V
                 f"{copy} can be restored only into its own {field.to.kind if field.to else ''}, which is {shown} in "
                 f"the cloud, but spec.{field.name} names {named}: correct that field or spec.{copy.field}"
             )
-            return Violation("TargetMustBeSource", text)
+            return Violation("TargetMustBeSource", text, advice=(DOWNLOAD_BACKUP.advise(copy.subject),))
     return None
 
 

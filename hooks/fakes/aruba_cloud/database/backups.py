@@ -1,4 +1,4 @@
-"""Backups of databases (api §8.19). They outlive their database. Downloads are not simulated."""
+"""Backups of databases (api §8.19). They outlive their database and its DBaaS."""
 
 from datetime import timedelta
 
@@ -8,6 +8,7 @@ from starlette.routing import Route
 from hooks.fakes.aruba_cloud import bodies, lifecycle
 from hooks.fakes.aruba_cloud.api import ApiRequest, endpoint, locate
 from hooks.fakes.aruba_cloud.collection import Collection
+from hooks.fakes.aruba_cloud.database.backup_files import data_of, dump_of, file_route, issue_link
 from hooks.fakes.aruba_cloud.database.contents import DATABASE, find_by_name
 from hooks.fakes.aruba_cloud.database.dbaas import DBAAS
 from hooks.fakes.aruba_cloud.errors import not_found, not_settled
@@ -39,21 +40,35 @@ class DatabaseBackupRules(KindRules):
         if database is None or world.now() < database.created + _discovery_lag(world):
             reader.add_error("DatabaseBackup", "Specified Database name is not found.")
         source = {"dbaas": bodies.reference(world, service) | {"name": service.name}, "database": {"name": name}}
-        return stored | source | {"linkedResources": [], "storage": {"size": 1 << 20}}
+        return stored | source | {"linkedResources": []}
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
         # The admin API keeps the name of the request, by which tests find the backup.
         resource.overrides["name"] = f"mysql_{resource.properties['database']['name']}_{resource.created:%Y%m%d%H%M%S}"
         uri = resource.properties["dbaas"]["uri"]
-        resource.hidden["service"] = resolve_uri(world, resource.project, DBAAS, uri, "dbaas")
+        service = resource.hidden["service"] = resolve_uri(world, resource.project, DBAAS, uri, "dbaas")
+        database = service and find_by_name(world, service, DATABASE, resource.properties["database"]["name"])
+        assert database is not None, "the create was validated"
+        resource.hidden["data"] = data_of(database)
+        resource.properties["storage"] = {"size": len(dump_of(world, resource))}
         if world.quirks.database_backup_drops_tags:
             resource.tags = None
 
 
 class DatabaseBackupCollection(Collection):
     def routes(self) -> list[Route]:
-        path = f"{self.kind.pattern}/{{{self.kind.name.lower()}}}/restore"
-        return [*super().routes(), endpoint(self.world, path, {"POST": self.handle_restore})]
+        path = f"{self.kind.pattern}/{{{self.kind.name.lower()}}}"
+        restore = endpoint(self.world, f"{path}/restore", {"POST": self.handle_restore})
+        download = endpoint(self.world, f"{path}/download", {"POST": self.handle_download})
+        return [*super().routes(), restore, download, file_route(self.world)]
+
+    def handle_download(self, request: ApiRequest) -> Response:
+        """Returns a link to the file. The only refusal that the API documents is 404."""
+        world, backup = self.world, locate(self.world, request, self.kind)
+        lacks_service = world.quirks.backup_link_needs_dbaas and not backup.hidden["service"].alive
+        if not (backup.alive and backup.settled) or lacks_service:
+            raise not_found()
+        return issue_link(world, backup, request.origin)
 
     def handle_restore(self, request: ApiRequest) -> Response:
         """Overwrites the backup's own database. The API documents only the responses 202 and 404, and no state."""
@@ -65,6 +80,7 @@ class DatabaseBackupCollection(Collection):
             raise not_found()
         if not (backup.settled and service.settled):
             raise not_settled(DBAAS.typology)
+        database.hidden["data"] = data_of(backup)
         if world.quirks.restore_recreates_database:
             database.created = world.now()
         for other in world.store.children(service, DATABASE.name) if world.quirks.restore_overwrites_all else ():
