@@ -58,6 +58,7 @@ nav:
           - cloud/kubernetes.md
       - Keep your data:
           - cloud/backups.md
+          - cloud/download-backup.md
           - cloud/volume-backups.md
           - cloud/rename.md
           - cloud/undelete.md

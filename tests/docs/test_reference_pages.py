@@ -46,12 +46,12 @@ def described(kind: str, title: str) -> dict[str, list[str]]:
     return own | common
 
 
-def test_the_index_names_every_kind_and_its_owner():
+def test_the_index_names_every_kind():
     index = PAGES["docs/reference/kinds/README.md"]
     assert [re.findall(r"\| \[(\w+)\]", line)[0] for line in index.splitlines() if line.startswith("| [")] == [
         str(kind) for kind in CATALOG
     ]
-    assert "| [Subnet](subnet.md) | `sn`, `arusn` |  | [VPC](vpc.md) | A subnet of a VPC. | OpenAPI, clients" in index
+    assert "| [Subnet](subnet.md) |  | A subnet of a VPC. | OpenAPI, clients" in index
 
 
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])
@@ -97,8 +97,8 @@ def test_what_the_kinds_share_is_on_one_page():
 def test_a_page_tells_of_the_family():
     assert "Deleted with it: [SecurityGroup](securitygroup.md), [Subnet](subnet.md), [VPCPeering]" in page("VPC")
     assert "Used by: [CloudServer](cloudserver.md)\n" in page("KeyPair")
-    assert "Owner: [SecurityGroup](securitygroup.md) in `spec.securityGroupReference`" in page("SecurityRule")
-    assert "Owner:" not in page("Project")
+    assert rows(page("SecurityRule"), "Spec")["securityGroupReference"][2] == "**Owner.**"
+    assert "Owner" not in page("Project")
 
 
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])

@@ -18,7 +18,7 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.schema import CommonStatus, RotatingStatus
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.manifests import pages
-from hooks.manifests.pages import join_words, markdown_table, short_names
+from hooks.manifests.pages import join_words, markdown_table
 from hooks.manifests.schema import Schema, is_required_at, node_at
 
 _SPEC_TITLES = ["Field", "Type", "Can it change?", "Description"]
@@ -33,8 +33,8 @@ _MUTABILITY_LEGEND = {
 }
 _COMMON_INTRO = (
     f"All [kinds](README.md) are namespaced and belong to `{API_VERSION}`. `kubectl get aruba` lists the objects of all"
-    " kinds. The name of a resource in the cloud has 4 to 50 letters, digits and hyphens. All kinds take the same"
-    " [annotations](../annotations.md). An object is deleted together with its owner.\n\n"
+    " kinds. All kinds take the same"
+    " [annotations](../annotations.md). An object belongs to its owner, and is deleted with it.\n\n"
     "The page of each kind has a minimal example. The [samples](../../reference/manifests.md#samples)"
     " in `docs/reference/samples` also show optional fields."
 )
@@ -42,9 +42,16 @@ _SPEC_INTRO = (
     "A field is optional unless it is marked as required. A field whose type is a kind is a reference to an object of"
     " that kind. The column *Can it change?* says yes, no, or one of these:"
 )
+_BELONGS_TO = re.compile(r"^The \w+ that this [\w ]+ belongs to\. ?")
+"""A sentence that the common page has for `projectReference`, and that the mark of an owner replaces."""
+_CONNECTION_RULES = "See [the rules](../secrets.md#connection-secrets)."
 _STATUS_INTRO = (
     "The status also has the ID behind each reference, such as `vpcID` for `spec.vpcReference`. If the spec omits a"
     " reference that follows from another, the status has that reference too."
+)
+_COMMON_SPEC_INTRO = (
+    "The page of a kind lists which of these fields it has. Its `projectReference` names the Project that the resource"
+    " belongs to."
 )
 _STATUS_GROUPS: dict[str, type[CommonStatus]] = {"Connection Secret": ConnectedStatus, "Secret value": RotatingStatus}
 """Status fields that a few kinds share, by their heading on the common page."""
@@ -120,11 +127,8 @@ def _common_rows(tables: list[list[Row]]) -> list[Row]:
 
 
 def _index_page(catalog: Catalog) -> str:
-    rows = (
-        [_link(k), short_names(describe_kind(k)), k.group, _owner_link(k), _kind_description(k), k.evidence]
-        for k in catalog
-    )
-    kinds = markdown_table(["Kind", "Short names", "Group", "Owner", "Description", "Known from"], rows)
+    rows = ([_link(kind), kind.group, _summary(kind), kind.evidence] for kind in catalog)
+    kinds = markdown_table(["Kind", "Group", "Description", "Known from"], rows)
     return f"<!-- {BANNER} -->\n# The kinds\n\n{_INDEX_INTRO}\n\n{kinds}\n{_UNSUPPORTED_TYPES}"
 
 
@@ -132,7 +136,7 @@ def _common_page(common: Tables) -> str:
     legend = markdown_table(["Value", "Meaning"], map(list, _MUTABILITY_LEGEND.items()))
     sections = {
         "Reading the tables": f"{_SPEC_INTRO}\n\n{legend}",
-        "Spec": f"The page of a kind lists which of these fields it has.\n\n{_table(_SPEC_TITLES, common['Spec'])}",
+        "Spec": f"{_COMMON_SPEC_INTRO}\n\n{_table(_SPEC_TITLES, common['Spec'])}",
         "Status": f"{_table(pages.STATUS_TITLES, common['Status'])}\n{_STATUS_INTRO}\n",
         **{f"{title} status": _table(pages.STATUS_TITLES, common[title]) for title in _STATUS_GROUPS},
         "Columns": f"`kubectl get` shows {_describe_columns(common['Columns'])}.\n",
@@ -151,6 +155,7 @@ def _describe_columns(rows: list[Row]) -> str:
 
 def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> str:
     own = {title: [row for row in rows if row not in common[title]] for title, rows in tables.items()}
+    own["Spec"] = [_without_common_text(row, common["Spec"]) for row in own["Spec"]]
     shared = [row[0] for row in tables["Spec"] if row in common["Spec"]]
     spec = f"[Common fields](common.md#spec): {', '.join(shared)}.\n\n{_table(_SPEC_TITLES, own['Spec'])}"
     sections = {"Spec": spec, "Status": _status_section(kind, tables, own)}
@@ -159,6 +164,12 @@ def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> 
     example["spec"] = shorten_references(kind, minimal["spec"])
     served = describe_kind(kind)._replace(samples={"full": example})
     return pages.kind_page(BANNER, API_VERSION, served, _describe_relations(catalog, kind), sections)
+
+
+def _without_common_text(row: Row, common: list[Row]) -> Row:
+    """Returns the row with a link in place of a description that the common page has too."""
+    is_repeated = any((other[0], other[-1]) == (row[0], row[-1]) for other in common)
+    return (*row[:-1], "See [common fields](common.md#spec).") if is_repeated else row
 
 
 def _status_section(kind: Kind, tables: Tables, own: Tables) -> str:
@@ -178,8 +189,6 @@ def _status_section(kind: Kind, tables: Tables, own: Tables) -> str:
 
 def _describe_relations(catalog: Catalog, kind: Kind) -> str:
     facts = [f"[Group](../../operate/install.md#enable-more-kinds): `{kind.group}`"] if kind.group else []
-    if kind.owner is not None:
-        facts.append(f"Owner: {_owner_link(kind)} in `spec.{kind.owner.name}`")
     for title, others in (("Deleted with it", catalog.children(kind)), ("Used by", catalog.users(kind))):
         if others:
             facts.append(f"{title}: {', '.join(map(_link, others))}")
@@ -192,8 +201,7 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
         anchor = "restore-a-database" if kind.invocation else "overwrite-a-volume-with-a-backup"
         facts.append(f"It [runs at most once](../../reference/backups.md#{anchor}).")
     elif not kind.recreate:
-        where = " on the object itself" if kind.needs_own_consent else ""
-        facts.append(f"A lost resource is reported, and recreated only with `on-external-delete: recreate`{where}.")
+        facts.append("It is [not recreated by default](../annotations.md#policies).")
     return "\n".join(f"- {fact}" for fact in facts)
 
 
@@ -201,9 +209,11 @@ def _spec_rows(kind: Kind) -> Iterable[list[str]]:
     schema = spec_schema(kind)
     for field in kind.fields:
         node, mutability = node_at(schema, field.name), mutability_of(kind, field)
-        description = _describe_field(node, field)
+        description = _BELONGS_TO.sub("", _describe_field(node, field))
+        if field is kind.owner:
+            description = f"**Owner.** {description}".strip()
         if field.name == "connectionSecret.name":  # The outer field has no row, but lists the Secret's keys.
-            description = f"{node_at(schema, 'connectionSecret')['description']} {description}"
+            description = f"{node_at(schema, 'connectionSecret')['description']} {_CONNECTION_RULES}"
         yield [f"`{field.name}`", _describe_type(schema, field), mutability, description]
         for part in field.parts:
             description = _describe_field(node_at(node["items"], part.name), part)
@@ -226,14 +236,9 @@ def _describe_field(node: Schema, field: FieldSpec) -> str:
     return pages.describe_field(node) + ignored
 
 
-def _kind_description(kind: Kind) -> str:
-    return str(spec_schema(kind)["description"])
-
-
-def _owner_link(kind: Kind) -> str:
-    if kind.owner is None or kind.owner.to is None:
-        return ""
-    return f"[{kind.owner.to.kind}]({kind.owner.to.kind.lower()}.md)"
+def _summary(kind: Kind) -> str:
+    """Returns the first sentence of the kind's description."""
+    return re.split(r"(?<=\.) ", spec_schema(kind)["description"])[0]
 
 
 def _link(kind: Kind) -> str:

@@ -19,6 +19,7 @@ from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.settings import Settings
 from hooks.cli.download.backups import (
+    WITHOUT_OBJECT,
     BackupAddress,
     find_backup,
     format_backups,
@@ -81,9 +82,12 @@ def run(args: Namespace) -> int:
         async with clients.outbound_client() as http:
             return await run_download(args, settings, http, SystemClock(), cluster)
 
-    return report_errors(
-        "download", lambda: with_cluster("download", args, connect) if args.names else asyncio.run(connect())
-    )
+    if not args.names:
+        return report_errors("download", lambda: asyncio.run(connect()))
+    code = report_errors("download", lambda: with_cluster("download", args, connect))
+    if code == 2:  # the kubeconfig is not usable
+        _log(WITHOUT_OBJECT)
+    return code
 
 
 async def run_download(

@@ -19,7 +19,7 @@ from hooks.common.kube_types.objects import ObjectMeta
 from hooks.common.text import one_line
 from hooks.common.times import format_time, parse_time
 
-_WITHOUT_OBJECT = "To list the backups in the cloud, without the cluster, pass --project ID instead of a name"
+WITHOUT_OBJECT = "To list the backups in the cloud, without the cluster, pass --project ID instead of a name"
 
 
 class BackupAddress(NamedTuple):
@@ -43,12 +43,12 @@ async def read_address(objects: ObjectClient, namespace: str, words: list[str]) 
     try:
         backup = await objects.get(key)
     except CommandError as error:
-        raise error.followed_by(_WITHOUT_OBJECT) from None
+        raise error.followed_by(WITHOUT_OBJECT) from None
     if backup is None:
-        raise CommandError(f"there is no {key}. {_WITHOUT_OBJECT}")
+        raise CommandError(f"there is no {key}. {WITHOUT_OBJECT}")
     project = dig(backup.raw, "status", "projectID")
     if not (project and backup.resource_id):
-        raise CommandError(f"{key} has no cloud resource in its status. {_WITHOUT_OBJECT}")
+        raise CommandError(f"{key} has no cloud resource in its status. {WITHOUT_OBJECT}")
     tenant = recorded_value(ObjectMeta.model_validate(backup.raw["metadata"]), RESOURCE_TENANT)
     return BackupAddress(tenant or dig(backup.raw, "spec", "tenant") or "", project, backup.resource_id)
 

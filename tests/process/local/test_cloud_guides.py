@@ -23,6 +23,7 @@ from tests.support.plausible import plausible_quirks
 pytestmark = pytest.mark.real_time
 
 TUTORIAL = "docs/cloud/tutorial.md"
+DOWNLOADS = "docs/cloud/download-backup.md"
 IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
 NO_SERVER = """
 curl() { echo curl "$@"; }
@@ -135,6 +136,23 @@ def test_the_guide_to_backups(reader: Newcomer) -> None:
     assert resources(reader.cloud) == before
     calls = in_cloud(reader.cloud, lambda http: ForeignProject(http).admin("GET", "calls"))
     assert [call["method"] for call in calls if call["path"].endswith("/restore")] == ["POST"]
+    follow_guide_to_downloads(reader)
+
+
+def follow_guide_to_downloads(reader: Newcomer) -> None:
+    """Downloads by name, and again after the loss of the server and without a cluster. `mysql` prints its input."""
+    reader.walk("docs/cloud/database.md", "Back up")
+    reader.walk(DOWNLOADS, "1.", "Undo")
+    rows = in_cloud(reader.cloud, lambda http: ForeignProject(http).admin("GET", "state"))["resources"]
+    ids = {row["kind"]: row["id"] for row in rows}
+    in_cloud(reader.cloud, lambda http: ForeignProject(http).admin("DELETE", f"resources/{ids['DBaaS']}"))
+    given = f"export KUBECONFIG=/nonexistent; PROJECT_ID={ids['Project']} BACKUP_ID={ids['DBaaSBackup']} DB_HOST=new"
+    *_, loaded = (
+        reader.follow(step._replace(text=f"{given}; mysql() {{ cat; }}\n{step.text}"))
+        for step in steps(DOWNLOADS)
+        if step.section.startswith(("If", "2."))
+    )
+    assert ids["DBaaSDatabase"] in loaded
 
 
 @for_both_readers()

@@ -242,3 +242,7 @@ def test_an_unknown_or_unfinished_backup_is_refused(account, tmp_path):
     assert [account.run(word)[0] for word in ("name", "--output=-", "--output=missing/")] == [2, 2, 2]
     account.change_backup(state="InCreation")
     assert ("wait until it is complete" in account.save()[1], files(tmp_path)) == (True, {})
+
+
+def test_without_a_cluster_a_name_leads_to_the_ids(account, capsys):
+    assert (main(["download", "nightly"]), "pass --project ID" in capsys.readouterr().err) == (2, True)
