@@ -315,6 +315,9 @@ spec:
                 expiryTime:
                   description: Time when the retention ends, if the cloud reports it.
                   type: string
+                creationTime:
+                  description: Time when the cloud created the backup.
+                  type: string
                 projectReference:
                   description: The reference derived from spec.volumeReference, if the spec omits projectReference.
                   type: object

@@ -300,6 +300,9 @@ spec:
                   description: Size of the volume in GB when the snapshot was taken.
                   type: integer
                   format: int64
+                creationTime:
+                  description: Time when the cloud created the snapshot.
+                  type: string
                 projectReference:
                   description: The reference derived from spec.volumeReference, if the spec omits projectReference.
                   type: object

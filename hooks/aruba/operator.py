@@ -102,7 +102,7 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
     read_engine_settings = _derive_from_settings(read_settings, engine_settings)
     by_plural = build_controllers(catalog, ports, read_engine_settings, new_delayer)
     if has_schedules(catalog):
-        by_plural[SCHEDULE.plural] = schedule_controller(catalog, kube_port, read_engine_settings)
+        by_plural[SCHEDULE.plural] = schedule_controller(catalog, kube_port, cloud_port, read_engine_settings)
     return assembly.assemble_app(
         [by_plural], settings, kube=kube_port, clock=clock, telemetry=telemetry, access=access, peers=monitoring.peers
     )

@@ -36,6 +36,7 @@ HEALTHY = {
         ({FAILED: ONCE}, None),
         ({READY: NO}, "ArubaObjectStuck"),
         ({READY: NO, f"aruba_object_suspended{{{VPC}}}": YES}, None),
+        ({f"aruba_schedule_last_run_failed{{{VPC}}}": YES}, "ArubaObjectStuck"),
         ({OVERDUE: "600x70"}, "ArubaBackupOverdue"),
         ({OVERDUE: "9000x70"}, None),
         ({OVERDUE: NO}, None),

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Sequence
 from typing import Any
 
 import yaml
 
 from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, build_import, read_project
 from hooks.aruba.importing.discovery import ProjectContents
+from hooks.aruba.importing.scope import find_matching
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.settings import Settings
 from hooks.cli.import_.output import format_stream
@@ -21,8 +23,10 @@ from tests.support.system import System
 Object = dict[str, Any]
 
 
-async def imported(system: System, project: str, take_over: bool = False) -> tuple[ImportResult, list[Object]]:
-    """Returns the manifests that the `import` command writes."""
+async def imported(
+    system: System, project: str, take_over: bool = False, only: Sequence[str] = (), namespace: str = "adopted"
+) -> tuple[ImportResult, list[Object]]:
+    """Returns the manifests that the `import` command writes. With `only`, it knows the objects of the cluster."""
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
     catalog = system.catalog
@@ -36,7 +40,9 @@ async def imported(system: System, project: str, take_over: bool = False) -> tup
             catalog, FoundResource(kind, kind.collection.path, reading.live), cloud.list_resources, cloud.get_resource
         )
     assert isinstance(seen, ProjectContents)
-    made = build_import(catalog, seen.found, ImportTarget("adopted", take_over=take_over))
+    chosen = [found for query in only for found in find_matching(seen.found, query)]
+    objects = await system.objects() if only else []
+    made = build_import(catalog, seen.found, ImportTarget(namespace, take_over=take_over), objects, chosen)
     return made, [item for item in yaml.safe_load_all(format_stream(made, seen, project)) if item]
 
 

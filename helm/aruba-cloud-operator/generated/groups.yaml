@@ -2511,6 +2511,17 @@ groups:
                   - status
                   - overdueTime
                 nilIsZero: true
+          - name: schedule_last_run_failed
+            help: 1 if the condition LastRunFailed is True
+            each:
+              type: Gauge
+              gauge:
+                path:
+                  - status
+                  - conditions
+                  - '[type=LastRunFailed]'
+                  - status
+                nilIsZero: true
       - groupVersionKind:
           group: arubacloud.com
           version: v1alpha1

@@ -16,7 +16,8 @@ groups:
           runbook_url: docs/troubleshooting.md#an-object-is-not-ready
       - alert: ArubaObjectStuck
         expr: >-
-          max by (customresource_kind, namespace, name) (aruba_object_ready) == 0
+          (max by (customresource_kind, namespace, name) (aruba_object_ready) == 0
+          or max by (customresource_kind, namespace, name) (aruba_schedule_last_run_failed) == 1)
           unless on (customresource_kind, namespace, name) aruba_object_phase{phase="Failed"} == 1
           unless on (customresource_kind, namespace, name) aruba_object_suspended == 1
         for: 1h
@@ -25,7 +26,7 @@ groups:
         annotations:
           summary: >-
             {{ $labels.customresource_kind }} {{ $labels.namespace }}/{{ $labels.name }} has not been Ready for an hour,
-            or its deletion hangs.
+            its deletion hangs, or its last backup has failed.
           description: *why
           runbook_url: docs/troubleshooting.md#an-object-is-not-ready
       - alert: ArubaOperatorNotWorking
@@ -43,7 +44,7 @@ groups:
             To find the cause, run: aruba-hooks doctor
           runbook_url: docs/troubleshooting.md#the-operator-is-down
       - alert: ArubaBackupOverdue
-        # The time is in the status, so this also fires while the operator is down. A suspended schedule reports 0.
+        # The time is in the status, so this also fires while the operator is down. A renamed schedule reports 0.
         expr: max by (namespace, name) (aruba_schedule_overdue_timestamp_seconds > 0) < time()
         for: 15m
         labels:

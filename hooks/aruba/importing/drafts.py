@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from hooks.aruba.importing.names import assign_names
+from hooks.aruba.importing.names import absent_name, assign_names
 from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.importing.scope import objects_by_resource
 from hooks.aruba.importing.spec_values import allowed_values, find_suppliers, read_references, read_spec_values
@@ -145,7 +145,12 @@ def _build_spec(draft: ObjectDraft, drafts: Drafts, target: ImportTarget) -> dic
     """Builds the spec, with the fields in the order of the declaration."""
     spec: dict[str, Any] = {}
     for field in draft.resource.kind.fields:
-        others = [drafts[key] for key in draft.targets.get(field.name, ())]
+        keys = draft.targets.get(field.name, ())
+        if field.source and not all(key in drafts for key in keys):
+            if not field.inherited:
+                spec[field.name] = {"name": absent_name(keys[0]), "namespace": target.namespace}
+            continue
+        others = [drafts[key] for key in keys]
         refs = [{"name": other.name, "namespace": other.namespace or target.namespace} for other in others]
         if refs:
             spec[field.name] = sorted(refs, key=lambda ref: ref["name"]) if field.many else refs[0]

@@ -42,6 +42,11 @@ def propose_name(resource: FoundResource) -> str:
     return slug or _append_id(resource.kind.names.singular, resource.key, MAX_NAME_LENGTH)
 
 
+def absent_name(key: ResourceKey) -> str:
+    """Returns the name for a copy's source that has no object. The schema requires one."""
+    return _append_id("lost", key, MAX_NAME_LENGTH)
+
+
 def _append_id(base: str, key: ResourceKey, length: int) -> str:
     suffix = re.sub(r"[^a-z0-9]", "", key[1])[-min(length, MAX_NAME_LENGTH // 2) :]
     return f"{base[: MAX_NAME_LENGTH - 1 - len(suffix)].strip('-.')}-{suffix}"

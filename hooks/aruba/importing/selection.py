@@ -18,6 +18,7 @@ from hooks.aruba.importing.attachments import infer_attachments
 from hooks.aruba.importing.drafts import ImportTarget, ObjectDraft, build_drafts, build_manifest
 from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.importing.scope import objects_by_resource, with_referenced
+from hooks.aruba.importing.spec_values import read_references
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, Phase
@@ -135,9 +136,9 @@ def _check_adoptable(resource: FoundResource, target: ImportTarget) -> str:
 def _check_references(
     draft: ObjectDraft, present: Collection[ResourceKey], by_key: Mapping[ResourceKey, FoundResource]
 ) -> str:
-    """Returns which reference has no object to refer to."""
+    """Returns which reference has no object to refer to. A copy needs no object of its source."""
     for name, keys in draft.targets.items():
-        for key in keys:
+        for key in () if draft.resource.kind.by_name[name].source else keys:
             if key in by_key and key not in present:
                 return f"it refers to {by_key[key]}, which is left out"
             if key not in present:
@@ -207,6 +208,8 @@ def _origin_remarks(resource: FoundResource, by_key: Mapping[ResourceKey, FoundR
         yield f"this is the default {resource.kind}, which the platform may have created"
     elif resource.live.get("default") is None and owner is not None and owner.live.get("default") is True:
         yield f"it belongs to the default {owner.kind}, so the platform may have created it"
+    if (source := resource.kind.source) and not by_key.keys() & set(read_references(resource).get(source.name, ())):
+        yield f"its source no longer exists, so spec.{source.name} names no object"
     if resource.live.meta("managedBy"):
         yield f"it is managed by {resource.live.meta('managedBy')}"
 

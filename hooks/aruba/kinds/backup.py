@@ -5,7 +5,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from hooks.aruba.model.kind import Collection, Holder, Kind, Names, Put, Refusal
-from hooks.aruba.model.live import Live, dig
+from hooks.aruba.model.live import Live, creation_time, dig
 from hooks.aruba.model.marks import At, Column, Seen, Source, To
 from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
 
@@ -33,6 +33,8 @@ class BackupStatus(CommonStatus):
     """Name of the volume in the cloud."""
     expiryTime: Annotated[str | None, Seen(expiry), Column("Expires")] = None
     """Time when the retention ends, if the cloud reports it."""
+    creationTime: Annotated[str | None, Seen(creation_time)] = None
+    """Time when the cloud created the backup."""
 
 
 def incremental_advice(spec: BackupSpec) -> str | None:

@@ -6,7 +6,7 @@ from typing import Annotated
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Collection, Kind, Names, Refusal, Translation
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.live import Live, creation_time
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Follows, Inherited, Seen, Source, To
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
 from hooks.common.kube_types.objects import Raw
@@ -36,6 +36,8 @@ class DBaaSBackupStatus(CommonStatus):
     """Name that the cloud gave the backup."""
     sizeBytes: Annotated[int | None, At("storage.size"), Column("Bytes", type="integer")] = None
     """Size of the backup."""
+    creationTime: Annotated[str | None, Seen(creation_time)] = None
+    """Time when the cloud created the backup."""
 
 
 def to_request(properties: Raw) -> Raw:

@@ -7,7 +7,8 @@ from pydantic import Field
 
 from hooks.aruba.model.by_name import ByName
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names
-from hooks.aruba.model.marks import At, Column, To
+from hooks.aruba.model.live import creation_time
+from hooks.aruba.model.marks import At, Column, Seen, To
 from hooks.aruba.model.naming import SQL_NAME, SQL_NAME_RULE
 from hooks.aruba.model.schema import CommonStatus, InDbaasSpec, Ref
 from hooks.aruba.model.states import States
@@ -24,6 +25,9 @@ class DBaaSDatabaseSpec(InDbaasSpec):
 
 class DBaaSDatabaseStatus(CommonStatus):
     """Observed state of a DBaaSDatabase."""
+
+    creationTime: Annotated[str | None, Seen(creation_time)] = None
+    """Time when the cloud created the database. Older backups are of an earlier database with this name."""
 
 
 def name_fits(spec: DBaaSDatabaseSpec) -> str | None:

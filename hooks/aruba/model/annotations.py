@@ -106,6 +106,8 @@ ALL_ANNOTATIONS = (
     ALLOW_FLAVOR,
     *(RUN_AT, SCHEDULED_FOR),
 )
+SCHEDULE_LABEL = "arubacloud.com/schedule"
+"""On a copy: the name of its schedule. It is no owner reference, so deleting the schedule deletes no copy."""
 USER_LABEL = "arubacloud.com/uses-"
 OWNER_LABEL = "arubacloud.com/owner-"
 TAG = "k8s-"

@@ -83,6 +83,11 @@ class FieldSpec(NamedTuple):
         return self.ignored is None and (self.seen is not None or self.at is not None or self.at_meta is not None)
 
     @property
+    def only_for_create(self) -> bool:
+        """Whether the field names where the data comes from. An existing resource does not need that object."""
+        return self.source or self.seed
+
+    @property
     def id_field(self) -> str:
         """The status field with the referenced IDs: `vpcReference` -> `vpcID`, `subnetReferences` -> `subnetIDs`."""
         return self.stem + ("IDs" if self.name.endswith("References") else "ID")

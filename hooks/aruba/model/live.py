@@ -5,6 +5,8 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from hooks.common.times import format_time, parse_time
+
 Ids = frozenset[str]
 ANY_OWNER_TAG = re.compile("k8s-[a-z2-7]{16}")
 COPIES = ("snapshots", "backups", "restores")
@@ -100,6 +102,12 @@ class Live(NamedTuple):
         uris = [link.get("uri") for link in links if isinstance(link, Mapping)]
         marker = f"/{collection.lower()}/"
         return frozenset(last_segment(uri) for uri in uris if isinstance(uri, str) and marker in uri.lower())
+
+
+def creation_time(live: Live) -> str | None:
+    """Returns the time of the creation in whole seconds, because a list and a GET may differ in the fraction."""
+    created = parse_time(live.meta("creationDate"))
+    return format_time(created) if created else None
 
 
 def linked(live: Live) -> list[str]:

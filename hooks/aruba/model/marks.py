@@ -150,8 +150,8 @@ class Exclusive(NamedTuple):
 class Source(NamedTuple):
     """The resource is a copy of the referenced one, made at one moment.
 
-    The copy does not occupy its source, and stays valid if the referenced object gets a new resource. A second copy
-    would have other data, so only an annotation on the object itself replaces a lost one.
+    The copy does not occupy its source, and stays valid if the referenced object is gone or gets a new resource. A
+    second copy would have other data, so only an annotation on the object itself replaces a lost one.
     """
 
 

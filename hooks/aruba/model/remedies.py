@@ -252,6 +252,26 @@ RUN_NOW = Remedy(
     annotations={keys.RUN_AT: "{value}"},
     once=True,
 )
+RECOVER_COPIES = Remedy(
+    "recover-copies",
+    "The cloud has copies of a schedule that have no object",
+    "To give them objects, so that they can be restored and the retention applies to them",
+    annotations={keys.ADOPTION_POLICY: "restore"},
+    once=True,
+)
+IMPORT_COPIES = Remedy(
+    "import-copies",
+    "The same, if nothing shows which schedule has made them",
+    "To write manifests for them, if no other cluster manages them",
+    "kubectl aruba import --project {project} -n {namespace} --take-over {resources}",
+)
+CONTINUE_SCHEDULE = Remedy(
+    "continue-schedule",
+    "A deleted schedule has left copies of the same source",
+    "If {target} replaces {old}, and its retention may delete those copies",
+    annotations={keys.MOVED_FROM: "{old}"},
+    destroys_data=True,
+)
 
 # Permissions and Secrets
 

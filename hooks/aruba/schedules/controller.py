@@ -3,16 +3,30 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import datetime
 from functools import partial
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
+from hooks.aruba.engine.act.outcome import patch_other
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.model.annotations import SCHEDULE_LABEL
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
-from hooks.aruba.schedules.decide import ScheduleRun, build_copy, due_run, reason_to_keep, surplus_copies
-from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_LABEL
+from hooks.aruba.model.ports import CloudPort, Ports
+from hooks.aruba.schedules.cloud_copies import with_cloud_copies
+from hooks.aruba.schedules.decide import (
+    RELEASED,
+    build_copy,
+    due_run,
+    is_paused,
+    reason_to_keep,
+    recovered_objects,
+    surplus_copies,
+)
+from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.observe import ScheduledCopy, ScheduleFacts, find_user, observe_schedule
-from hooks.aruba.schedules.report import ScheduleOutcome, build_status, invalid_status
+from hooks.aruba.schedules.rename import find_successor, take_over
+from hooks.aruba.schedules.report import ScheduleOutcome, build_status, invalid_status, moved_status
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
@@ -25,8 +39,8 @@ from hooks.common.webhook_api.controller import Controller
 from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, RelatedRule, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 
-RETRY_REFUSED = 60.0
-"""Seconds after which a request is repeated that the Kubernetes API has refused."""
+RETRY_AFTER = 60.0
+"""Seconds until the next pass, if the schedule waits for something that no watch reports."""
 
 
 class SchedulePort(KubePort, PassClock, Protocol):
@@ -36,15 +50,17 @@ class SchedulePort(KubePort, PassClock, Protocol):
         """Creates an object. Returns `Stale` if its name is taken."""
 
 
-def schedule_controller(catalog: Catalog, kube: SchedulePort, settings: Callable[[], EngineSettings]) -> Controller:
+def schedule_controller(
+    catalog: Catalog, kube: SchedulePort, cloud: CloudPort, settings: Callable[[], EngineSettings]
+) -> Controller:
     async def sync(call: SyncCall, deadline: Deadline) -> Reply:
         parent = call.parent
         stale = await check_fresh(kube, SCHEDULE.plural, parent, deadline, compare_content=True)
-        if isinstance(stale, Stale):
-            return RetryLater(1, stale.text)
         if isinstance(stale, SchemaChanged):
             parent, stale = call.with_parent(stale.raw).parent, None
-        reply = stale or await _run_pass(parent, catalog, kube, settings(), deadline)
+        reply = stale or await _SchedulePass(catalog, kube, cloud, settings(), deadline).run(parent)
+        if isinstance(reply, Stale):
+            return RetryLater(1, reply.text)
         return retry_kubernetes(parent, reply, kube.now()) if isinstance(reply, KubeFailure) else reply
 
     async def finalize(call: SyncCall, _deadline: Deadline) -> Reply:
@@ -68,55 +84,105 @@ def _customize(catalog: Catalog, call: CustomizeCall) -> CustomizeReply:
     return CustomizeReply(relatedResources=rules)
 
 
-async def _run_pass(
-    parent: Parent, catalog: Catalog, kube: SchedulePort, settings: EngineSettings, deadline: Deadline
-) -> SyncReply | KubeFailure:
-    if parent.metadata.deleting:
-        return SyncReply(status=parent.status or {})
-    schedule, now = read_schedule(parent, catalog), kube.now()
-    if isinstance(schedule, str):
-        return SyncReply(status=invalid_status(parent, schedule, now))
-    facts = await observe_schedule(schedule, catalog, settings, kube, deadline)
-    if isinstance(facts, KubeFailure):
-        return facts
+class _SchedulePass(NamedTuple):
+    catalog: Catalog
+    kube: SchedulePort
+    cloud: CloudPort
+    settings: EngineSettings
+    deadline: Deadline
 
-    run = due_run(schedule, facts, now)
-    failure = await _create_copy(schedule, facts, run, kube, deadline) if run else None
-    run = None if failure else run
-    kept: dict[str, str] = {}
-    for copy in surplus_copies(schedule, facts, now):
-        result = reason_to_keep(copy) or await _delete_copy(copy, facts, catalog, kube, deadline)
+    async def run(self, parent: Parent) -> SyncReply | Stale | KubeFailure:
+        if parent.metadata.deleting:
+            return SyncReply(status=parent.status or {})
+        successor = await find_successor(parent.metadata, self.kube, self.deadline)
+        if not isinstance(successor, str):
+            return successor
+        if successor:
+            return SyncReply(status=moved_status(parent, successor, self.kube.now()), resyncAfterSeconds=RETRY_AFTER)
+        schedule = read_schedule(parent, self.catalog)
+        if isinstance(schedule, str):
+            return SyncReply(status=invalid_status(parent, schedule, self.kube.now()))
+        facts = await self._observe(schedule)
+        if not isinstance(facts, ScheduleFacts):
+            return facts
+        now = self.kube.now()
+        outcome = await self._act(schedule, facts, now)
+        if not isinstance(outcome, ScheduleOutcome):
+            return outcome
+        status = build_status(parent, schedule, facts, outcome, now)
+        return SyncReply(status=status, resyncAfterSeconds=self._next_pass(status, facts, outcome, now))
+
+    async def _observe(self, schedule: Schedule) -> ScheduleFacts | KubeFailure:
+        facts = await observe_schedule(schedule, self.catalog, self.settings, self.kube, self.deadline)
+        if isinstance(facts, KubeFailure):
+            return facts
+        ports = Ports(self.cloud, self.kube, self.kube)
+        return await with_cloud_copies(schedule, facts, self.catalog, self.settings, ports, self.deadline)
+
+    async def _act(
+        self, schedule: Schedule, facts: ScheduleFacts, now: datetime
+    ) -> ScheduleOutcome | Stale | KubeFailure:
+        """Makes the writes of a pass. A refusal is part of the outcome; any other failure repeats the pass."""
+        run = due_run(schedule, facts, now)
+        run_failure = await self._create(build_copy(schedule, facts, run)) if run else None
+        kept: dict[str, str] = {}
+        failure = await self._take_over(schedule, facts) or await self._recover(schedule, facts, now)
+        for copy in () if failure else surplus_copies(schedule, facts, now):
+            result = reason_to_keep(copy) or await self._delete(copy, facts)
+            if not isinstance(result, str):
+                failure = result._replace(text=f"cannot delete {copy.object}: {result.text}")
+                break
+            if result:
+                kept[copy.object.name] = result
+        for problem in (run_failure, failure):
+            if isinstance(problem, Stale) or (problem and not problem.permanent):
+                return problem
+        texts = (problem.text if problem else "" for problem in (run_failure, failure))
+        return ScheduleOutcome(None if run_failure else run, kept, *texts)
+
+    async def _take_over(self, schedule: Schedule, facts: ScheduleFacts) -> Stale | KubeFailure | None:
+        """Finishes a rename before anything is deleted, because the relabeled copies must be read again."""
+        copies = [*(copy.object for copy in facts.copies), *facts.unmanaged]
+        inherited = [copy for copy in copies if copy.schedule != schedule.meta.name and not copy.deleting]
+        if is_paused(facts) or not (inherited or facts.rename.unmarked):
+            return None
+        failure = await take_over(schedule.meta, facts.rename.unmarked, inherited, self.kube, self.deadline)
+        return failure or Stale("the copies have a new label")
+
+    async def _recover(self, schedule: Schedule, facts: ScheduleFacts, now: datetime) -> KubeFailure | None:
+        """Waits briefly first, because the saved objects of the copies may be part of the same restore."""
+        if now < (schedule.meta.creationTimestamp or now) + self.settings.deletion_delay:
+            return None
+        for manifest in recovered_objects(schedule, facts):
+            if failure := await self._create(manifest):
+                return failure
+        return None
+
+    async def _create(self, manifest: Raw) -> KubeFailure | None:
+        """Creates the object of a copy, unless another pass has done so."""
+        result = await self.kube.create(self.catalog[manifest["kind"]].names.plural, manifest, self.deadline)
         if isinstance(result, KubeFailure):
-            failure = failure or result._replace(text=f"cannot delete {copy.object}: {result.text}")
-            break
-        if result:
-            kept[copy.object.name] = result
-    if failure and not failure.permanent:
-        return failure
+            return result._replace(
+                text=f"cannot create {manifest['kind']} {manifest['metadata']['name']}: {result.text}"
+            )
+        return None
 
-    status = build_status(parent, schedule, facts, ScheduleOutcome(run, kept, failure.text if failure else ""), now)
-    times = filter(None, (parse_time(status.get(field)) for field in ("nextScheduleTime", "overdueTime")))
-    waits = [(time - now).total_seconds() for time in times if time > now] + [RETRY_REFUSED] * bool(failure)
-    return SyncReply(status=status, resyncAfterSeconds=max(1.0, min(waits)) if waits else 0.0)
+    async def _delete(self, copy: ScheduledCopy, facts: ScheduleFacts) -> str | Stale | KubeFailure:
+        """Deletes a copy, or returns the reason for keeping it."""
+        obj, kube, deadline = copy.object, self.kube, self.deadline
+        user = await find_user(copy, facts, self.catalog, kube, deadline)
+        if user is not None:
+            return user if isinstance(user, KubeFailure) else f"used by {user}"
+        if failure := await patch_other(obj, RELEASED, {}, kube, deadline):
+            return failure
+        result = await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid, deadline)
+        return result if isinstance(result, KubeFailure) else ""
 
-
-async def _create_copy(
-    schedule: Schedule, facts: ScheduleFacts, run: ScheduleRun, kube: SchedulePort, deadline: Deadline
-) -> KubeFailure | None:
-    """Creates the copy of a run, unless another pass has done so."""
-    result = await kube.create(schedule.kind.names.plural, build_copy(schedule, facts, run), deadline)
-    if isinstance(result, KubeFailure):
-        return result._replace(text=f"cannot create {schedule.kind} {run.name}: {result.text}")
-    return None
-
-
-async def _delete_copy(
-    copy: ScheduledCopy, facts: ScheduleFacts, catalog: Catalog, kube: SchedulePort, deadline: Deadline
-) -> str | KubeFailure:
-    """Deletes a copy, or returns the reason for keeping it."""
-    obj = copy.object
-    user = await find_user(copy, facts, catalog, kube, deadline)
-    if user is not None:
-        return user if isinstance(user, KubeFailure) else f"used by {user}"
-    result = await kube.delete(obj.kind.names.plural, obj.namespace, obj.name, obj.uid, deadline)
-    return result if isinstance(result, KubeFailure) else ""
+    def _next_pass(self, status: Raw, facts: ScheduleFacts, outcome: ScheduleOutcome, now: datetime) -> float:
+        times = filter(None, (parse_time(status.get(field)) for field in ("nextScheduleTime", "overdueTime")))
+        waits = [(time - now).total_seconds() for time in times if time > now]
+        if outcome.run_failure or outcome.failure or facts.cloud.is_unread or facts.policies.restoring:
+            waits.append(RETRY_AFTER)
+        if facts.cloud.missing and facts.policies.restoring and not (outcome.failure or is_paused(facts)):
+            waits.append(self.settings.deletion_delay.total_seconds())
+        return max(1.0, min(waits)) if waits else 0.0

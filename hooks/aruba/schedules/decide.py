@@ -1,19 +1,30 @@
 """Decides which copy a schedule creates, and which copies it no longer needs. No I/O."""
 
+from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
-from hashlib import sha256
 from typing import NamedTuple
 
+from hooks.aruba.engine.observe.values import actual_values
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import ADOPTED, Origin
-from hooks.aruba.model.annotations import ADOPTION_POLICY, DELETE_POLICY, PROTECTION, SCHEDULED_FOR
+from hooks.aruba.model.annotations import (
+    ADOPTION_POLICY,
+    DELETE_POLICY,
+    PROTECTION,
+    RESOURCE_ID,
+    SCHEDULE_LABEL,
+    SCHEDULED_FOR,
+)
 from hooks.aruba.model.phases import API_VERSION
-from hooks.aruba.schedules.model import SCHEDULE_LABEL
-from hooks.aruba.schedules.observe import CopyState, ScheduledCopy, ScheduleFacts
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.schedules.observe import CloudCopy, CopyState, ScheduledCopy, ScheduleFacts
+from hooks.aruba.schedules.record import has_copy_name, record_tags, scheduled_name, unscheduled_name
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 
+RELEASED = {PROTECTION: "false"}
+"""The annotations with which retention overrides the protection that a copy inherits."""
 START_WITHIN = timedelta(minutes=30)
 """A copy that has not started is given up for a newer one only if it is older by this much."""
 
@@ -42,16 +53,19 @@ def due_run(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> Schedule
         return None
     requested = schedule.requested_run
     if requested and requested != schedule.status.get("lastHandledRunAt"):
-        digest = sha256(requested.encode()).hexdigest()[:9]
-        return ScheduleRun(f"{schedule.meta.name}-run-{digest}", now.replace(microsecond=0), requested)
+        # A value may be used again. The status is the same until this request is handled, and differs afterwards.
+        handled = (schedule.status.get(field) for field in ("lastHandledRunAt", "lastScheduleTime"))
+        name = unscheduled_name(schedule.meta.name, " ".join(map(str, (schedule.meta.uid, *handled, requested))))
+        return ScheduleRun(name, now.replace(microsecond=0), requested)
     known = (schedule.meta.creationTimestamp, last_run_time(schedule, facts, now))
     time = schedule.timetable.latest(max(filter(None, known), default=now), now)
-    return ScheduleRun(f"{schedule.meta.name}-{time:%Y%m%d-%H%M}", time) if time else None
+    return ScheduleRun(scheduled_name(schedule.meta.name, time), time) if time else None
 
 
 def last_run_time(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> datetime | None:
     """The copies count too, since a status can be lost. A time in the future would stop all runs, so it is ignored."""
-    times = (schedule.recorded_time("lastScheduleTime"), *(copy.time for copy in facts.copies))
+    times = [schedule.recorded_time("lastScheduleTime"), *(copy.time for copy in facts.copies)]
+    times += (copy.time for copy in facts.cloud.missing)
     return max((time for time in times if time and time <= now + START_WITHIN), default=None)
 
 
@@ -62,6 +76,7 @@ def build_copy(schedule: Schedule, facts: ScheduleFacts, run: ScheduleRun) -> Ra
     spec: Raw = {name: value for name, value in defaults.items() if value}
     spec |= template.spec.model_dump(mode="json", exclude_none=True)
     spec[schedule.source.field] = {"name": facts.source.name}
+    spec["tags"] = [*spec.get("tags", ()), *record_tags(schedule.namespace, schedule.meta.name, run.time)]
     annotations = {SCHEDULED_FOR: format_time(run.time), ADOPTION_POLICY: "never"}
     metadata = {
         "name": run.name,
@@ -70,6 +85,41 @@ def build_copy(schedule: Schedule, facts: ScheduleFacts, run: ScheduleRun) -> Ra
         "annotations": template.metadata.annotations | annotations,
     }
     return {"apiVersion": API_VERSION, "kind": template.kind, "metadata": metadata, "spec": spec}
+
+
+def recovered_objects(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Raw]:
+    """Yields objects that adopt the schedule's copies in the cloud, if a person has asked for a restore.
+
+    Otherwise a copy without an object may be one that somebody has orphaned in order to keep it.
+    """
+    if not facts.policies.restoring or is_paused(facts) or facts.source.deleting:
+        return
+    taken = {other.name for other in facts.neighbours}
+    for copy in facts.cloud.missing:
+        name = copy.row.name if has_copy_name(copy.row) else scheduled_name(schedule.meta.name, copy.time)
+        name = unscheduled_name(schedule.meta.name, copy.row.id) if name in taken else name
+        taken.add(name)
+        manifest = build_copy(schedule, facts, ScheduleRun(name, copy.time))
+        manifest["metadata"]["annotations"] |= {RESOURCE_ID: copy.row.id, ADOPTION_POLICY: "restore"}
+        if _has_outlived_retention(schedule, facts, copy):
+            del manifest["metadata"]["annotations"][SCHEDULED_FOR]
+        shown = actual_values(schedule.kind, copy.row)
+        manifest["spec"] |= {field: shown[field] for field in ("region", "zone", "retentionDays") if shown.get(field)}
+        del manifest["spec"]["tags"]
+        yield manifest
+
+
+def _has_outlived_retention(schedule: Schedule, facts: ScheduleFacts, copy: CloudCopy) -> bool:
+    """Whether retention would have deleted the copy, unless its lost object had a protection or a user."""
+    sources = [field for field in schedule.kind.references if field.source]
+    complete = (other for other in facts.cloud.own if classify_state(States.SHOWN, other.row.state) is StateClass.READY)
+    times = [other.time for other in complete if all(f.read(other.row) == f.read(copy.row) for f in sources)]
+    return copy.time in times and sum(time > copy.time for time in times) >= schedule.spec.keep
+
+
+def newest_copy(copies: Iterable[ScheduledCopy], now: datetime) -> ScheduledCopy | None:
+    """A time in the future comes from a wrong clock, so such a copy counts as the oldest."""
+    return max(copies, key=lambda copy: (copy.time <= now + START_WITHIN, copy.time, copy.object.name), default=None)
 
 
 def complete_copies(facts: ScheduleFacts, at: datetime) -> list[ScheduledCopy]:
@@ -94,7 +144,7 @@ def surplus_copies(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> l
     def is_surplus(copy: ScheduledCopy) -> bool:
         if copy.state in (CopyState.NOT_STARTED, CopyState.FAILED, CopyState.GONE):
             return newest is not None and copy.time + START_WITHIN <= newest
-        return copy.of_source and oldest_needed is not None and copy.time < oldest_needed
+        return bool(copy.of_source) and oldest_needed is not None and copy.time < oldest_needed
 
     return [copy for copy in reversed(facts.copies) if not copy.object.deleting and is_surplus(copy)]
 
@@ -103,8 +153,9 @@ def reason_to_keep(copy: ScheduledCopy) -> str:
     """Returns why a surplus copy must not be deleted, or an empty text.
 
     If the resource would outlive its object, the object is kept too: otherwise nothing would show what is billed.
+    A protection that the copy only inherits, from its Namespace or its source, does not stop the retention.
     """
-    if copy.policies.protected:
+    if copy.policies.protected and PROTECTION in copy.object.meta.annotations:
         return PROTECTION
     if copy.policies.suspended or copy.policies.observing:
         return "suspended or only observed"

@@ -14,8 +14,6 @@ from hooks.common.kube_types.objects import Raw
 
 SCHEDULE = Names("BackupSchedule", "backupschedules", "bkpsched", "arusched")
 SCHEDULE_GROUP = "operations"
-SCHEDULE_LABEL = "arubacloud.com/schedule"
-"""On a copy: the name of its schedule. It is no owner reference, so deleting the schedule deletes no copy."""
 SCHEDULE_NAME_PATTERN = "^[-a-z0-9]{0,35}[a-z0-9]$"
 """A copy's name adds 14 characters to the schedule's name, and the cloud accepts 50."""
 SCHEDULE_NAME_RULE = (
@@ -49,7 +47,7 @@ class CopySpec(Schema):
     region: str | None = None
     """Region of each copy. The default is the region of the source."""
     tags: tuple[str, ...] | None = None
-    """Tags of each copy in the cloud."""
+    """Tags of each copy in the cloud. The schedule adds two of its own."""
     tenant: Tenant = None
     """Tenant of each copy. The default is the tenant of the Project."""
 
@@ -101,6 +99,8 @@ class BackupScheduleStatus(Schema):
     """Number of complete copies of the source."""
     lastCopy: str | None = None
     """Name of the newest copy, which may be unfinished."""
+    lastCompleteCopy: str | None = None
+    """Name of the newest complete copy of the resource that the source has now."""
     lastScheduleTime: datetime | None = None
     """Scheduled time of the last run."""
     lastSuccessTime: datetime | None = None
@@ -108,13 +108,15 @@ class BackupScheduleStatus(Schema):
     nextScheduleTime: datetime | None = None
     """Time of the next run. A suspended schedule has none."""
     overdueTime: datetime | None = None
-    """Time from which the last success is too old: two hours after the following run, or its timeout if that is longer."""  # noqa: E501 - one sentence, shown whole by kubectl explain
+    """Time from which the last success is too old: two hours after the following run, or its timeout if that is longer. A suspension adds up to a week."""  # noqa: E501 - one sentence, shown whole by kubectl explain
     lastHandledRunAt: str | None = None
-    """Last value of the annotation arubacloud.com/run-at for which a copy was created."""
+    """Value of the annotation arubacloud.com/run-at, once its copy has been created."""
+    movedFrom: str | None = None
+    """Name of the earlier schedule whose copies this one has taken over."""
     lastHandledReconcileAt: str | None = None
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None
-    """Ready, Stalled and Suspended."""
+    """Ready, Stalled, Suspended and LastRunFailed."""
 
 
 class SourceName(Schema):

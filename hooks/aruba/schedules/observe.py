@@ -1,5 +1,6 @@
 """Reads the source and the copies of a schedule live, because a cache may not show a new copy or a new protection."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from enum import Enum, auto
 from typing import NamedTuple
@@ -14,9 +15,10 @@ from hooks.aruba.model.annotations import CREATED_ID, RESOURCE_ID, RESOURCE_TENA
 from hooks.aruba.model.backup_chain import ChainLink, later_increments
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.aruba.schedules.model import SCHEDULE_LABEL
+from hooks.aruba.schedules.rename import ScheduleRename, read_rename, read_schedule_meta
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
@@ -47,12 +49,35 @@ class ScheduledCopy(NamedTuple):
     """The scheduled time of its run."""
     state: CopyState
     policies: Policies
-    of_source: bool
-    """Whether it is a copy of the resource that the schedule's source has now."""
+    of_source: bool | None
+    """Whether it is a copy of the resource that the schedule's source has now; None if that is unknown."""
 
     @property
     def expiry(self) -> datetime | None:
         return parse_time(self.object.status.get("expiryTime"))
+
+
+class CloudCopy(NamedTuple):
+    """A copy in the cloud that the schedule has made."""
+
+    row: Live
+    time: datetime
+
+
+class CloudCopies(NamedTuple):
+    """What the cloud lists. It is empty while the project of the source is unknown."""
+
+    own: tuple[CloudCopy, ...] = ()
+    missing: tuple[CloudCopy, ...] = ()
+    """Those of its own copies that have no object."""
+    others: tuple[Live, ...] = ()
+    """The copies without an object that it, or another schedule of its Namespace, may have made."""
+    project: str = ""
+    is_unread: bool = False
+
+    @property
+    def without_object(self) -> bool:
+        return bool(self.missing or self.others)
 
 
 class ScheduleFacts(NamedTuple):
@@ -66,6 +91,20 @@ class ScheduleFacts(NamedTuple):
     """The newest comes first. Those that are being deleted are included."""
     relatives: RelativeFilter
     """Decides which objects count as users of the source or of a copy, as it does for their deletion."""
+    rename: ScheduleRename
+    neighbours: tuple[OtherObject, ...]
+    """All objects of the copies' kind in the Namespace."""
+    unmanaged: tuple[OtherObject, ...]
+    """The objects with its label that it never deletes: they have no scheduled time, or are of another kind."""
+    abandoned: tuple[OtherObject, ...]
+    """The copies of its source whose schedule no longer exists."""
+    cloud: CloudCopies = CloudCopies()
+
+    @property
+    def awaiting_adoption(self) -> list[OtherObject]:
+        """The restored objects that do not have their copies yet."""
+        objects = (*(copy.object for copy in self.copies if copy.state is not CopyState.GONE), *self.unmanaged)
+        return [copy for copy in objects if awaited_id(copy) and not (copy.id or copy.deleting)]
 
     @property
     def source_problem(self) -> str:
@@ -88,22 +127,71 @@ async def observe_schedule(
     region = await _read_region(source, catalog, kube, deadline)
     if isinstance(region, KubeFailure):
         return region
-    selector = f"{SCHEDULE_LABEL} in ({','.join(schedule.names)})"
-    listed = await kube.list_in_namespace(schedule.kind.names.plural, schedule.namespace, selector, deadline)
+    annotations, defaults = namespace_annotations(namespace), settings.default_policies
+    policies = read_policies(schedule.meta, annotations, defaults)
+    rename = await read_rename(schedule.meta, schedule.status, policies.restoring, kube, deadline)
+    if isinstance(rename, KubeFailure):
+        return rename
+    listed = await _list_copies(schedule, catalog, kube, deadline)
     if isinstance(listed, KubeFailure):
         return listed
-    annotations, defaults = namespace_annotations(namespace), settings.default_policies
-    copies = [
-        ScheduledCopy(
-            copy, time, _state_of(copy), read_policies(copy.meta, annotations, defaults), _is_of(copy, source)
-        )
-        for copy in (wrap_object(schedule.kind, raw) for raw in listed)
-        if (time := parse_time(copy.annotation(SCHEDULED_FOR))) and not copy.handed_over
-    ]
-    copies.sort(key=lambda copy: (copy.time, copy.object.name), reverse=True)
+    names = {schedule.meta.name, *[rename.old_name] * rename.takes_copies}
+    abandoned = await _find_abandoned([copy for copy in listed if copy.schedule not in names], source, kube, deadline)
+    if isinstance(abandoned, KubeFailure):
+        return abandoned
+    copies, unmanaged = [], []
+    for copy in (copy for copy in listed if copy.schedule in names):
+        if copy.kind is schedule.kind and (time := parse_time(copy.annotation(SCHEDULED_FOR))):
+            own_policies = read_policies(copy.meta, annotations, defaults)
+            copies.append(ScheduledCopy(copy, time, _state_of(copy), own_policies, copy.is_copy_of(source)))
+        else:
+            unmanaged.append(copy)
     tenant = source.spec.get("tenant") or source.recorded_value(RESOURCE_TENANT) or ""
-    relatives = RelativeFilter(source, tenant, settings.for_kind(schedule.kind), Grants(namespace).grants)
-    return ScheduleFacts(read_policies(schedule.meta, annotations, defaults), source, region, tuple(copies), relatives)
+    return ScheduleFacts(
+        policies,
+        source,
+        region,
+        copies=tuple(sorted(copies, key=lambda copy: (copy.time, copy.object.name), reverse=True)),
+        relatives=RelativeFilter(source, tenant, settings.for_kind(schedule.kind), Grants(namespace).grants),
+        rename=rename,
+        neighbours=tuple(copy for copy in listed if copy.kind is schedule.kind),
+        unmanaged=tuple(unmanaged),
+        abandoned=abandoned,
+    )
+
+
+async def _list_copies(
+    schedule: Schedule, catalog: Catalog, kube: KubePort, deadline: Deadline
+) -> list[OtherObject] | KubeFailure:
+    """Lists the copies of all kinds in the Namespace, because `template.kind` may have been another one."""
+    kinds, found = [kind for kind in catalog if kind.source], []
+    calls = (kube.list_in_namespace(kind.names.plural, schedule.namespace, "", deadline) for kind in kinds)
+    for kind, listed in zip(kinds, await kube.gather(calls), strict=True):
+        if isinstance(listed, KubeFailure):
+            return listed
+        found += [copy for raw in listed if not (copy := wrap_object(kind, raw)).handed_over]
+    return found
+
+
+async def _find_abandoned(
+    copies: Sequence[OtherObject], source: OtherObject, kube: KubePort, deadline: Deadline
+) -> tuple[OtherObject, ...] | KubeFailure:
+    def is_related(copy: OtherObject) -> bool:
+        fields = copy.kind.uses(str(source.kind))
+        return any(copy.refers_to(field.name, *source.key) or copy.is_copy_of(source) for field in fields)
+
+    related, gone = [copy for copy in copies if copy.schedule and not copy.deleting and is_related(copy)], set()
+    for name in sorted({copy.schedule for copy in related}):
+        if isinstance(meta := await read_schedule_meta(source.namespace, name, kube, deadline), KubeFailure):
+            return meta
+        gone |= {name} if meta is None else set()
+    return tuple(copy for copy in related if copy.schedule in gone)
+
+
+def awaited_id(copy: OtherObject) -> str:
+    """Returns the ID of the existing copy that a restored or recovered object asks for; empty for other objects."""
+    saved = copy.annotation(CREATED_ID).partition(" ")[0] if is_copy(copy.meta) else ""
+    return (saved or copy.annotation(RESOURCE_ID).strip()).lower()
 
 
 async def find_user(
@@ -147,9 +235,9 @@ async def _find_increment(
         return listed
     (field, incremental), links = increments, {}
     for other in listed:
-        if other.id and _is_of(other, source) and _state_of(other) not in (CopyState.FAILED, CopyState.GONE):
-            created, complete = parse_time(other.metadata.get("creationTimestamp")), other.ready
-            links[ChainLink(other.uid, created, other.spec.get(field) == incremental, complete)] = other
+        if other.id and _state_of(other) not in (CopyState.FAILED, CopyState.GONE):
+            created = other.created_in_cloud or parse_time(other.metadata.get("creationTimestamp"))
+            links[ChainLink(other.uid, created, other.spec.get(field) == incremental, other.ready)] = other
     return next((links[link] for link in later_increments(copy.object.uid, links)), None)
 
 
@@ -188,12 +276,3 @@ def _state_of(copy: OtherObject) -> CopyState:
         return CopyState.FAILED
     has_resource = copy.id or copy.annotation(CREATED_ID) or copy.annotation(RESOURCE_ID)
     return CopyState.UNKNOWN if has_resource else CopyState.NOT_STARTED
-
-
-def _is_of(copy: OtherObject, source: OtherObject) -> bool:
-    """Compares the IDs of the source, and of its server: two servers can have a database of the same name."""
-    for field in (field for field in copy.kind.references if field.source):
-        current = source.status.get(field.id_field) if field.inherited else source.id
-        if not current or copy.recorded_ids(field) != {str(current).lower()}:
-            return False
-    return True

@@ -1,26 +1,29 @@
 """Builds the status of a schedule. No I/O."""
 
 from collections.abc import Iterator, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.fingerprint import short_digest
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import MODE, SUSPEND, reconcile_at
+from hooks.aruba.model.moves import MOVED, moved_from
 from hooks.aruba.model.phases import GROUP, Phase
-from hooks.aruba.schedules.decide import ScheduleRun, complete_copies, is_paused, last_run_time
+from hooks.aruba.schedules.decide import ScheduleRun, complete_copies, is_paused, last_run_time, may_act, newest_copy
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.observe import CopyState, ScheduleFacts
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.advice import Advice, Message, Subject
-from hooks.common.advice.details import details_of
+from hooks.common.advice.details import details_of, read_message
 from hooks.common.kube_types.conditions import Condition, conditions_by_type, with_transition_time
-from hooks.common.kube_types.objects import Raw
-from hooks.common.text import capitalize, list_first
+from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.text import MAX_LISTED, capitalize, list_first
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent
 
-AVAILABLE, LAST_RUN_FAILED, OVERDUE = "Available", "LastRunFailed", "Overdue"
+AVAILABLE, LAST_RUN_FAILED = "Available", "LastRunFailed"
+SUSPENSION_GRACE = timedelta(days=7)
+"""How long a suspension may delay the alert, and how long before the first expiry that delay ends."""
 
 
 class ScheduleOutcome(NamedTuple):
@@ -30,8 +33,19 @@ class ScheduleOutcome(NamedTuple):
     """The run whose copy exists now."""
     kept: Mapping[str, str]
     """The surplus copies that are not deleted, each with the reason."""
+    run_failure: str
+    """Why the Kubernetes API has refused the copy of a run."""
     failure: str
-    """A request that the Kubernetes API has refused."""
+    """Another request that it has refused."""
+
+
+def moved_status(parent: Parent, successor: str, now: datetime) -> Raw:
+    """Returns the status of the old schedule of a rename. It has no times, so that no backup counts as overdue."""
+    text = f"{SCHEDULE.kind} {parent.metadata.namespace}/{successor} has taken over the copies, and makes the new ones"
+    message = Message(text, (remedies.advise_removal(_subject(parent.metadata), "To remove this object"),))
+    conditions = [Condition("Ready", "False", MOVED, str(message))]
+    status = _common_fields(parent, Phase.ACTIVE, str(message), conditions, now) | {"details": details_of(message)}
+    return {name: value for name, value in status.items() if value}
 
 
 def invalid_status(parent: Parent, fault: str, now: datetime) -> Raw:
@@ -50,30 +64,60 @@ def build_status(
     run, complete, paused = outcome.run, complete_copies(facts, now), is_paused(facts)
     successes = (schedule.recorded_time("lastSuccessTime"), *(copy.time for copy in complete))
     last_success = max((time for time in successes if time and time <= now), default=None)
-    since = last_success or schedule.meta.creationTimestamp or now
-    overdue = None if paused else schedule.timetable.next_after(since) + schedule.grace
+    overdue = _overdue_time(schedule, facts, last_success or schedule.meta.creationTimestamp or now, now)
     times = {
         "lastScheduleTime": max(filter(None, (run and run.time, last_run_time(schedule, facts, now))), default=None),
         "lastSuccessTime": last_success,
         "nextScheduleTime": None if paused else schedule.timetable.next_after(now),
         "overdueTime": overdue,
     }
-    is_overdue = overdue is not None and now >= overdue
-    reason, problem = next(_find_problems(schedule, facts, outcome, is_overdue), (AVAILABLE, Message()))
-    message = Message.join((problem, *map(Message, _notes(facts, outcome))), ". ")
+    reason, problem = next(_find_problems(schedule, facts, outcome), (AVAILABLE, Message()))
+    run_reason, run_problem = next(_find_run_problems(schedule, facts, outcome, overdue, now), ("", Message()))
+    message = Message.join((problem, run_problem, *_notes(schedule, facts, outcome, now)), ". ").fitted()
     conditions = [Condition("Ready", str(not problem), reason, str(problem))]
-    conditions += [Condition("Suspended", "True", "Suspended", _pause_note(facts))] * paused
+    conditions += [Condition(LAST_RUN_FAILED, "True", run_reason, str(run_problem.fitted()))] * bool(run_problem)
+    conditions += [Condition("Suspended", "True", "Suspended", _pause_note(schedule, facts, now))] * paused
+    last, last_complete = newest_copy(facts.copies, now), newest_copy(complete, now)
+    handled = (run and run.requested) or schedule.status.get("lastHandledRunAt")
+    phase = Phase.PENDING if facts.source_problem else Phase.ACTIVE
     status = {
-        **_common_fields(
-            parent, Phase.PENDING if facts.source_problem else Phase.ACTIVE, str(message), conditions, now
-        ),
+        **_common_fields(parent, phase, str(message), conditions, now),
         "details": details_of(message),
         **{name: format_time(time) for name, time in times.items() if time},
         "copies": len(complete),
-        "lastCopy": run.name if run else next((copy.object.name for copy in facts.copies), None),
-        "lastHandledRunAt": (run and run.requested) or schedule.status.get("lastHandledRunAt"),
+        "lastCopy": run.name if run else last and last.object.name,
+        "lastCompleteCopy": last_complete and last_complete.object.name,
+        "lastHandledRunAt": schedule.requested_run and handled,
+        "movedFrom": _finished_rename(schedule, facts, outcome),
     }
     return {name: value for name, value in status.items() if value not in (None, "")}
+
+
+def _overdue_time(schedule: Schedule, facts: ScheduleFacts, since: datetime, now: datetime) -> datetime:
+    """Returns when the alert fires. A suspension delays it, but not until the cloud lets a copy expire."""
+    usual = schedule.timetable.next_after(since) + schedule.grace
+    if not is_paused(facts):
+        return usual
+    expiry = _first_expiry(schedule, facts, now)
+    latest = usual + SUSPENSION_GRACE
+    return max(usual, min(latest, expiry - SUSPENSION_GRACE)) if expiry else latest
+
+
+def _first_expiry(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> datetime | None:
+    """Returns when the cloud deletes the first complete copy. It does not always show that time."""
+    days = schedule.retention_days
+    return (
+        min((copy.expiry or copy.time + timedelta(days) for copy in complete_copies(facts, now)), default=None)
+        if days
+        else None
+    )
+
+
+def _finished_rename(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome) -> str | None:
+    """Returns the old name once nothing is left to take from it."""
+    old = moved_from(schedule.meta)
+    is_pending = facts.rename.takes_copies and (is_paused(facts) or bool(outcome.failure))
+    return old.name if old and not is_pending else None
 
 
 def _common_fields(parent: Parent, phase: Phase, message: str, conditions: list[Condition], now: datetime) -> Raw:
@@ -90,9 +134,7 @@ def _common_fields(parent: Parent, phase: Phase, message: str, conditions: list[
     }
 
 
-def _find_problems(
-    schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome, is_overdue: bool
-) -> Iterator[tuple[str, Message]]:
+def _find_problems(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome) -> Iterator[tuple[str, Message]]:
     """Yields the reasons why the schedule is not Ready, each with its message, in the order of their importance."""
     if facts.source_problem:
         advice = f"check it, or correct spec.template.spec.{schedule.source.field}"
@@ -102,21 +144,40 @@ def _find_problems(
         )
     if outcome.failure:
         yield "KubernetesRefused", Message(capitalize(outcome.failure))
-    last = None if outcome.run else next((copy for copy in facts.copies if not copy.object.deleting), None)
-    if last and last.object.phase == Phase.FAILED and last.state is not CopyState.UNKNOWN:
-        text = f"The last copy, {last.object}, has failed: see its message"
-        yield LAST_RUN_FAILED, Message(text, (_advise_run(schedule),), (last.object.object_name,))
-    if is_overdue:
-        text = "The last complete copy is too old: see the message of the copy in status.lastCopy"
-        yield OVERDUE, Message(text, (_advise_run(schedule),))
+    is_incomplete = facts.cloud.is_unread or facts.cloud.missing or facts.awaiting_adoption
+    if is_incomplete and facts.policies.restoring and not is_paused(facts):
+        yield "Recovering", Message("The schedule is reconnecting its copies in the cloud")
     if text := describe_short_retention(schedule):
         yield "RetentionTooShort", Message(text)
+
+
+def _find_run_problems(
+    schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome, overdue: datetime, now: datetime
+) -> Iterator[tuple[str, Message]]:
+    """Yields the reasons of the condition LastRunFailed. They leave Ready alone, so that no release waits for them."""
+    advice = (_advise_run(schedule),) if may_act(facts) else ()
+    if outcome.run_failure:
+        yield "KubernetesRefused", Message(capitalize(outcome.run_failure))
+    last = None if outcome.run else newest_copy((copy for copy in facts.copies if not copy.object.deleting), now)
+    if last and last.object.phase == Phase.FAILED and last.state is not CopyState.UNKNOWN:
+        cause = read_message(last.object.status, str(last.object.status.get("message") or "")).cause
+        yield (
+            "CopyFailed",
+            Message(f"The last copy, {last.object}, has failed. {cause}", advice, (last.object.object_name,)),
+        )
+    if now >= overdue:
+        hint = ": see the message of the copy in status.lastCopy" if may_act(facts) else ""
+        yield "Overdue", Message(f"The last complete copy is too old{hint}", advice)
+
+
+def _subject(meta: ObjectMeta) -> Subject:
+    return Subject.of(GROUP, SCHEDULE.kind, meta.model_dump())
 
 
 def _advise_run(schedule: Schedule) -> Advice:
     """Returns how to request a run, with a value that differs from the last request and is the same in each pass."""
     value = short_digest(f"{schedule.meta.uid} {schedule.status.get('lastHandledRunAt')}")
-    return remedies.RUN_NOW.advise(Subject.of(GROUP, SCHEDULE.kind, schedule.meta.model_dump()), value=value)
+    return remedies.RUN_NOW.advise(_subject(schedule.meta), value=value)
 
 
 def describe_short_retention(schedule: Schedule) -> str:
@@ -129,18 +190,62 @@ def describe_short_retention(schedule: Schedule) -> str:
     )
 
 
-def _notes(facts: ScheduleFacts, outcome: ScheduleOutcome) -> Iterator[str]:
+def _notes(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome, now: datetime) -> Iterator[Message]:
     if is_paused(facts):
-        yield _pause_note(facts)
-    yield from (capitalize(text) for _, text in facts.policies.invalid)
-    if outcome.kept:
-        kept = [f"{name} ({reason})" for name, reason in outcome.kept.items()]
-        yield f"These old copies are not deleted: {list_first(kept)}"
-    others = (copy for copy in facts.copies if copy.state is CopyState.COMPLETE and not copy.of_source)
-    if not facts.source_problem and (names := [copy.object.name for copy in others if not copy.object.deleting]):
-        yield f"These copies are of an earlier source, and are kept until you delete them: {list_first(names)}"
+        yield Message(_pause_note(schedule, facts, now))
+    yield from (Message(capitalize(text)) for _, text in facts.policies.invalid)
+    yield from _uncounted_notes(schedule, facts, outcome)
+    yield from _cloud_notes(schedule, facts)
 
 
-def _pause_note(facts: ScheduleFacts) -> str:
+def _uncounted_notes(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome) -> Iterator[Message]:
+    """Names the copies that are billed, although retention neither counts nor deletes them."""
+    complete = [copy for copy in facts.copies if copy.state is CopyState.COMPLETE and not copy.object.deleting]
+    waiting, kept = facts.awaiting_adoption, "and are kept until you delete them"
+    unknown = (
+        "cannot be compared with a source that has no resource"
+        if facts.source_problem
+        else "may be of an earlier source"
+    )
+    for text, names in (
+        ("These old copies are not deleted", [f"{name} ({reason})" for name, reason in outcome.kept.items()]),
+        (f"These copies are of an earlier source, {kept}", [c.object.name for c in complete if c.of_source is False]),
+        (f"These copies {unknown}, and are kept", [c.object.name for c in complete if c.of_source is None]),
+        (f"These copies are outside the retention, {kept}", [f"{c.kind} {c.name}" for c in facts.unmanaged if c.id]),
+        ("These objects have not adopted their copies yet, see their messages", [copy.name for copy in waiting]),
+    ):
+        if names:
+            yield Message(f"{text}: {list_first(names)}")
+    for old in sorted({copy.schedule for copy in facts.abandoned})[:MAX_LISTED]:
+        copies = [copy for copy in facts.abandoned if copy.schedule == old]
+        can_take = old != schedule.status.get("movedFrom") and any(copy.kind is schedule.kind for copy in copies)
+        advice = (remedies.CONTINUE_SCHEDULE.advise(_subject(schedule.meta), old=old),) if can_take else ()
+        listed = list_first([copy.name for copy in copies])
+        yield Message(f"These copies are of the deleted schedule {old}, {kept}: {listed}", advice)
+
+
+def _cloud_notes(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Message]:
+    cloud = facts.cloud
+    if cloud.is_unread:
+        yield Message("The cloud cannot be read, so copies without an object may be missing from this status")
+    if cloud.missing:
+        names = list_first([copy.row.name for copy in cloud.missing])
+        advice = () if facts.policies.restoring else (remedies.RECOVER_COPIES.advise(_subject(schedule.meta)),)
+        yield Message(
+            f"The cloud has copies of this schedule that have no object, and they are billed: {names}", advice
+        )
+    if cloud.others:
+        names = list_first([f"{row.name} ({row.id})" for row in cloud.others])
+        resources = tuple(f"--resource={row.id}" for row in cloud.others[:MAX_LISTED])
+        command = remedies.IMPORT_COPIES.advise(
+            project=cloud.project, namespace=schedule.namespace, resources=resources
+        )
+        text = "The cloud has copies without an object that a schedule may have made. They are kept and billed"
+        yield Message(f"{text}: {names}", (command,))
+
+
+def _pause_note(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> str:
     cause = f"{SUSPEND} is true" if facts.policies.suspended else f"{MODE} is observe"
-    return f"No copy is created or deleted while {cause}"
+    expiry = _first_expiry(schedule, facts, now)
+    warning = f", but the cloud lets the oldest copy expire at {format_time(expiry)}" if expiry else ""
+    return f"No copy is created or deleted while {cause}{warning}"

@@ -59,12 +59,6 @@ class Schedule(NamedTuple):
         return self.meta.namespace or ""
 
     @property
-    def names(self) -> tuple[str, ...]:
-        """Its name and, after a rename, the earlier name. The copies of both count."""
-        old = moved_from(self.meta)
-        return (self.meta.name, old.name) if old else (self.meta.name,)
-
-    @property
     def requested_run(self) -> str:
         """The value of `run-at`. It is cut because the status repeats it."""
         return self.meta.annotations.get(RUN_AT, "")[:128]

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from math import inf
 
+from hooks.aruba.engine.act.outcome import patch_other
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import API_VERSION, Phase
@@ -12,7 +13,7 @@ from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowObjects
 from hooks.aruba.planning.shadow_cluster import last_applied
 from hooks.aruba.planning.simulation import PlanVerb
 from hooks.aruba.planning.values import FieldChange, created_values
-from hooks.aruba.schedules.decide import reason_to_keep, surplus_copies
+from hooks.aruba.schedules.decide import RELEASED, reason_to_keep, surplus_copies
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP
 from hooks.aruba.schedules.observe import find_user, observe_schedule
 from hooks.aruba.schedules.report import describe_short_retention
@@ -82,6 +83,7 @@ class SchedulePlanner:
         self.outcomes.append(FinalStatus(SCHEDULE.kind, schedule.meta.path, phase, not problem, Message(problem)))
         for copy in surplus_copies(schedule, facts, now):
             if not (reason_to_keep(copy) or await find_user(copy, facts, catalog, objects, _NO_DEADLINE)):
+                await patch_other(copy.object, RELEASED, {}, objects, _NO_DEADLINE)
                 self.surplus.append(copy.object.raw or {})
 
     async def _list(self, manifests: Sequence[Raw]) -> dict[str, Raw]:
@@ -125,4 +127,4 @@ def _by_field(spec: Raw) -> Raw:
 
 
 def _release(path: str) -> PlannedAction:
-    return PlannedAction(SCHEDULE.kind, path, None, PlanVerb.RELEASE, remark="its copies are kept")
+    return PlannedAction(SCHEDULE.kind, path, None, PlanVerb.RELEASE, remark="this deletes no copy")

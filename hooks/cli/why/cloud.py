@@ -7,7 +7,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.remedies import KEEP_RESOURCE, UNDELETE_APPLIED
 from hooks.aruba.model.remedies import UNDELETE as UNDELETE_OBJECT
-from hooks.aruba.schedules.report import LAST_RUN_FAILED, OVERDUE
+from hooks.aruba.schedules.report import LAST_RUN_FAILED
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.deleters import advise_cancellation, find_deleter, is_namespace_deleting
@@ -23,6 +23,7 @@ from hooks.cli.why.diagnosis import (
     unreadable_diagnosis,
 )
 from hooks.common.advice import Message
+from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.messages import without_advice
 
@@ -51,7 +52,8 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
             causes[key] = await context.diagnose_missing(key, f"spec.{field}", obj.subject)
         elif other is not None and (other.deleting or (not obj.deleting and _is_blocked_by(obj, other))):
             causes[key] = Candidate(key, other.raw)
-    for key in last_copy_of(obj) if obj.key.is_schedule and obj.reason in (LAST_RUN_FAILED, OVERDUE) else ():
+    run_failed = condition_of(obj.raw.get("status"), LAST_RUN_FAILED).get("status") == "True"
+    for key in last_copy_of(obj) if obj.key.is_schedule and run_failed else ():
         if isinstance(copy := await context.reader.get_view(key), ObjectView) and not copy.ready:
             causes[key] = Candidate(key, copy.raw)
     deleter = await find_deleter(context.reader, obj) if obj.deleting else obj

@@ -6,6 +6,7 @@ import asyncio
 import shlex
 from argparse import ArgumentParser
 from copy import deepcopy
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -13,7 +14,7 @@ import pytest
 
 from hooks.aruba.model import remedies
 from hooks.aruba.settings import Settings
-from hooks.cli import download
+from hooks.cli import download, import_
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.advice import ObjectName
 from hooks.common.http import AsyncClient
@@ -27,6 +28,7 @@ from tests.docs import situations_deleting as deleting
 from tests.support import databases, kinds, resizing, schedules, shop
 from tests.support.adoption import adopted_subject, foreign_resource, orphaned_resources
 from tests.support.checks import condition
+from tests.support.importing import imported
 from tests.support.kubernetes_faults import FaultyKubernetes, refused
 from tests.support.manifests import make, ref
 from tests.support.shop import PROTECTED, annotate, renamed
@@ -344,6 +346,39 @@ async def failed_copy(system):
     return schedules.SCHEDULE, "nightly"
 
 
+async def scheduled_copy(system) -> str:
+    await schedules.start(system)
+    await schedules.nights(system, 2)
+    return schedules.named(2)[0]
+
+
+async def copy_without_object(system, name="nightly"):
+    await annotate(system, "Backup", copy := await scheduled_copy(system), delete_policy="orphan")
+    await system.delete("Backup", copy)
+    if name != "nightly":
+        await system.delete(schedules.SCHEDULE, "nightly")
+        await system.apply(schedules.schedule(name))
+    return schedules.SCHEDULE, name
+
+
+async def copy_of_deleted_schedule(system):
+    await scheduled_copy(system)
+    await system.delete(schedules.SCHEDULE, "nightly")
+    await system.apply(schedules.schedule("daily"))
+    return schedules.SCHEDULE, "daily"
+
+
+async def import_and_apply(problem: CloudProblem, line: str) -> None:
+    import_.add_arguments(parser := ArgumentParser())
+    args = parser.parse_args(shlex.split(line)[3:])
+    _, manifests = await imported(problem.system, args.project, args.take_over, args.resource, args.namespace)
+    await problem.system.apply(*manifests)
+
+
+async def has_active_copy(problem: CloudProblem) -> bool:
+    return len(await problem.system.list("Backup")) == 1 and await problem.system.all_active()
+
+
 async def has_complete_copy(problem: CloudProblem) -> bool:
     return await is_ready(problem) and (await problem.live())["status"].get("copies") == 1
 
@@ -552,6 +587,16 @@ ROWS = [
         run=downloads_lost_database,
     ),
     CloudCase(remedies.RUN_NOW, "failed copy", failed_copy, has_complete_copy, kinds=schedules.KINDS),
+    CloudCase(remedies.RECOVER_COPIES, "orphaned copy", copy_without_object, has_complete_copy, kinds=schedules.KINDS),
+    CloudCase(
+        remedies.IMPORT_COPIES,
+        "other schedule",
+        partial(copy_without_object, name="daily"),
+        has_active_copy,
+        kinds=schedules.KINDS,
+        run=import_and_apply,
+    ),
+    CloudCase(remedies.CONTINUE_SCHEDULE, "revert", copy_of_deleted_schedule, has_complete_copy, kinds=schedules.KINDS),
     CloudCase(
         remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
     ),

@@ -7,8 +7,9 @@ import asyncio
 import pytest
 from starlette.responses import Response
 
-from hooks.aruba.schedules.model import SCHEDULE_LABEL
+from hooks.aruba.model.annotations import SCHEDULE_LABEL
 from tests.support import kinds
+from tests.support.checks import condition
 from tests.support.daily import annotate, command
 from tests.support.databases import allow_adoption
 from tests.support.kubernetes_faults import refuse
@@ -65,7 +66,9 @@ async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, ca
         await (system.faults(REFUSED) if fault == "refused" else system.quirks(copyFails=True))
         await nights(system, 4, 5, 6)
         assert await copies(system) == named(2, 3, 6)
-        assert (await ready(system))[0] in ("LastRunFailed", "Overdue")
+        live = await system.get(SCHEDULE, "nightly")
+        assert (condition(live, "Ready")["status"], condition(live, "LastRunFailed")["status"]) == ("True", "True")
+        assert (live["status"]["lastCopy"], live["status"]["lastCompleteCopy"]) == (*named(6), *named(3))
         await command(system, "why backupschedule/nightly")
         assert f"because Backup default/{named(6)[0]}" in (said := capsys.readouterr().out)
         assert "arubacloud.com/run-at=" in said
@@ -144,7 +147,8 @@ async def test_deleting_renaming_and_suspending_keep_the_copies():
         await edit(system, keep=1)
         await nights(system, 4, 5)
         assert await in_cloud(system) == named(2, 3)
-        assert not {"nextScheduleTime", "overdueTime"} & set(await system.status(SCHEDULE, "nightly"))
+        status = await system.status(SCHEDULE, "nightly")
+        assert (status.get("nextScheduleTime"), status["overdueTime"]) == (None, "2026-07-11T04:30:00Z")
         await edit(system, keep=3)
         assert await command(system, "resume arusched/nightly") == 0
         await asyncio.sleep(60)
@@ -237,14 +241,14 @@ async def test_an_outage_is_followed_by_one_run_and_a_deleted_copy_is_not_made_a
 async def test_an_annotation_runs_it_now_and_once():
     async with running_system() as system:
         await start(system, schedule(keep=9))
-        for count, value in ((1, "a"), (1, "a"), (2, "$(b) / é")):
+        for count, value in ((1, "a"), (1, "a"), (2, "b"), (3, "a"), (4, "b"), (4, None), (5, "b"), (6, "$(b) / é")):
             await annotate(system, SCHEDULE, "nightly", "run-at", value)
             await asyncio.sleep(60)
             assert len(await in_cloud(system)) == count
         status = await system.status(SCHEDULE, "nightly")
         await system.delete("Backup", status["lastCopy"])
         await asyncio.sleep(2 * RESYNC)
-        assert (len(await copies(system)), status["lastHandledRunAt"]) == (1, value)
+        assert (len(await copies(system)), status["lastHandledRunAt"]) == (5, value)
 
 
 async def test_copies_that_the_cloud_lets_expire_do_not_count():
@@ -261,6 +265,24 @@ async def test_copies_that_the_cloud_lets_expire_do_not_count():
         await system.admin("DELETE", f"resources/{expired['resourceID']}")
         await asyncio.sleep(3 * RESYNC)
         assert await copies(system) == named(2, 4)
+
+
+async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
+    async with running_system() as system:
+        await start(system, schedule(copy={"retentionDays": 4}))
+        await nights(system, 2)
+        await annotate(system, SCHEDULE, "nightly", "suspend", "true")
+        await asyncio.sleep(30)
+        status = await system.status(SCHEDULE, "nightly")
+        assert (status["overdueTime"], "expire at 2026-07-06" in status["message"]) == ("2026-07-03T04:30:00Z", True)
+
+
+async def test_a_copy_from_a_wrong_clock_is_not_the_newest():
+    async with running_system() as system:
+        await start(system)
+        await nights(system, 20, 2)
+        status = await system.status(SCHEDULE, "nightly")
+        assert [status["lastCopy"], status["lastCompleteCopy"]] == named(2, 2)
 
 
 async def test_an_object_that_only_has_the_label_is_not_a_copy():
@@ -328,7 +350,7 @@ async def test_plan_and_tree_know_schedules(capsys):
         assert ("keep: 2 → 1" in text, named(3)[0] in text) == (True, False)
         for options, items in (({"delete": True}, [schedule()]), ({"prune": ""}, kinds.needs("Backup"))):
             lines = (await plan(system, *items, **options)).lines
-            assert lines == ["= BackupSchedule default/nightly  (its copies are kept)", ""]
+            assert lines == ["= BackupSchedule default/nightly  (this deletes no copy)", ""]
         for wrong in (schedule(timeZone="Rome"), schedule(keep=0), schedule(copy={"volumeReference": {"name": "x"}})):
             assert (await plan(system, wrong)).lines[-3].startswith("! BackupSchedule default/nightly would be")
 

@@ -154,7 +154,7 @@ spec:
                           description: Region of each copy. The default is the region of the source.
                           type: string
                         tags:
-                          description: Tags of each copy in the cloud.
+                          description: Tags of each copy in the cloud. The schedule adds two of its own.
                           type: array
                           items:
                             type: string
@@ -248,6 +248,9 @@ spec:
                 lastCopy:
                   description: Name of the newest copy, which may be unfinished.
                   type: string
+                lastCompleteCopy:
+                  description: Name of the newest complete copy of the resource that the source has now.
+                  type: string
                 lastScheduleTime:
                   description: Scheduled time of the last run.
                   type: string
@@ -262,17 +265,20 @@ spec:
                   format: date-time
                 overdueTime:
                   description: 'Time from which the last success is too old: two hours after the following run, or its timeout
-                    if that is longer.'
+                    if that is longer. A suspension adds up to a week.'
                   type: string
                   format: date-time
                 lastHandledRunAt:
-                  description: Last value of the annotation arubacloud.com/run-at for which a copy was created.
+                  description: Value of the annotation arubacloud.com/run-at, once its copy has been created.
+                  type: string
+                movedFrom:
+                  description: Name of the earlier schedule whose copies this one has taken over.
                   type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
                 conditions:
-                  description: Ready, Stalled and Suspended.
+                  description: Ready, Stalled, Suspended and LastRunFailed.
                   type: array
                   items:
                     description: A standard Kubernetes condition.

@@ -320,6 +320,9 @@ spec:
                   description: Size of the backup.
                   type: integer
                   format: int64
+                creationTime:
+                  description: Time when the cloud created the backup.
+                  type: string
                 projectReference:
                   description: The reference derived from spec.dbaasReference, if the spec omits projectReference.
                   type: object

@@ -10,7 +10,7 @@ from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect, ask
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, has_cascade_started
 from hooks.aruba.engine.observe.shared_advice import (
     advise_deletion,
     advise_resumption,
@@ -27,6 +27,7 @@ from hooks.aruba.model.annotations import DELETE_POLICY, MODE, MOVED_FROM, PROTE
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.marks import To
 from hooks.common.advice import Advice
 from hooks.common.text import MAX_LISTED, list_first
 
@@ -117,6 +118,35 @@ def check_deleted_together(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
     else:
         wait = f"which is still used by {user}" if user else "whose deletion has not begun: see that object's message"
         yield wait_for(ctx, source, f"It was deleted together with its source {source}, {wait}", WAITING_FOR_SOURCE)
+
+
+def check_scheduled_copy(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Keeps a scheduled copy whose source is protected, or whose object is deleted only because its Namespace is.
+
+    The copy's own annotation overrides the source's. That is how retention continues.
+    """
+    if not (ctx.as_object.schedule and _owner_policies_apply(ctx, facts)):
+        return
+    protected = next((source.object for source in facts.sources if source.policies.protected), None)
+    if protected and not ctx.policies.protected and PROTECTION not in ctx.parent.metadata.annotations:
+        cause = f"it is a scheduled copy of {protected}, which is protected"
+        yield Objection(cause, advice=(remedies.DELETE_PROTECTED.advise(ctx.subject),))
+    with_project = any(owner.verified and has_cascade_started(owner.object.status) for owner in ctx.ancestors)
+    with_source = any(source.object.allows_deletion for source in facts.sources)
+    if facts.namespace_deleting and not (with_project or with_source):
+        cause = "it is a scheduled copy, which the deletion of its Namespace does not destroy while the Project remains"
+        yield ask_consent(ctx, cause, ctx.as_object)
+
+
+def check_copies_in_kept_project(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
+    """Blocks the deletion of an adopted Project's object if it would destroy scheduled copies, but not their source."""
+    if facts.deletes_resource or ctx.as_object.allows_deletion:
+        return
+    losing = [descendant.object for descendant in _losing(facts)]
+    for copy in (other for other in losing if other.schedule and not other.allows_deletion):
+        assert copy.kind.source is not None, "only a copy has a schedule"
+        if not any(copy.is_copy_of(other) for other in losing if copy.kind.source.to == To(str(other.kind))):
+            yield ask_consent(ctx, f"it would destroy the scheduled copy {copy}, but not its source", ctx.as_object)
 
 
 def _owner_policies_apply(ctx: Context, facts: DeletionFacts) -> bool:
@@ -341,6 +371,8 @@ GUARDS = (
     check_deleted_with_kept_owner,
     check_kept_owner_delay,
     check_deleted_together,
+    check_scheduled_copy,
+    check_copies_in_kept_project,
     check_pending_move,
     check_other_claimants,
     check_protected_descendants,

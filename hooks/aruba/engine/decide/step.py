@@ -320,7 +320,9 @@ def classify_situation(
     objections: tuple[Objection, ...] = (),
 ) -> Situation:
     """Reduces everything that the pass knows to the enums that decide the step."""
-    reference_state = ReferenceState.WAITING if ctx.references.waits else ReferenceState.READY
+    adopts = observation.state is ResourceState.ADOPTABLE
+    waits = ctx.references.adoption_waits if adopts else ctx.references.waits
+    reference_state = ReferenceState.WAITING if waits else ReferenceState.READY
     return Situation(
         goal=ctx.goal,
         claimed=ctx.metadata_patch.is_empty,

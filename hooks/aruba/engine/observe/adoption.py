@@ -3,6 +3,8 @@
 The operator adopts nothing on its own: an annotation names the ID, or a policy allows adoption by name.
 """
 
+from collections.abc import Sequence
+
 from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
@@ -13,12 +15,13 @@ from hooks.aruba.engine.observe.shared_advice import (
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import ADOPTION_POLICY, RESOURCE_ID, CreateMark, is_owner_tag
+from hooks.aruba.model.annotations import ADOPTION_POLICY, CREATED_ID, RESOURCE_ID, CreateMark, is_owner_tag, owner_tag
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass
+from hooks.aruba.model.wire import Listing
 from hooks.common.deadline import Deadline
 
 NOT_RESTORED = "NotRestored"
@@ -60,20 +63,54 @@ async def find_annotated_id(
 
 
 def may_only_adopt(ctx: Context) -> bool:
-    """Whether the spec is invalid for a create, but may still adopt by name, such as a user without a password."""
+    """Whether nothing can be created, but a resource may be adopted by name.
+
+    Examples are a user without a password, and a backup whose volume is gone.
+    """
     unsent = not ctx.previous.resource_id and ctx.create_mark in (CreateMark.MISSING, CreateMark.INTENT)
-    only_create = bool(ctx.create_violations) and not (ctx.violations or ctx.references.waits)
-    allowed = ctx.policies.adoption in ("if-unowned", "always") and not ctx.policies.suspended
-    return only_create and unsent and allowed and ctx.goal is Goal.KEEP and ctx.move.predecessor is None
+    cannot_create = bool(ctx.create_violations or ctx.references.waits)
+    cannot_adopt = ctx.violations or ctx.references.adoption_waits or ctx.policies.suspended
+    allowed = ctx.policies.adoption in ("if-unowned", "always") and ctx.goal is Goal.KEEP
+    is_named = ctx.id_to_adopt or ctx.move.handed_over or (ctx.move.predecessor and ctx.move.predecessor.raw)
+    return unsent and cannot_create and allowed and not (cannot_adopt or is_named)
 
 
 async def find_adoptable_by_name(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
-    """Looks for a resource to adopt by name. If there is none, the violations of the create are reported."""
+    """Looks for a resource to adopt by name. If there is none, the obstacles of the create are reported."""
     listing = await cloud.list_resources(ctx.tenant, path, ctx.now - MaxAge.TO_ADOPT, deadline, proof=False)
-    rows = () if isinstance(listing, Failure) else listing.matching(ctx.name)
-    same_name = [row for row in rows if row.name == ctx.name and not ctx.previous.is_replaced(row.id)]
-    found = resolve_name_conflicts(ctx, [row for row in same_name if state_of(ctx, row) is not StateClass.GONE])
+    rows = () if isinstance(listing, Failure) else candidate_rows(ctx, listing)
+    existing = [row for row in rows if state_of(ctx, row) is not StateClass.GONE]
+    found = resolve_name_conflicts(ctx, named_rows(ctx, existing))
     return found if found.state is ResourceState.ADOPTABLE else Observation(ResourceState.NOT_CHECKED)
+
+
+def candidate_rows(ctx: Context, listing: Listing) -> Sequence[Live]:
+    """Returns the rows that `ownership_of` may attribute to this object."""
+    keys = ctx.previous.resource_id.lower(), *ctx.names, ctx.owner_tag
+    return listing.rows if ctx.kind.collection.cloud_names else listing.matching(*keys)
+
+
+def named_rows(ctx: Context, rows: Sequence[Live]) -> list[Live]:
+    """Returns the resources that have this object's name, or that its restored manifest identifies."""
+    matches = (row for row in rows if row.name in ctx.names or _belongs_to_earlier_object(ctx, row))
+    return [row for row in matches if not ctx.previous.is_replaced(row.id)]
+
+
+def _belongs_to_earlier_object(ctx: Context, row: Live) -> bool:
+    """Whether a restored manifest identifies this resource by ID or tag. Only for kinds that the cloud names itself."""
+    saved_id = ctx.parent.metadata.annotations.get(CREATED_ID, "").partition(" ")[0]
+    return ctx.kind.collection.cloud_names and (saved_id == row.id != "" or owner_tag(ctx.earlier_uid) in row.tags)
+
+
+def _is_other_copy(ctx: Context, row: Live) -> bool:
+    """Whether a copy with the right name is of the wrong source.
+
+    A source that is gone cannot be compared. In a restore, it may have been lost and created again.
+    """
+    sources = [ref for ref in ctx.references.objects if ctx.kind.by_name[ref.field].source]
+    is_gone = not any(source.id or source.progressing for source in sources)
+    is_restored = ctx.policies.restoring and (ctx.kind.collection.cloud_names or any(map(is_owner_tag, row.tags)))
+    return has_other_source(ctx, row) and not (is_gone or is_restored)
 
 
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
@@ -93,9 +130,9 @@ def resolve_name_conflicts(ctx: Context, rows: list[Live], by_go_operator: bool 
     active = [row for row in rows if state_of(ctx, row) is not StateClass.DELETING]
     if not active:
         return Observation(ResourceState.DELETING)
-    if all(has_other_source(ctx, row) for row in active):
+    if all(_is_other_copy(ctx, row) for row in active):
         return Observation(ResourceState.NOT_OURS, active[0])
-    active = [row for row in active if not has_other_source(ctx, row)]
+    active = [row for row in active if not _is_other_copy(ctx, row)]
     policy = "if-unowned" if by_go_operator else ctx.policies.adoption
     unowned = [row for row in active if policy == "always" or not foreign_tag(ctx, row)]
     if policy not in ("if-unowned", "always") or not unowned:
@@ -114,5 +151,7 @@ def refuse_empty_restore(ctx: Context) -> Observation | None:
         f"The cloud has no {ctx.kind} for this object, and {ADOPTION_POLICY}: restore prevents the creation of an "
         "empty one. Without that policy, the operator creates a new resource"
     )
+    if seeds := [f"spec.{field.name}" for field in ctx.kind.references if field.seed]:
+        text += f". If the resource is lost, first name a copy of it in {' or '.join(seeds)}"
     advice = () if ctx.kind.collection.by_name else (remedies.NAME_RESOURCE.advise(),)
     return Observation(ResourceState.NOT_OURS, violation=Violation(NOT_RESTORED, text, NOT_RESTORED, advice))

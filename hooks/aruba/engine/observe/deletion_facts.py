@@ -18,6 +18,7 @@ from hooks.aruba.engine.observe.leftovers import Leftovers
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.engine.read.owners import Ancestor
 from hooks.aruba.engine.read.policies import Policies
 
 
@@ -65,6 +66,10 @@ class DeletionFacts(NamedTuple):
     """The objects of the references `may_delete`, also those that do not exist."""
     leftovers: Leftovers = Leftovers()
     awaited_source: AwaitedSource | None = None
+    sources: tuple[Ancestor, ...] = ()
+    """The objects of the resources that this copy was made of."""
+    namespace_deleting: bool = False
+    """Whether the Namespace of this copy is being deleted."""
 
     @property
     def remaining_copies(self) -> int:

@@ -5,7 +5,6 @@ from functools import partial
 
 from hooks.aruba.engine.observe.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
 from hooks.aruba.engine.observe.deleted_together import (
-    AwaitedSource,
     UserFate,
     UserForecast,
     is_in_cascade,
@@ -31,6 +30,7 @@ from hooks.aruba.engine.read.policies import Policies
 from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import INSTALLATION, create_attempt
+from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.common.deadline import Deadline
@@ -85,23 +85,37 @@ async def read_tree(
     endangered = await _read_endangered(ctx, kube, deadline) if facts.deletes_resource and facts.may_exist else ()
     if isinstance(endangered, KubeFailure):
         return endangered
-    source = await _find_awaited_source(ctx, lister) if facts.deletes_resource and facts.may_exist else None
-    if isinstance(source, KubeFailure):
-        return source
+    with_sources = await _add_sources(ctx, facts, lister)
+    if isinstance(with_sources, KubeFailure):
+        return with_sources
     namespaces = await read_namespace_annotations(dependents.copies, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
     copies = tuple(_build_descendant(ctx, copy, namespaces, ()) for copy in dependents.copies)
-    facts = facts._replace(descendants=descendants, claims=claims, endangered=endangered, awaited_source=source)
-    facts = facts._replace(copies=copies)
+    facts = with_sources._replace(descendants=descendants, claims=claims, endangered=endangered, copies=copies)
     return await _forecast_users(ctx, facts, lister) if facts.deletes_children else facts
 
 
-async def _find_awaited_source(ctx: Context, lister: ObjectLister) -> AwaitedSource | KubeFailure | None:
-    if ctx.kind.source is None or ctx.as_object.allows_deletion or is_in_cascade(ctx):
-        return None
-    sources = await read_source(ctx.as_object, ctx.catalog, lister.kube, lister.deadline)
-    return sources if isinstance(sources, KubeFailure) else await _forecast(ctx, lister).find_awaited_source(sources)
+async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister) -> DeletionFacts | KubeFailure:
+    """Adds what decides whether a copy may be deleted, unless an owner or a person has decided that."""
+    own, kube, deadline = ctx.as_object, lister.kube, lister.deadline
+    if (
+        not (ctx.kind.source and facts.deletes_resource and facts.may_exist)
+        or own.allows_deletion
+        or is_in_cascade(ctx)
+    ):
+        return facts
+    sources = await read_source(own, ctx.catalog, kube, deadline)
+    if isinstance(sources, KubeFailure):
+        return sources
+    awaited = await _forecast(ctx, lister).find_awaited_source(sources)
+    if isinstance(awaited, KubeFailure):
+        return awaited
+    namespace = await kube.get_namespace(own.namespace, deadline) if own.schedule else None
+    if isinstance(namespace, KubeFailure):
+        return namespace
+    deleting = bool(raw_at(namespace, "metadata.deletionTimestamp"))
+    return facts._replace(sources=sources, awaited_source=awaited, namespace_deleting=deleting)
 
 
 def _forecast(ctx: Context, lister: ObjectLister) -> UserForecast:

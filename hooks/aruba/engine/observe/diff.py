@@ -151,7 +151,9 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
     kind, references = ctx.kind, ctx.references
     foreign = tuple(_foreign_items(kind, live, actual))
     differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
-    ids_known = all(reference.id for reference in references.objects) and not references.update_waits
+    differing = [f for f in differing if not f.source]  # a copy is valid whatever resource its source has now
+    needed = (reference for reference in references.objects if not kind.by_name[reference.field].only_for_create)
+    ids_known = all(reference.id for reference in needed) and not references.update_waits
     desired_digest = spec_digest(kind, desired) if ids_known else ""
     differing += _unconfirmed_fields(ctx, desired, actual, desired_digest)
     differing = [f for f in differing if f.name in kind.ends or not ctx.expiry_violations]
@@ -160,7 +162,7 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
         return Diff(immutable=moved, unmanaged=foreign, wrong_parents=wrong_parents, digest=desired_digest)
     at_default = ctx.defaulted_fields
     defaulted = tuple(f.name for f in differing if f.name in at_default)
-    differing = [f for f in differing if f.name not in defaulted and not _is_verified_source(ctx, f)]
+    differing = [f for f in differing if f.name not in defaulted]
     changes = tuple(item for change in kind.changes for item in _plan_change(ctx, change, differing, (desired, actual)))
     drifted = _has_drifted(ctx, changes, desired_digest)
     report_only = drifted and not ctx.corrects_drift
@@ -210,11 +212,6 @@ def _unconfirmed_fields(ctx: Context, desired: Values, actual: Values, desired_d
 def _digest_of(change: Change, desired: Values) -> str:
     """Returns the digest of a request that sets values."""
     return digest({name: desired[name] for name in change.fields})
-
-
-def _is_verified_source(ctx: Context, field: FieldSpec) -> bool:
-    """Whether the field names the source of a copy that matched it once. The source may have a new resource by now."""
-    return field.source and bool(ctx.previous.applied_spec)
 
 
 def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], desired_digest: str) -> bool:

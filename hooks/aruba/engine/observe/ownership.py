@@ -159,7 +159,7 @@ def is_recreated_by_restore(ctx: Context, live: Live) -> bool:
 def creation_tag(ctx: Context, live: Live) -> str:
     """Returns the tag with which an adoption counts as a creation. Empty for data that a person may have created."""
     meta = ctx.parent.metadata
-    restored = ctx.policies.restoring and not ctx.annotated_id
+    restored = ctx.policies.restoring and (not ctx.annotated_id or bool(ctx.as_object.schedule))
     if any(map(is_owner_tag, live.tags)):
         return proven_tag(meta, live.tags) or (foreign_tag(ctx, live) if restored else "")
     if is_recreated_by_restore(ctx, live):

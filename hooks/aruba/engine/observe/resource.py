@@ -5,13 +5,14 @@ use a row of a cached listing, so a miss proves nothing. With `proof=True` it is
 verified complete listing, so a miss proves absence.
 """
 
-from collections.abc import Sequence
 from datetime import datetime
 
 from hooks.aruba.engine.observe.adoption import (
+    candidate_rows,
     find_adoptable_by_name,
     find_annotated_id,
     may_only_adopt,
+    named_rows,
     refuse_empty_restore,
     resolve_name_conflicts,
 )
@@ -33,12 +34,10 @@ from hooks.aruba.engine.observe.preflight import check_before_create
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
 from hooks.aruba.model.annotations import (
-    CREATED_ID,
     RESOURCE_TENANT,
     CreateMark,
     is_copy,
     is_owner_tag,
-    owner_tag,
     recorded_value,
 )
 from hooks.aruba.model.by_name import unstamped
@@ -236,7 +235,7 @@ async def _fetch_missing_tags(
     """Completes untagged rows with a matching name by a GET, because a listing may omit the tags."""
     if isinstance(listing, Failure) or ctx.create_mark is CreateMark.INTENT:
         return listing
-    for row in _candidate_rows(ctx, listing):
+    for row in candidate_rows(ctx, listing):
         if has_matching_name(ctx, row) and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
             read = await cloud.get_resource(ctx.tenant, path, unstamped(row.id), listing.started, deadline, proof=True)
             if isinstance(read, Failure):
@@ -313,7 +312,7 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
     if isinstance(listing, Failure):
         never_sent = ctx.goal is Goal.DELETE and ctx.create_mark is CreateMark.INTENT
         return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, listing)
-    rows = [row for row in _candidate_rows(ctx, listing) if state_of(ctx, row) is not StateClass.GONE]
+    rows = [row for row in candidate_rows(ctx, listing) if state_of(ctx, row) is not StateClass.GONE]
     found = _check_identified(ctx, path, rows) or _match_by_tag(ctx, rows) or _match_by_name(ctx, rows)
     if found is not None:
         return found._replace(account=listing.account)
@@ -330,12 +329,6 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
     return obstacle or Observation(ResourceState.GONE)
 
 
-def _candidate_rows(ctx: Context, listing: Listing) -> Sequence[Live]:
-    """Returns the rows that `ownership_of` may attribute to this object."""
-    keys = ctx.previous.resource_id.lower(), *ctx.names, ctx.owner_tag
-    return listing.rows if ctx.kind.collection.cloud_names else listing.matching(*keys)
-
-
 def _check_identified(ctx: Context, path: str, rows: list[Live]) -> Observation | None:
     """Stops the lookup if a row that may be this object's has no ID, because a create could then double it."""
     if not any(not row.id and (has_matching_name(ctx, row) or ctx.owner_tag in row.tags) for row in rows):
@@ -346,8 +339,7 @@ def _check_identified(ctx: Context, path: str, rows: list[Live]) -> Observation 
 
 def _match_by_name(ctx: Context, rows: list[Live]) -> Observation | None:
     """Looks for a resource with the same name: before the first attempt, or if the Go operator may have created it."""
-    matches = (row for row in rows if row.name in ctx.names or _belongs_to_earlier_object(ctx, row))
-    conflicts = [row for row in matches if not ctx.previous.is_replaced(row.id)] or _adoptable_copies(ctx, rows)
+    conflicts = named_rows(ctx, rows) or _adoptable_copies(ctx, rows)
     if conflicts and ctx.kind.collection.by_name and ctx.goal is Goal.KEEP:
         return resolve_name_conflicts(ctx, conflicts)
     if _has_go_create_pending(ctx):
@@ -356,12 +348,6 @@ def _match_by_name(ctx: Context, rows: list[Live]) -> Observation | None:
     if ctx.may_create and conflicts:
         return resolve_name_conflicts(ctx, conflicts)
     return None
-
-
-def _belongs_to_earlier_object(ctx: Context, row: Live) -> bool:
-    """Whether a restored manifest identifies this resource by ID or tag. Only for kinds that the cloud names itself."""
-    saved_id = ctx.parent.metadata.annotations.get(CREATED_ID, "").partition(" ")[0]
-    return ctx.kind.collection.cloud_names and (saved_id == row.id != "" or owner_tag(ctx.earlier_uid) in row.tags)
 
 
 def _adoptable_copies(ctx: Context, rows: list[Live]) -> list[Live]:

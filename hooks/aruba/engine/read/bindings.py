@@ -35,12 +35,16 @@ def recorded_bindings(previous: PreviousStatus) -> dict[str, ReferenceBinding]:
 
 
 def redirected_references(kind: Kind, references: ResolvedRefs, previous: PreviousStatus) -> tuple[OtherObject, ...]:
-    """Returns the references with a new name that does not lead to the same resource, or to none yet."""
+    """Returns the references with a new name that does not lead to the same resource, or to none yet.
+
+    The name of a copy's source may come to mean another object without any edit, so it counts only after an edit.
+    """
     recorded = recorded_bindings(previous)
 
     def leads_elsewhere(new: ReferenceBinding) -> bool:
-        old = recorded.get(new.field, new)
-        return new.name != old.name and new.id not in {old.id, *previous.ids_of(kind.by_name[new.field].id_field)}
+        old, field = recorded.get(new.field, new), kind.by_name[new.field]
+        renamed = new.name != old.name and (references.ever_edited or not field.source)
+        return renamed and new.id not in {old.id, *previous.ids_of(field.id_field)}
 
     return tuple(ref for ref in references.objects if leads_elsewhere(ReferenceBinding.from_object(ref)))
 

@@ -355,7 +355,7 @@ def build_context(
         violations=(
             *tenancy_check.for_calls,
             *tenancy_check.for_changes,
-            *validate(kind, parent, references, must_match),
+            *validate(kind, parent, references, must_match, bool(exists)),
         ),
         tenant_violations=tenancy_check.for_calls,
         create_violations=()

@@ -1,8 +1,11 @@
 """Other custom resources of the cluster: referenced objects, dependents, and owners of other cloud resources."""
 
+from __future__ import annotations
+
 from datetime import datetime
 
-from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM, REPLACED
+from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM, REPLACED, SCHEDULE_LABEL
+from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
@@ -121,6 +124,35 @@ class OtherObject:
     def recorded_ids(self, field: FieldSpec) -> frozenset[str]:
         """The IDs of the resources that were attached for this field when the cloud was last read."""
         return ids_in(self.status, field.id_field)
+
+    @property
+    def created_in_cloud(self) -> datetime | None:
+        """When the cloud created the resource. Only copies and databases record it."""
+        return parse_time(self.status.get("creationTime"))
+
+    def is_copy_of(self, source: OtherObject) -> bool | None:
+        """Whether this is a copy of the resource that `source` has now. None if the statuses do not tell.
+
+        The cloud shows only the name and the server of a copy's database. A new database can have the same name, so the
+        times of creation decide.
+        """
+        [field] = (field for field in self.kind.uses(str(source.kind)) if field.source)
+        recorded, current = next(iter(self.recorded_ids(field)), ""), source.id.lower()
+        if not (self.id and recorded and current):
+            return None
+        if source.kind.collection.by_name is None or source.kind.owner is None:
+            return recorded == current
+        servers, copied, created = self.recorded_ids(source.kind.owner), self.created_in_cloud, source.created_in_cloud
+        if not servers <= source.recorded_ids(source.kind.owner) or (copied and created and copied < created):
+            return False
+        if recorded != unstamped(current):
+            return recorded == current
+        return True if servers and copied and created else None
+
+    @property
+    def schedule(self) -> str:
+        """The name of the BackupSchedule that manages this copy; empty if there is none."""
+        return str((self.metadata.get("labels") or {}).get(SCHEDULE_LABEL) or "") if self.kind.source else ""
 
     def annotation(self, name: str) -> str:
         return str((self.metadata.get("annotations") or {}).get(name) or "")

@@ -87,7 +87,7 @@ async def read_source(
 async def _read_by_id(
     named: OtherObject, resource_id: str, copy: OtherObject, kube: KubePort, deadline: Deadline
 ) -> Ancestor | KubeFailure:
-    """Reads the named object, or else the one that has its resource now and that counts the copy among its users."""
+    """Reads the named object, or else the one that has its resource now. Another Namespace needs a label too."""
     source = await _read_ancestor(named, resource_id, "", None, kube, deadline)
     if isinstance(source, KubeFailure) or source.verified:
         return source
@@ -96,8 +96,8 @@ async def _read_by_id(
         return listed
     labels = copy.metadata.get("labels") or {}
     for other in (wrap_object(named.kind, raw) for raw in listed):
-        if other.id.lower() == resource_id.lower() and user_label(other.uid) in labels:
-            return await _read_ancestor(other, resource_id, "", None, kube, deadline)
+        if copy.is_copy_of(other) and (other.namespace == copy.namespace or user_label(other.uid) in labels):
+            return await _read_ancestor(other, other.id, "", None, kube, deadline)
     return source
 
 

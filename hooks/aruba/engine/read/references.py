@@ -5,10 +5,11 @@ from contextlib import suppress
 from types import MappingProxyType
 from typing import NamedTuple
 
+from msgspec import DecodeError, Struct, json
 from pydantic import ValidationError
 
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.model.annotations import INSTALLATION
+from hooks.aruba.model.annotations import INSTALLATION, OWNER_REFERENCES
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec, set_at, value_at
@@ -19,7 +20,7 @@ from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.needs import needs_of
 from hooks.common.advice import Message, ObjectName
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import ObjectMeta, Raw
 from hooks.common.webhook_api.requests import Parent, Related
 
 FIELD_ERRORS = MappingProxyType(
@@ -50,6 +51,10 @@ class ResolvedRefs(NamedTuple):
     """Why the resource cannot be created yet, one clause per object."""
     update_waits: tuple[str, ...]
     """Why a change of a reference cannot be sent yet."""
+    adoption_waits: tuple[str, ...] = ()
+    """Why an existing resource cannot be adopted yet."""
+    ever_edited: bool = False
+    """Whether the spec has changed since the object was created."""
 
     @property
     def failed(self) -> bool:
@@ -120,7 +125,25 @@ def in_long_form(kind: Kind, catalog: Catalog, parent: Parent, visible: Related)
             if source.name == source_of(kind, field, parent.spec) and source.to is not None:
                 other = _find_object(catalog[source.to.kind], source, ref, visible, Installation())
                 spec[field.name] = other.spec.get(field.name) or spec.get(field.name)
+    if kind.source and kind.owner and spec.get(kind.owner.name) is None and (owner := _recorded_owner(parent.metadata)):
+        spec[kind.owner.name] = {
+            "name": owner.name,
+            "namespace": owner.namespace,
+        }  # a restored copy whose source is gone
     return parent if spec == parent.spec else parent.model_copy(update={"spec": spec})
+
+
+class _OwnerReference(Struct):
+    namespace: str
+    name: str
+
+
+def _recorded_owner(meta: ObjectMeta) -> _OwnerReference | None:
+    """Returns the owner in the annotation `owner-references`. Unlike the status, it is part of a saved manifest."""
+    try:
+        return next(iter(json.decode(meta.annotations.get(OWNER_REFERENCES, "[]"), type=list[_OwnerReference])), None)
+    except DecodeError:
+        return None
 
 
 def resolve_references(
@@ -138,7 +161,9 @@ def resolve_references(
     needed = [ref for ref in waiting if ref.raw is None or not kind.by_name[ref.field].attached_later]
     unsupplied = tuple(_missing_supplied_values(kind, spec, objects))
     waits = tuple(dict.fromkeys((*_problems(needed), *unsupplied)))
-    return ResolvedRefs(spec, error, objects, waits=waits, update_waits=_problems(without_id) + unsupplied)
+    lasting = [ref for ref in needed if not kind.by_name[ref.field].only_for_create]
+    update_waits, adoption_waits = _problems(without_id) + unsupplied, _problems(lasting) + unsupplied
+    return ResolvedRefs(spec, error, objects, waits, update_waits, adoption_waits, parent.metadata.generation > 1)
 
 
 def _missing_supplied_values(kind: Kind, spec: BaseSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:

@@ -52,6 +52,8 @@ class RelativeFilter(NamedTuple):
 
     def _refers_to(self, other: OtherObject, field: FieldSpec) -> bool:
         """Whether the reference is permitted, or took effect in the cloud before a grant or the spec changed."""
+        if field.source and (is_copy := other.is_copy_of(self.target)) is not None:
+            return is_copy
         if field.inherited is not None and not other.spec.get(field.name):
             return self._is_permitted(other)  # until the status records it, the object's label is the claim
         names = filter(None, (self.target.key, self.target.moved_from))

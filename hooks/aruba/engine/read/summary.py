@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from hooks.aruba.model.annotations import ALL_ANNOTATIONS, go_finalizer
+from hooks.aruba.model.annotations import ALL_ANNOTATIONS, SCHEDULE_LABEL, go_finalizer
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.phases import GROUP
@@ -14,6 +14,7 @@ MAX_ANNOTATION_LENGTH = 512
 """Maximum characters of an annotation. A longer value is invalid anyway, or only its presence matters."""
 MAX_NAME_LENGTH = 253
 _ANNOTATIONS = TOOL_KEYS.union(ALL_ANNOTATIONS)
+_LABELS = TOOL_KEYS | {SCHEDULE_LABEL}
 META_FIELDS = ("name", "namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp")
 
 
@@ -32,7 +33,7 @@ def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
         "metadata": {
             **{name: meta[name] for name in META_FIELDS if name in meta},
             "annotations": _select(annotations, _ANNOTATIONS),
-            "labels": _select(meta.get("labels") or {}, TOOL_KEYS),
+            "labels": _select(meta.get("labels") or {}, _LABELS),
             "finalizers": [name for name in operator_finalizers if name in finalizers],
         },
         "spec": {name: _truncate(spec[name]) for name in fields if name in spec},

@@ -41,18 +41,20 @@ def validation_message(violations: tuple[Violation, ...]) -> Message:
 
 
 def validate(
-    kind: Kind, parent: Parent, references: ResolvedRefs, must_match: Collection[str]
+    kind: Kind, parent: Parent, references: ResolvedRefs, must_match: Collection[str], exists: bool = False
 ) -> tuple[Violation, ...]:
     """Returns the broken rules among those that hold for every object, whether its resource exists or not.
 
-    `must_match`: the fields that must have the same value in this object and in its references.
+    `must_match`: the fields that must have the same value in this object and in its references. If the resource
+    `exists`, it is not compared with the objects that only its creation needed.
     """
     if references.spec is None:
         return (Violation("SpecUnreadable", references.error),)
+    compared = tuple(ref for ref in references.objects if not (exists and kind.by_name[ref.field].only_for_create))
     return (
         *_check_moved_from(parent),
         *_check_reference_names(kind, parent.spec, references),
-        *_check_consistency(kind, parent.spec, references, must_match),
+        *_check_consistency(kind, parent.spec, references._replace(objects=compared), must_match),
         *_check_within(kind, references),
     )
 

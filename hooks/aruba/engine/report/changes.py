@@ -107,6 +107,7 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         return PassReport(Phase.WAITING, Reason.SYNCHRONIZING, "", "WaitingForReferences").with_message(message)
     notes = [
         *_kind_notes(assessment),
+        *_source_notes(assessment),
         *_recovery_notes(assessment),
         *_default_notes(assessment),
         *_hidden_notes(assessment),
@@ -189,6 +190,14 @@ def _kind_notes(assessment: Assessment) -> Iterator[str]:
         conflicts = user_conflicts(user.kind, kind, assessment.parent.spec)
         yield from (f"{user} is affected: this {kind} {text}" for text in conflicts)
     yield from (EXPIRED_NOTE for _ in assessment.expiry_violations)
+
+
+def _source_notes(assessment: Assessment) -> Iterator[str]:
+    """Reports that a copy has other data than its spec suggests."""
+    field = assessment.kind.source
+    for source in assessment.references.for_field(field.name) if field else ():
+        if assessment.as_object.is_copy_of(source) is False:
+            yield f"this is a copy of another or an earlier resource than the one that {source} has now"
 
 
 def _recovery_notes(assessment: Assessment) -> Iterator[str]:

@@ -41,6 +41,8 @@ def report_waiting_for_references(assessment: Assessment) -> PassReport:
         text = f"No copy is created, because {source} is being deleted"
         text += f". To keep the {source_noun(assessment)}, leave its protection on"
         message = Message(text, (remedies.advise_undelete(source.subject),), (source.object_name,))
+    if source is not None and source.raw is None and assessment.path is None:
+        message = message.with_cause(f"{message.cause}. To adopt a copy without its source, set spec.projectReference")
     return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", reason).with_message(message)
 
 

@@ -30,6 +30,7 @@ from hooks.aruba.engine.report.resizing import resize_fields
 from hooks.aruba.model.annotations import NOTHING_PENDING
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.marks import At, Of, Seen, UsedBy
@@ -159,13 +160,11 @@ def _waiting_changes(assessment: Assessment) -> list[str]:
 def _applied_spec(step: Step, assessment: Assessment) -> str:
     """Returns the digest of the spec if the cloud matches it, apart from fields that cannot change.
 
-    What the Go operator left different counts as applied, so that only later differences are drift. A copy of
-    another source does not, because a source that matched once is not compared again.
+    What the Go operator left different counts as applied, so that only later differences are drift.
     """
     first_after_takeover = assessment.origin is Origin.GO_OPERATOR and not assessment.previous.applied_spec
-    wrong_source = any(assessment.kind.by_name[item.field].source for item in assessment.diff.immutable)
     diff = assessment.diff
-    unapplied = wrong_source or diff.irreplaceable or diff.protected or (diff.drift and not first_after_takeover)
+    unapplied = diff.irreplaceable or diff.protected or (diff.drift and not first_after_takeover)
     if step is not Step.DONE or assessment.goal is not Goal.KEEP or unapplied:
         return ""
     differs = assessment.diff.immutable or assessment.diff.drift
@@ -304,6 +303,9 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
     for field in assessment.kind.references:
         if field.name in in_path or field.seed or (field.name in redirected and field.read(live) is None):
             continue
+        if field.source:
+            fields[field.id_field] = _source_id(assessment, field, live)
+            continue
         desired, actual = assessment.references.ids(field), field.read(live) if field.at or field.seen else None
         recorded = assessment.previous.ids_of(field.id_field)
         confirmed = isinstance(actual, frozenset) and field.name not in live.assumed
@@ -315,6 +317,24 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
         boot, data = fields.get("bootVolumeID"), fields.get("dataVolumeIDs") or []
         fields["volumeIDs"] = [*([boot] if boot else []), *data]
     return fields
+
+
+def _source_id(assessment: Assessment, field: FieldSpec, live: Live) -> str | None:
+    """Returns the ID of the resource that was copied, or only its name if that is all that is known of a database.
+
+    The referenced object may have another resource by now. Its ID counts only if the request has just named it, or if
+    the statuses prove it.
+    """
+    previous, source = assessment.previous, next(iter(assessment.references.for_field(field.name)), None)
+    known, shown = previous.text_of(field.id_field), field.read(live)
+    if source is not None and source.id:
+        is_copy = assessment.as_object.is_copy_of(source)
+        just_requested = assessment.attempt.at is not None and not (known and previous.confirmed)
+        if is_copy or just_requested:
+            known = source.id.lower()
+        elif is_copy is False and known == source.id.lower():  # an earlier release did not compare the times
+            known = ""
+    return (known if shown in (None, unstamped(known)) else str(shown)) or None
 
 
 def _id_value(many: bool, desired: Any, actual: Any, recorded: frozenset[str]) -> Any:

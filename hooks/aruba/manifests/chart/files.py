@@ -15,6 +15,7 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION, Phase
 from hooks.aruba.names import operator_names
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
+from hooks.aruba.schedules.report import LAST_RUN_FAILED
 from hooks.common.kube_types.objects import Raw
 from hooks.manifests import OperatorNames, composite_controllers, metacontroller_rbac, webhooks_rbac
 from hooks.manifests.chart_templates import SHARED_FOLDER, role_rules, shared_chart_files
@@ -105,6 +106,7 @@ def kube_state_metrics(catalog: Iterable[Kind]) -> Raw:
         schedules["metrics"] += [
             _time_metric("last_success", "lastSuccessTime"),
             _time_metric("overdue", "overdueTime"),
+            _condition_metric(LAST_RUN_FAILED) | {"name": "schedule_last_run_failed"},
         ]
         resources = sorted([*resources, schedules], key=lambda resource: resource["resourcePlural"])
     return {"kind": "CustomResourceStateMetrics", "spec": {"resources": resources}}

@@ -1,0 +1,175 @@
+"""Finds the copies that the cloud has, but that no object manages, as after the loss of a cluster."""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+
+from hooks.aruba.engine.observe.observation import MaxAge
+from hooks.aruba.engine.read.context import Context, build_context
+from hooks.aruba.engine.read.live_state import read_live_state
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.tenancy import NOT_PERMITTED
+from hooks.aruba.model.annotations import RESOURCE_PATH, is_owner_tag, owner_tag
+from hooks.aruba.model.asker import Activity, Requester
+from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.ports import Ports
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.schedules.decide import ScheduleRun, build_copy
+from hooks.aruba.schedules.observe import CloudCopies, CloudCopy, CopyState, ScheduleFacts, awaited_id
+from hooks.aruba.schedules.record import CopyRecord, read_record
+from hooks.aruba.schedules.schedule import Schedule
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.times import parse_time
+from hooks.common.webhook_api.requests import Parent, SyncCall
+
+READ_TIMEOUT = 10.0
+"""Seconds for the requests to the cloud. A run must not depend on them."""
+
+
+async def with_cloud_copies(
+    schedule: Schedule,
+    facts: ScheduleFacts,
+    catalog: Catalog,
+    settings: EngineSettings,
+    ports: Ports,
+    deadline: Deadline,
+) -> ScheduleFacts | KubeFailure:
+    """Adds what the cloud lists in the project of the source, as far as a new copy would be allowed to see it."""
+    ctx = await _context_of_new_copy(schedule, facts, catalog, settings, ports, deadline)
+    if isinstance(ctx, KubeFailure):
+        return ctx
+    if ctx.path is None or ctx.tenant_violations or any(item.reason == NOT_PERMITTED for item in ctx.violations):
+        return facts
+    search = _CloudSearch(schedule, facts, ctx, ports, deadline.within(ports.clock.monotonic(), READ_TIMEOUT))
+    ports.cloud.begin_pass(Requester(schedule.namespace, ctx.path, Activity.AT_REST))
+    found = await search.find(ctx.now - settings.listing_age)
+    is_fine = isinstance(found, ScheduleFacts) and not (found.cloud.without_object or facts.awaiting_adoption)
+    if isinstance(found, ScheduleFacts) and (facts.policies.restoring or not is_fine):
+        found = await search.find(ctx.now - MaxAge.TO_CONFIRM)  # retention may have deleted a copy since
+    return facts._replace(cloud=CloudCopies(is_unread=True)) if isinstance(found, Failure) else found
+
+
+async def _context_of_new_copy(
+    schedule: Schedule,
+    facts: ScheduleFacts,
+    catalog: Catalog,
+    settings: EngineSettings,
+    ports: Ports,
+    deadline: Deadline,
+) -> Context | KubeFailure:
+    """Lets the engine determine the tenant and the collection, so that its rules for Namespaces apply here too."""
+    now, source, settings = ports.clock.now(), facts.source, settings.for_kind(schedule.kind)
+    manifest = build_copy(schedule, facts, ScheduleRun(schedule.meta.name, now))
+    manifest["metadata"] |= {"uid": schedule.meta.uid}
+    related = {f"{source.kind}.{API_VERSION}": {str(source.key): source.raw} if source.raw else {}}
+    call = SyncCall(parent=Parent.model_validate(manifest), related=related)
+    live = await read_live_state(schedule.kind, catalog, call, settings, ports.kube, deadline)
+    return live if isinstance(live, KubeFailure) else build_context(schedule.kind, catalog, call, settings, now, live)
+
+
+class _CloudSearch:
+    def __init__(
+        self, schedule: Schedule, facts: ScheduleFacts, ctx: Context, ports: Ports, deadline: Deadline
+    ) -> None:
+        self._schedule, self._facts, self._ctx, self._ports, self._deadline = schedule, facts, ctx, ports, deadline
+        self._path = ctx.path or ""
+        self._names = tuple(filter(None, (schedule.meta.name, facts.rename.old_name)))
+
+    async def find(self, since: datetime) -> ScheduleFacts | Failure | KubeFailure:
+        """Returns the facts with what a listing shows that began after this time."""
+        cloud, kind, facts = self._ports.cloud, self._schedule.kind, self._facts
+        listing = await cloud.list_resources(self._ctx.tenant, self._path, since, self._deadline, proof=False)
+        if isinstance(listing, Failure):
+            return listing
+        leaving = (StateClass.DELETING, StateClass.GONE)
+        rows = [row for row in listing.rows if row.id and classify_state(States.SHOWN, row.state) not in leaving]
+        unclaimed = [row for row in _unclaimed(rows, facts.neighbours, trusted=True) if self._is_related(row)]
+        listed = await self._ports.kube.list_objects(kind.names.plural, "", self._deadline) if unclaimed else []
+        if isinstance(listed, KubeFailure):
+            return listed
+        unclaimed = _unclaimed(unclaimed, (wrap_object(kind, raw) for raw in listed), trusted=False)
+        completed = await self._with_tags(unclaimed, since)
+        if isinstance(completed, Failure):
+            return completed
+        by_id = {row.id: row for row in (*rows, *completed)}
+        own = [CloudCopy(row, record.time) for row in by_id.values() if (record := self._own_record(row))]
+        missing = tuple(copy for copy in own if copy.row in completed)
+        others = tuple(row for row in completed if not (self._own_record(row) or self._is_new(row)))
+        found = CloudCopies(tuple(own), missing, others, kind.collection.ids(self._path)["project"])
+        return (self._with_gone(facts, rows) if listing.complete else facts)._replace(cloud=found)
+
+    def _own_record(self, row: Live) -> CopyRecord | None:
+        """Returns the record of a copy that this schedule has made. Another Namespace may have the same names."""
+        record = read_record(row)
+        if record is None or not any(map(record.is_named, self._names)):
+            return None
+        return record if record.is_in(self._schedule.namespace) or self._has_same_source(row) else None
+
+    def _is_related(self, row: Live) -> bool:
+        """Whether the copy may come from a schedule of this Namespace. Nothing is said about other teams' copies."""
+        record = read_record(row)
+        if record and (record.is_in(self._schedule.namespace) or self._has_same_source(row)):
+            return True
+        may_adopt = self._schedule.kind.collection.ids(self._path)["project"].lower() in self._ctx.adoptable_projects
+        if record:
+            return may_adopt and any(map(record.is_named, self._names))
+        may_be_scheduled = not row.tags or (
+            self._schedule.kind.collection.cloud_names and any(map(is_owner_tag, row.tags))
+        )
+        return may_be_scheduled and (self._has_same_source(row) or (may_adopt and self._has_source_name(row)))
+
+    def _has_same_source(self, row: Live) -> bool:
+        """Whether the cloud shows the source's ID or, for a database, its name and server."""
+        sources = (field for field in self._schedule.kind.references if field.source)
+        return all(field.read(row) == unstamped(str(self._ctx.references.ids(field))) for field in sources)
+
+    def _has_source_name(self, row: Live) -> bool:
+        """Whether the copy is of a database with the source's name, which is all that is left of a lost server."""
+        field, by_name = self._schedule.kind.source, self._facts.source.kind.collection.by_name
+        return bool(field and by_name and field.read(row) == self._facts.source.spec.get(by_name.field))
+
+    def _is_new(self, row: Live) -> bool:
+        """Whether the object that has requested the copy may not have recorded its ID yet."""
+        created = parse_time(row.meta("creationDate"))
+        is_waiting = any(not copy.object.id for copy in self._facts.copies)
+        return is_waiting and created is not None and self._ctx.now - created < self._ctx.settings.create_window
+
+    async def _with_tags(self, rows: Sequence[Live], since: datetime) -> list[Live] | Failure:
+        """Reads the untagged copies one by one, because a listing may omit the tags. Only a restore is worth that."""
+        completed = []
+        for row in rows:
+            if row.tags or not self._facts.policies.restoring:
+                completed.append(row)
+                continue
+            tenant, cloud = self._ctx.tenant, self._ports.cloud
+            reading = await cloud.get_resource(tenant, self._path, row.id, since, self._deadline, proof=True)
+            if isinstance(reading, Failure):
+                return reading
+            completed.append(reading.live or row)
+        return completed
+
+    def _with_gone(self, facts: ScheduleFacts, rows: Sequence[Live]) -> ScheduleFacts:
+        """Marks the restored objects whose copies have been deleted since they were saved."""
+        existing = {row.id.lower() for row in rows}
+
+        def is_gone(copy: OtherObject) -> bool:
+            is_here = copy.annotation(RESOURCE_PATH).partition(" ")[0] in ("", self._path)
+            return is_here and not copy.id and awaited_id(copy) not in ("", *existing)
+
+        marked = (copy._replace(state=CopyState.GONE) if is_gone(copy.object) else copy for copy in facts.copies)
+        return facts._replace(copies=tuple(marked))
+
+
+def _unclaimed(rows: Sequence[Live], objects: Iterable[OtherObject], *, trusted: bool) -> list[Live]:
+    """Returns the copies that none of the objects has or asks for. Only `trusted` objects can do so by annotation."""
+    claims: set[str] = set()
+    for other in objects:
+        claims |= {other.id.lower(), owner_tag(other.uid)}
+        if trusted and not other.id:
+            claims |= {awaited_id(other), owner_tag(other.annotation(RESOURCE_PATH).rpartition(" ")[2])}
+    return [row for row in rows if claims.isdisjoint((row.id.lower(), *row.tags))]

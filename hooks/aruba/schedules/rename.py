@@ -1,0 +1,101 @@
+"""Renames a schedule: the new one marks the old one, relabels its copies, and records that it has finished.
+
+Afterwards the old name is free, and a later schedule with that name keeps its copies.
+"""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from hooks.aruba.engine.act.outcome import patch_other
+from hooks.aruba.engine.read.other_object import OtherObject
+from hooks.aruba.model.annotations import HANDED_OVER, SCHEDULE_LABEL
+from hooks.aruba.model.moves import moved_from
+from hooks.aruba.schedules.model import SCHEDULE
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
+from hooks.common.reconcile.ports import KubePort
+
+
+class ScheduleRename(NamedTuple):
+    """What the annotation `moved-from` of a schedule means now."""
+
+    old_name: str = ""
+    """The earlier name; empty if there is none, or if another schedule uses it."""
+    takes_copies: bool = False
+    """Whether the copies with the label of that name belong to this schedule."""
+    unmarked: ObjectMeta | None = None
+    """The old schedule, if it does not know of the rename yet."""
+
+
+async def read_schedule_meta(
+    namespace: str, name: str, kube: KubePort, deadline: Deadline
+) -> ObjectMeta | KubeFailure | None:
+    raw = await kube.get_object(SCHEDULE.plural, namespace, name, deadline)
+    return ObjectMeta.model_validate(raw["metadata"]) if isinstance(raw, dict) else raw
+
+
+async def read_rename(
+    meta: ObjectMeta, status: Raw, restoring: bool, kube: KubePort, deadline: Deadline
+) -> ScheduleRename | KubeFailure:
+    """Reads the old schedule. One that is not older than this one only uses the name again.
+
+    A restore has lost both the ages and the record of a finished rename, so nothing is taken over during a restore.
+    """
+    if (named := moved_from(meta)) is None:
+        return ScheduleRename()
+    old = await read_schedule_meta(*named, kube, deadline)
+    if isinstance(old, KubeFailure):
+        return old
+    may_begin = not restoring and status.get("movedFrom") != named.name
+    if old is None:
+        return ScheduleRename(named.name, takes_copies=may_begin)
+    if _successor_name(old) == meta.name:
+        return ScheduleRename(named.name, takes_copies=True)
+    is_older = old.creationTimestamp and meta.creationTimestamp and old.creationTimestamp < meta.creationTimestamp
+    return ScheduleRename(named.name, takes_copies=True, unmarked=old) if may_begin and is_older else ScheduleRename()
+
+
+async def take_over(
+    meta: ObjectMeta, old: ObjectMeta | None, copies: Sequence[OtherObject], kube: KubePort, deadline: Deadline
+) -> Stale | KubeFailure | None:
+    """Stops the old schedule, and then gives its copies the label of the new one."""
+    if old and (failure := await _mark(old, meta.path, kube, deadline)):
+        return failure
+    for copy in copies:
+        if failure := await patch_other(copy, {}, {SCHEDULE_LABEL: meta.name}, kube, deadline):
+            return failure
+    return None
+
+
+async def find_successor(meta: ObjectMeta, kube: KubePort, deadline: Deadline) -> str | Stale | KubeFailure:
+    """Returns the name of the schedule that has taken this one over; empty if this one should run.
+
+    If the successor is gone, the mark is removed, so that the source does not remain without new copies.
+    """
+    if not (name := _successor_name(meta)):
+        return ""
+    successor = await read_schedule_meta(meta.namespace or "", name, kube, deadline)
+    if successor is not None:
+        return successor if isinstance(successor, KubeFailure) else name
+    return await _mark(meta, None, kube, deadline) or ""
+
+
+def _successor_name(meta: ObjectMeta) -> str:
+    return meta.annotations.get(HANDED_OVER, "").partition(" ")[0].partition("/")[2]
+
+
+async def _mark(
+    old: ObjectMeta, successor: str | None, kube: KubePort, deadline: Deadline
+) -> Stale | KubeFailure | None:
+    outcome = await kube.patch_metadata(
+        SCHEDULE.plural,
+        old.namespace or "",
+        old.name,
+        uid=old.uid,
+        resource_version=old.resourceVersion,
+        annotations={HANDED_OVER: successor and f"{successor} {old.uid}"},
+        labels={},
+        deadline=deadline,
+    )
+    return None if isinstance(outcome, Patched) else outcome

@@ -1,0 +1,378 @@
+"""A scheduled copy outlives its source, its schedule, its Namespace and its cluster."""
+
+from __future__ import annotations
+
+import asyncio
+from copy import deepcopy
+from itertools import product
+
+import pytest
+
+from hooks.aruba.model.annotations import SCHEDULE_LABEL
+from tests.support import databases, kinds
+from tests.support.checks import condition
+from tests.support.importing import imported
+from tests.support.manifests import make, name_of, ref
+from tests.support.schedules import KINDS, RESYNC, SCHEDULE, copies, named, nights, ready, schedule, skip_to, start
+from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.shop import annotate, until_ready
+from tests.support.system import running_system
+
+pytestmark = pytest.mark.kinds(*KINDS, "DBaaSBackup")
+
+
+async def ids(system, kind="Backup"):
+    return {row["id"] for row in await system.resources(kind)}
+
+
+async def saved_objects(system):
+    return deepcopy(await system.objects())
+
+
+async def lose_cluster(system):
+    await annotate(system, "Namespace", "default", suspend="true")
+    await asyncio.sleep(10)
+
+
+async def restore(system, *manifests, saved=()):
+    await annotate(system, "Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
+    await system.apply(*deepcopy(manifests))
+    await apply_backup(list(saved), system)
+    await asyncio.sleep(90)
+
+
+async def end_restore(system):
+    await annotate(system, "Namespace", "default", adoption_policy=None, allow_adoption_in=None)
+
+
+def after(first, second):
+    second.clock.skipped = first.clock.skipped
+    return second
+
+
+async def more_nights(first, second, *days):
+    """The cloud has the clock of the first cluster."""
+    for day in days:
+        skip_to(first, f"2026-07-{day:02}T02:24:00Z")
+        await nights(second, day)
+
+
+async def reasons(system, kind):
+    return {name_of(item): condition(item, "Ready").get("reason") for item in await system.list(kind)}
+
+
+@pytest.mark.parametrize("way", ["git", "saved"])
+async def test_the_worst_day(way):
+    """The volume, the database server and the cluster are lost. The data comes back from Git and the cloud alone."""
+    objects = [*kinds.needs("DBaaSBackup"), kinds.subject("BlockStorage")]
+    schedules = [schedule(), schedule("dumps", "DBaaSBackup")]
+    async with running_system() as first:
+        await first.apply(*deepcopy(objects))
+        await until_ready(first)
+        await first.apply(*deepcopy(schedules))
+        await nights(first, 2, 3)
+        saved = await saved_objects(first)
+        await nights(first, 4)
+        await lose_cluster(first)
+        await databases.drop(first, "BlockStorage")
+        await databases.drop(first, "DBaaS")
+        backups, dumps = await ids(first), await ids(first, "DBaaSBackup")
+
+        async with second_cluster(first) as second:
+            after(first, second)
+            await (restore(second, *objects, *schedules) if way == "git" else restore(second, *schedules, saved=saved))
+            for kind, stem in (("Backup", "nightly"), ("DBaaSBackup", "dumps")):
+                usable = [name for name, reason in (await reasons(second, kind)).items() if reason == "Available"]
+                assert usable == named(3, 4, stem=stem)
+                assert ", ".join(reversed(usable)) in (await ready(second, stem))[1]
+            assert "spec.backupReference" in (await second.status("BlockStorage", "shop"))["message"]
+
+            await second.patch("BlockStorage", "shop", {"spec": {"backupReference": ref(named(4)[0]), "image": None}})
+            await end_restore(second)
+            await more_nights(first, second, 5, 6, 7)
+            await until_ready(second)
+            [post] = (await kinds.posts(first, "BlockStorage"))[1:]
+            assert (await second.status("Backup", named(4)[0]))["resourceID"] in str(post["body"])
+            assert await copies(second) == named(3, 4, 6, 7)
+            assert await copies(second, "DBaaSBackup") == named(3, 4, 6, 7, stem="dumps")
+            assert backups | dumps < await ids(first) | await ids(first, "DBaaSBackup")
+            assert "of an earlier source" in (await ready(second, "dumps"))[1]
+
+
+@pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
+async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_that_was_kept(kind):
+    async with running_system() as first:
+        await start(first, schedule(kind=kind))
+        await nights(first, 2)
+        await annotate(first, kind, named(2)[0], deletion_protection="true")
+        await nights(first, 3, 4)
+        await lose_cluster(first)
+        await first.quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.tags", "responses": ["list"]}])
+        async with second_cluster(first) as second:
+            await restore(after(first, second), *kinds.needs(kind), schedule(kind=kind))
+            status = await second.status(SCHEDULE, "nightly")
+            assert (status["copies"], status["lastCompleteCopy"]) == (2, named(4)[0])
+            await end_restore(second)
+            await more_nights(first, second, 5)
+            assert (await copies(second, kind), len(await ids(first, kind))) == (named(2, 4, 5), 3)
+            assert f"outside the retention, and are kept until you delete them: {kind} {named(2)[0]}" in str(
+                await ready(second)
+            )
+            await second.delete("Project", "shop")
+            await second.until(lambda: no_resources(first), within=900, every=5)
+
+
+async def no_resources(system):
+    return not await system.resources()
+
+
+async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
+    async with running_system() as first:
+        await start(first)
+        await nights(first, 2)
+        await lose_cluster(first)
+        async with second_cluster(first) as second:
+            await first.faults({"match": {"method": "GET", "path": "/backups"}, "then": {"status": 500}})
+            await restore(after(first, second), *kinds.needs("Backup"), schedule())
+            reason, message = await ready(second)
+            assert (reason, "cloud cannot be read" in message) == ("Recovering", True)
+            await first.admin("DELETE", "faults")
+            await asyncio.sleep(RESYNC)
+            assert (await ready(second), await copies(second)) == (("Available", ""), named(2))
+
+
+async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentioned():
+    """An earlier release wrote no such tags, and the cloud may drop those of a database backup."""
+    async with running_system() as first:
+        await first.quirks(databaseBackupDropsTags=True)
+        await start(first, schedule("dumps", "DBaaSBackup"))
+        await first.apply(kinds.subject("BlockStorage"), schedule())
+        await nights(first, 2)
+        await first.patch("Backup", named(2)[0], {"spec": {"tags": []}})
+        await asyncio.sleep(60)
+        await lose_cluster(first)
+        async with second_cluster(first) as second:
+            sources = (*kinds.needs("DBaaSBackup"), kinds.subject("BlockStorage"))
+            await restore(after(first, second), *sources, schedule(), schedule("dumps", "DBaaSBackup"))
+            assert (await second.status(SCHEDULE, "nightly"))["lastCompleteCopy"] == named(2)[0]
+            [dump] = await ids(first, "DBaaSBackup")
+            assert (dump in (await ready(second, "dumps"))[1], await copies(second, "DBaaSBackup")) == (True, [])
+
+
+async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_see_nothing():
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
+        await start(system, schedule(keep=1))
+        await annotate(system, "Namespace", "default", allow_references_from="*")
+        await system.apply(
+            make("BlockStorage", "shop", {"projectReference": ref("shop")}, "other", resource_name="theirs")
+        )
+        await nights(system, 2)
+        await annotate(system, "Backup", named(2)[0], delete_policy="orphan")
+        await system.delete("Backup", named(2)[0])
+        await system.apply(make(SCHEDULE, "nightly", schedule(schedule="0 9 1 1 *")["spec"], "other"))
+        await annotate(system, "Namespace", "other", adoption_policy="restore")
+        await nights(system, 3)
+        assert (await copies(system), len(await ids(system))) == (named(3), 2)
+        assert f"have no object, and they are billed: {named(2)[0]}" in (await ready(system))[1]
+        assert "message" not in await system.status(SCHEDULE, "nightly", "other")
+
+
+@pytest.mark.parametrize("shows_dates", [True, False])
+async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_of_the_lost_one(shows_dates):
+    async with running_system() as first:
+        await start(first, schedule(kind="DBaaSBackup", keep=1))
+        await nights(first, 2)
+        await databases.drop(first, "DBaaSDatabase")
+        await annotate(first, "DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
+        await nights(first, 3)
+        saved = await saved_objects(first)
+        await lose_cluster(first)
+        if not shows_dates:
+            await first.quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.creationDate"}])
+        async with second_cluster(first) as second:
+            await restore(after(first, second), schedule(kind="DBaaSBackup", keep=1), saved=saved)
+            await end_restore(second)
+            await more_nights(first, second, 4)
+            assert await copies(second, "DBaaSBackup") == (named(2, 4) if shows_dates else named(2, 3, 4))
+            assert ("are of an earlier" if shows_dates else "may be of an earlier") in (await ready(second))[1]
+
+
+async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name():
+    async with running_system() as system:
+        await start(system, schedule(keep=1))
+        await nights(system, 2)
+        spec = kinds.subject("BlockStorage")["spec"]
+        await system.apply(make("BlockStorage", "data", spec, moved_from="shop", deletion_protection="true"))
+        await system.delete("BlockStorage", "shop")
+        await asyncio.sleep(RESYNC)
+        await annotate(system, "BlockStorage", "data", moved_from=None, resource_name="shop")
+        await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"spec": {"volumeReference": {"name": "data"}}}}})
+        await asyncio.sleep(RESYNC)
+        assert await reasons(system, "Backup") == {named(2)[0]: "Available"}
+
+        await system.apply(make("BlockStorage", "shop", spec, resource_name="unrelated"))
+        await asyncio.sleep(RESYNC)
+        assert await reasons(system, "Backup") == {named(2)[0]: "Available"}
+        assert "copy of another or an earlier resource" in (await system.status("Backup", named(2)[0]))["message"]
+        await system.delete("BlockStorage", "shop")
+        await system.until(lambda: kinds.absent(system, "BlockStorage"))
+        await system.delete("Backup", named(2)[0])
+        assert "BlockStorage default/data" in await databases.until_reason(
+            system, "Backup", "DeletionBlocked", named(2)[0]
+        )
+
+
+@pytest.mark.parametrize("protected", [pytest.param("BlockStorage", marks=pytest.mark.quick), "Namespace", "DBaaS"])
+async def test_protection_reaches_the_copies_and_retention_continues(protected):
+    kind = "DBaaSBackup" if protected == "DBaaS" else "Backup"
+    async with running_system() as system:
+        await start(system, schedule(kind=kind, keep=1))
+        await annotate(system, protected, "default" if protected == "Namespace" else "shop", deletion_protection="true")
+        await nights(system, 2, 3)
+        assert (await copies(system, kind), await ready(system)) == (named(3), ("Available", ""))
+        await system.delete(kind, named(3)[0])
+        await databases.until_reason(system, kind, "DeletionBlocked", named(3)[0])
+        assert len(await ids(system, kind)) == 1
+        await annotate(system, kind, named(3)[0], deletion_protection="false")
+        await system.until(lambda: has_none(system, kind))
+
+
+async def has_none(system, kind):
+    return not await ids(system, kind)
+
+
+@pytest.mark.parametrize("project_namespace", ["team", "default"])
+async def test_a_namespace_takes_the_copies_only_together_with_their_project(project_namespace):
+    async with running_system() as system:
+        await annotate(system, "Namespace", "default", allow_references_from="*")
+        volume = make("BlockStorage", "shop", {"projectReference": ref("shop", project_namespace)}, "team")
+        await system.apply(make("Project", "shop", {}, project_namespace), volume)
+        await until_ready(system)
+        await system.apply(make(SCHEDULE, "nightly", schedule()["spec"], "team"))
+        await nights(system, 2)
+        await system.kube.delete("/api/v1/namespaces/team")
+        if project_namespace == "default":
+            await asyncio.sleep(RESYNC)
+            assert (len(await ids(system)), len(await ids(system, "BlockStorage"))) == (1, 1)
+            await annotate(system, "BlockStorage", "shop", "team", allow_delete="shop")
+        await system.until(lambda: has_none(system, "BlockStorage"), within=900)
+
+
+async def test_the_object_of_an_adopted_project_does_not_take_the_copies_of_a_volume_that_remains():
+    async with running_system() as first:
+        await start(first)
+        await lose_cluster(first)
+        async with second_cluster(first) as second:
+            await annotate(second, "Namespace", "default", adoption_policy="always", allow_adoption_in="*")
+            await start(second)
+            await nights(second, 2)
+            await second.delete("Project", "shop")
+            assert named(2)[0] in await databases.until_reason(second, "Project", "DeletionBlocked")
+            assert len(await ids(first)) == 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "way"), [("Backup", "name"), *product(("Backup", "DBaaSBackup"), ("saved", "import", "rename"))]
+)
+async def test_an_existing_copy_needs_no_source(kind, way):
+    async with running_system() as first:
+        copy_id = await kinds.active(first, kind)
+        saved = [item for item in await saved_objects(first) if item["kind"] in ("Project", kind)]
+        [project] = await ids(first, "Project")
+        await lose_cluster(first)
+        await databases.drop(first, "BlockStorage" if kind == "Backup" else "DBaaS")
+        field = "volumeReference" if kind == "Backup" else "databaseReference"
+        spec = {field: ref("gone"), "projectReference": ref("shop")}
+        async with second_cluster(first) as second:
+            await annotate(second, "Namespace", "default", adoption_policy="always", allow_adoption_in="*")
+            if way == "import":
+                await annotate(second, "Namespace", "adopted", allow_adoption_in="*")
+                await second.apply(*(await imported(first, project, take_over=True))[1])
+            elif way == "saved":
+                saved[-1]["spec"] = {field: ref("gone")}
+                await apply_backup(saved, second)
+            else:
+                annotations = {} if way == "name" else {"resource_id": copy_id}
+                await second.apply(kinds.subject("Project"), make(kind, "shop", spec, **annotations))
+            await until_ready(second)
+            if way == "rename":
+                await second.apply(make(kind, "later", spec, moved_from="shop"))
+                await second.delete(kind, "shop")
+                await until_ready(second)
+            assert [item["status"]["resourceID"] for item in await second.list(kind)] == [copy_id]
+
+
+@pytest.mark.parametrize("way", ["restore", "rename"])
+async def test_an_existing_volume_needs_no_backup(way):
+    async with running_system() as first:
+        volume_id = await kinds.active(first, "BlockStorage")
+        spec = kinds.subject("BlockStorage", backupReference=ref("expired"))["spec"]
+        if way == "rename":
+            await first.apply(make("BlockStorage", "data", spec, moved_from="shop"))
+            await databases.until_reason(first, "BlockStorage", "Available", "data")
+            return
+        await lose_cluster(first)
+        async with second_cluster(first) as second:
+            await restore(second, kinds.subject("Project"), make("BlockStorage", "data", spec, moved_from="shop"))
+            await until_ready(second)
+            assert (await second.status("BlockStorage", "data"))["resourceID"] == volume_id
+
+
+async def labels(system):
+    return {name_of(item): item["metadata"]["labels"][SCHEDULE_LABEL] for item in await system.list("Backup")}
+
+
+async def rename(system, old, new, **spec):
+    await system.apply(make(SCHEDULE, new, schedule(**spec)["spec"], moved_from=old))
+    await asyncio.sleep(30)
+
+
+@pytest.mark.quick
+async def test_a_rename_hands_the_copies_over_once():
+    async with running_system() as system:
+        await start(system)
+        await nights(system, 2)
+        await rename(system, "nightly", "daily")
+        await nights(system, 3)
+        assert (await ready(system))[0] == "Moved"
+        assert await labels(system) == dict.fromkeys(named(3, stem="daily") + named(2), "daily")
+
+        await system.delete(SCHEDULE, "nightly")
+        await system.apply(schedule(keep=30))
+        await nights(system, 4, 5, 6)
+        await system.delete(SCHEDULE, "nightly")
+        await nights(system, 7)
+        assert await copies(system) == named(6, 7, stem="daily") + named(4, 5, 6)
+        assert f"of the deleted schedule nightly, and are kept until you delete them: {named(4)[0]}" in str(
+            await ready(system, "daily")
+        )
+
+        await system.delete(SCHEDULE, "daily")
+        await rename(system, "daily", "shop-daily", keep=1)
+        await asyncio.sleep(60)
+        assert await copies(system) == named(7, stem="daily") + named(4, 5, 6)
+
+
+async def test_a_newer_schedule_is_no_predecessor_and_an_old_one_runs_again_without_its_successor():
+    async with running_system() as system:
+        await start(system)
+        await system.apply(schedule("weekly"))
+        await annotate(system, SCHEDULE, "nightly", moved_from="weekly")
+        await asyncio.sleep(30)
+        assert (await ready(system, "weekly"))[0] == "Available"
+        await rename(system, "weekly", "sunday")
+        assert (await ready(system, "weekly"))[0] == "Moved"
+        await system.delete(SCHEDULE, "sunday")
+        await nights(system, 2)
+        assert await copies(system) == named(2) + named(2, stem="weekly")
+
+
+async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again():
+    async with running_system() as system:
+        await start(system)
+        await nights(system, 2)
+        await annotate(system, "Namespace", "default", adoption_policy="restore")
+        await rename(system, "nightly", "daily")
+        await end_restore(system)
+        await asyncio.sleep(RESYNC)
+        assert (await labels(system), (await ready(system))[0]) == ({named(2)[0]: "nightly"}, "Available")
