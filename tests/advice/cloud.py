@@ -48,6 +48,7 @@ class CloudCase(NamedTuple):
     environ: Mapping[str, str] = MappingProxyType({})
     read: Callable[[CloudProblem], Awaitable[Message]] | None = None
     """Returns what a command prints. The default is the status."""
+    only_way: bool = False
     run: Callable[[CloudProblem, str], Awaitable[None]] | None = None
     """Runs a command line that needs more than the Kubernetes API."""
 
@@ -176,7 +177,7 @@ def as_cases(rows: Iterable[CloudCase]) -> list[Case]:
         tools = row.remedy.shown_for if row.remedy.depends_on_applier else (Tool.HAND,)
         if any(case.remedy is row.remedy for case in cases):
             tools = (Tool.FLUX,) if Tool.FLUX in tools else tools[-1:]
-        cases.append(Case(row.remedy, row.title, lambda tool, row=row: _start(row, tool), tools))
+        cases.append(Case(row.remedy, row.title, lambda tool, row=row: _start(row, tool), tools, row.only_way))
     return cases
 
 

@@ -596,7 +596,14 @@ ROWS = [
         kinds=schedules.KINDS,
         run=import_and_apply,
     ),
-    CloudCase(remedies.CONTINUE_SCHEDULE, "revert", copy_of_deleted_schedule, has_complete_copy, kinds=schedules.KINDS),
+    CloudCase(
+        remedies.CONTINUE_SCHEDULE,
+        "revert",
+        copy_of_deleted_schedule,
+        has_complete_copy,
+        kinds=schedules.KINDS,
+        only_way=True,
+    ),
     CloudCase(
         remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
     ),
