@@ -109,7 +109,9 @@ def _check_consistency(
         wrong = [o for o in wrong if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))]
         if wrong:
             text = _describe_mismatch(field.name, _ref_key(own), wrong)
-            yield Violation(_mismatch_rule(kind, _rule_stem(field), wrong), text)
+            backups = (o for o in wrong if kind.invocation and o.field == kind.invocation.reference)
+            advice = tuple(remedies.DOWNLOAD_BACKUP.advise(backup.subject) for backup in backups)
+            yield Violation(_mismatch_rule(kind, _rule_stem(field), wrong), text, advice=advice)
             others = [other for other in others if other not in wrong]
     for name in must_match:
         own = spec.get(name)
