@@ -6,12 +6,13 @@ import os
 import re
 import subprocess
 import sys
+from itertools import filterfalse
 from pathlib import Path
 
 import pytest
 
 from hooks.aruba.engine.decide.deletion_guards import GUARDS
-from tests.properties.campaign.run import run
+from tests.properties.campaign.run import has_schedules, run
 from tests.properties.data_campaign.components import plan as together
 from tests.properties.data_campaign.components import planted
 from tests.properties.data_campaign.plan import EPISODES, IN_CI, plan_of
@@ -25,6 +26,7 @@ STORIES = [
     ("move", "grant"),
     ("move", "registry"),
     ("move_namespace", "kmip"),
+    ("mistype_annotation", "volume"),
     ("restore", "grant"),
     ("restore", "cluster"),
     ("restore_old_backup", "key"),
@@ -32,9 +34,8 @@ STORIES = [
 
 
 def first_seed(episode, stack):
-    return next(
-        seed for seed in range(1, 10_000) if (plan_of(seed).objects, plan_of(seed).extras) == (stack, (episode,))
-    )
+    seeds = filterfalse(has_schedules, range(1, 10_000))
+    return next(seed for seed in seeds if (plan_of(seed).objects, plan_of(seed).extras) == (stack, (episode,)))
 
 
 @pytest.mark.quick
@@ -50,7 +51,8 @@ def test_the_stacks_contain_every_kind_that_holds_data():
 @pytest.mark.quick
 def test_the_seeds_of_the_ci_contain_the_usual_episodes():
     assert f"make campaign OPERATOR=data SEEDS={len(IN_CI)}\n" in (ROOT / ".ci/run").read_text()
-    played = {episode for seed in IN_CI for episode in plan_of(seed).extras} | dict(STORIES).keys()
+    played = {episode for seed in filterfalse(has_schedules, IN_CI) for episode in plan_of(seed).extras}
+    played |= dict(STORIES).keys()
     assert played >= {name for name, weight in EPISODES.items() if weight > 5}
 
 

@@ -21,6 +21,7 @@ TRIALS = {
     "resize": "tests.properties.campaign.resize:trial",
     "schedules": "tests.properties.campaign.schedules:trial",
     "data": "tests.properties.data_campaign.trial:trial",
+    "copies": "tests.properties.data_campaign.copies.trial:trial",
     "together": "tests.properties.data_campaign.components.trial:trial",
     "component": "tests.properties.component_campaign:trial",
     "transitions": "tests.properties.component_campaign.transitions.trial:trial",
@@ -28,6 +29,11 @@ TRIALS = {
 """By name, so that a process loads only one operator."""
 IN_CI = range(1, 251)
 """The seeds that `.ci/run` runs."""
+
+
+def has_schedules(seed: int) -> bool:
+    """Whether this seed of `data` is played by `copies`, whose seeds cost twice as much."""
+    return seed % 8 == 6
 
 
 def prepare() -> None:
@@ -39,6 +45,7 @@ def prepare() -> None:
 def run(operator: str, seed: int) -> Result:
     """Runs one trial on its own event loop, in virtual time. An exception fails this seed, not the campaign."""
     other = plan_of(seed).objects if operator == "aruba" else operator
+    other = "copies" if operator == "data" and has_schedules(seed) else other
     trial = resolve_name(TRIALS.get(other, TRIALS[operator]))
     try:
         with asyncio.Runner(loop_factory=virtual_loop) as runner:

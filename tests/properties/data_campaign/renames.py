@@ -24,7 +24,7 @@ async def move_and_back(scene: Scene) -> None:
     await _move(scene, names)
 
 
-async def move_namespace(scene: Scene) -> None:
+async def move_namespace(scene: Scene, deletes_namespace: float = 0.4) -> None:
     """Moves all objects to a new Namespace. The old objects agree by `moved-to`, or by being deleted."""
     await prune_old_objects(scene)
     git, since = scene.git, scene.observer.last_call()
@@ -33,7 +33,7 @@ async def move_namespace(scene: Scene) -> None:
     await scene.create_namespace()
     await scene.cluster.annotate_namespace(git.namespace, {"allow-adoption-in": "*"})
     agreed = any(git.policy(entry, "deletion-protection") for entry in git) or scene.sometimes(0.4) or scene.prunes_last
-    for entry, old in zip(git.managed(), before, strict=True):
+    for entry, old in zip(git.managed(), before, strict=False):  # the manifests of schedules come last
         _pin_cloud_name(entry)
         entry.former_name = None
         entry.annotations["moved-from"] = f"{old_namespace}/{entry.name}"
@@ -41,7 +41,7 @@ async def move_namespace(scene: Scene) -> None:
             await scene.cluster.annotate(old, {"moved-to": f"{git.namespace}/{entry.name}"})
     changes = git.changes_since(before)
     async with scene.cluster.disturbed(12.0):
-        if scene.sometimes(0.4):
+        if scene.sometimes(deletes_namespace):
             await scene.send(scene.shuffled([change for change in changes if change.after]), ONE_COMMIT)
             await scene.cluster.delete_namespace(old_namespace)
         else:

@@ -43,11 +43,31 @@ async def back_up(scene: Scene) -> Backup:
 
 
 async def restore_from(scene: Scene, backup: Backup, source: str) -> None:
-    scene.note(f"the cluster is lost, and the user restores it from {source}")
     scene.git, policy = backup.git, scene.chance.choice(("restore", "restore", "always"))
+    await replace_cluster(scene, backup, source, policy)
+
+    async def missing() -> str | None:
+        if source == "Git":
+            await _choose_database_backups(scene)
+        return await scene.not_ready()
+
+    await scene.until(missing)
+    await forbid_adoption(scene)
+    if source == "Git" and policy == "always":
+        await _count_as_adopted(scene)
+    await scene.linger(6.0)
+    await scene.until(scene.not_ready)
+
+
+async def replace_cluster(scene: Scene, backup: Backup, source: str, policy: str = "restore") -> None:
+    scene.note(f"the cluster is lost, and the user restores it from {source}")
     await scene.running.aclose()
     await asyncio.sleep(INSTALLATION_TIME)
     await scene.start_cluster()
+    await create_objects(scene, backup, source, policy)
+
+
+async def create_objects(scene: Scene, backup: Backup, source: str, policy: str = "restore") -> None:
     cluster, git = scene.cluster, scene.git
     await cluster.annotate_namespace(git.namespace, {"adoption-policy": policy, "allow-adoption-in": "*"})
     async with cluster.disturbed(scene.chance.choice((4.0, 12.0))):
@@ -59,17 +79,9 @@ async def restore_from(scene: Scene, backup: Backup, source: str) -> None:
     if source == "saved objects with status":
         await _await_own_status(scene)
 
-    async def missing() -> str | None:
-        if source == "Git":
-            await _choose_database_backups(scene)
-        return await scene.not_ready()
 
-    await scene.until(missing)
-    await cluster.annotate_namespace(git.namespace, {"adoption-policy": None, "allow-adoption-in": None})
-    if source == "Git" and policy == "always":
-        await _count_as_adopted(scene)
-    await scene.linger(6.0)
-    await scene.until(scene.not_ready)
+async def forbid_adoption(scene: Scene) -> None:
+    await scene.cluster.annotate_namespace(scene.git.namespace, {"adoption-policy": None, "allow-adoption-in": None})
 
 
 async def _create_saved(scene: Scene, backup: Backup, with_status: bool) -> None:

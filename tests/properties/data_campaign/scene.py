@@ -64,6 +64,7 @@ class Scene:
         environ = {"ARUBA_TENANT_POLICY": "namespace"} if "tenants" in self.git.namespace_annotations else {}
         starting = running_cluster(seed, self.cloud, self.plan, self.result, self.note, kinds=kinds, environ=environ)
         self.cluster = await self.running.enter_async_context(starting)
+        self.cluster.system.clock.skipped = self.clock.skipped
         await self.create_namespace()
 
     def kinds(self) -> list[str]:
@@ -125,10 +126,14 @@ class Scene:
     async def objects_from_git(self) -> dict[tuple[str, str, str], Object]:
         return await self.cluster.objects()
 
+    def expected(self) -> list[Entry]:
+        """Returns the entries whose objects must become Ready."""
+        return self.git.managed()
+
     async def not_ready(self) -> str | None:
         """Describes the first difference between the cluster and Git, or returns None."""
         objects = await self.objects_from_git()
-        for entry in self.git.managed():
+        for entry in self.expected():
             live = objects.pop(identity(self.git.manifest(entry)), None)
             if live is None or "deletionTimestamp" in live["metadata"]:
                 return f"not Ready: the object of {entry} was deleted"

@@ -29,12 +29,16 @@ async def judge(scene: Scene, story: Awaitable[None]) -> Result:
     return result
 
 
-async def _play(scene: Scene) -> None:
+async def install(scene: Scene) -> None:
     await scene.start_cluster()
     await scene.send(scene.git.changes_since([]))
     await scene.cluster.system.until(scene.cluster.system.all_active, within=600, every=1.0)
     scene.observer.register(scene.git.managed())
     await scene.until(scene.not_ready)
+
+
+async def _play(scene: Scene) -> None:
+    await install(scene)
     if "volume" in scene.git.entries and scene.sometimes(0.15):
         await console.create_and_adopt_volume(scene)
     has_restore = "dump" in scene.git.entries

@@ -1,0 +1,84 @@
+"""Watches the scheduled copies in the simulated cloud. It reads neither their tags nor the operator's records."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from hooks.fakes.aruba_cloud.resource import Resource
+from hooks.fakes.aruba_cloud.world import World
+from tests.properties.data_campaign.copies.repository import ScheduledRepository, Series
+from tests.properties.data_campaign.observer import Observer, ViolationError
+
+
+@dataclass(eq=False)
+class Copy:
+    resource: Resource
+    source: Resource
+    series: Series
+    maker: tuple[str, str]
+    """The Namespace and the name that its schedule had."""
+    must_stay: bool = False
+    """Whether it was complete, and nobody has asked to destroy it."""
+    is_released: bool = False
+
+    @property
+    def exists(self) -> bool:
+        return self.resource.alive and self.resource.state != "Deleting"
+
+    @property
+    def is_good(self) -> bool:
+        return self.resource.alive and self.resource.state in ("Active", "Updating")
+
+    def __str__(self) -> str:
+        return f"{self.resource.kind.name} {self.resource.name} ({self.resource.id})"
+
+
+class CopyObserver(Observer):
+    """A complete copy must stay until `keep` newer copies of its source are complete, or the user releases it."""
+
+    def __init__(self, world: World, git: ScheduledRepository) -> None:
+        super().__init__(world)
+        self._git = git
+        self.copies: list[Copy] = []
+        """All that were ever made, the oldest first."""
+
+    def check(self) -> None:
+        self._world.settle()
+        for resource in self._world.store:
+            if resource.kind.name == self._git.kind and resource.id not in self._known:
+                self._known.add(resource.id)
+                self.copies.append(self._identify(resource))
+        for copy in self.copies:
+            if copy.must_stay and not copy.exists:
+                self._check_retention(copy)
+            copy.must_stay = copy.is_good and not copy.is_released
+        super().check()
+
+    def release_copies(self, copies: list[Copy]) -> None:
+        self.check()
+        for copy in copies:
+            copy.must_stay, copy.is_released = False, True
+
+    def last_good_copies(self) -> list[Copy]:
+        """Returns one copy for each resource that was ever the source."""
+        return list({copy.source.id: copy for copy in self.copies if copy.is_good}.values())
+
+    def _check_retention(self, copy: Copy) -> None:
+        newer = [other for other in self.copies[self.copies.index(copy) + 1 :] if other.source is copy.source]
+        if (count := sum(other.is_good or other.must_stay for other in newer)) < copy.series.keep:
+            raise ViolationError(
+                f"destroyed {copy}, although its source has {count} newer copies and keep is {copy.series.keep}"
+            )
+
+    def _identify(self, resource: Resource) -> Copy:
+        """The simulator keeps the name of the request, which begins with the name of the schedule."""
+        series = next((item for item in self._git.schedules if resource.name.startswith(f"{item.name}-")), None)
+        if series is None:
+            raise ViolationError(f"created {resource.kind.name} {resource.name}, although its schedule is not in Git")
+        return Copy(resource, self._source_of(resource), series, (self._git.namespace, series.name))
+
+    def _source_of(self, copy: Resource) -> Resource:
+        if volume := copy.hidden.get("volume"):
+            return volume
+        inside = (item for item in self._world.store if item.parent is copy.hidden["service"])
+        return [item for item in inside if item.kind.name == "DBaaSDatabase" and item.created <= copy.created][-1]

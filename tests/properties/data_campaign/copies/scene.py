@@ -1,0 +1,108 @@
+"""A scene with schedules. It is settled when their statuses agree with the copies in the cloud."""
+
+from __future__ import annotations
+
+import json
+from contextlib import AbstractAsyncContextManager, nullcontext
+
+from tests.properties.campaign.plan import Plan
+from tests.properties.data_campaign.copies.observer import Copy, CopyObserver
+from tests.properties.data_campaign.copies.repository import ScheduledRepository, Series
+from tests.properties.data_campaign.repository import Entry, Object, identity
+from tests.properties.data_campaign.scene import Scene
+from tests.support import schedules
+from tests.support.checks import condition
+from tests.support.system import GROUP
+
+
+class CopyScene(Scene):
+    git: ScheduledRepository
+    observer: CopyObserver
+
+    def __init__(self, plan: Plan, seed: int) -> None:
+        super().__init__(plan._replace(objects="database" if plan.objects == "DBaaSBackup" else "volume"), seed)
+        self.result.name = " ".join([plan.objects, *plan.extras])
+        self.git = ScheduledRepository(
+            self.git.entries, namespace_annotations=self.git.namespace_annotations, kind=plan.objects
+        )
+        self.observer = CopyObserver(self.cloud.world, self.git)
+        self.lost: list[Entry] = []
+        """The entries whose resources were deleted in the console, and have not been created again."""
+
+    def kinds(self) -> list[str]:
+        return [*super().kinds(), self.git.kind, *schedules.KINDS]
+
+    def disturbed(self) -> AbstractAsyncContextManager[None]:
+        return self.cluster.disturbed(4.0) if self.sometimes(0.25) else nullcontext()
+
+    async def told(self) -> str:
+        shown = [f"{identity(item)}: {item.get('status')}" for item in self.live_schedules()]
+        copies = [f"{copy} of {copy.source.id}: {copy.resource.state}" for copy in self.observer.copies if copy.exists]
+        return "\n".join([*shown, *copies, await super().told()])
+
+    # what the user sees
+
+    def live_schedules(self) -> list[Object]:
+        return list(self.cluster.system.kubernetes._store.objects(f"backupschedules.{GROUP}"))
+
+    def live_schedule(self, name: str) -> Object:
+        wanted = (schedules.SCHEDULE, name, self.git.namespace)
+        return next((item for item in self.live_schedules() if identity(item) == wanted), {})
+
+    async def copy_objects(self) -> dict[str, Object]:
+        """Returns the objects of the copies by the IDs of their resources."""
+        items = (item for item in await self.cluster.system.objects() if item["kind"] == self.git.kind)
+        usable = (item for item in items if "deletionTimestamp" not in item["metadata"])
+        return {found: item for item in usable if (found := item.get("status", {}).get("resourceID"))}
+
+    def copies_of_source(self) -> list[Copy]:
+        source = self.observer.resource(self.git.source)
+        return [copy for copy in self.observer.copies if copy.exists and copy.source is source]
+
+    # checks
+
+    async def settle(self) -> None:
+        await self.until(self.unsettled)
+        await self.linger(3.0)
+        await self.until(self.unsettled)
+
+    def expected(self) -> list[Entry]:
+        return [entry for entry in self.git.managed() if entry not in self.lost]
+
+    async def objects_from_git(self) -> dict[tuple[str, str, str], Object]:
+        lost, objects = [identity(self.git.manifest(entry)) for entry in self.lost], await self.cluster.objects()
+        is_copy = {key: key[0] == self.git.kind and key[2] == self.git.namespace for key in objects}
+        return {key: item for key, item in objects.items() if key not in lost and not is_copy[key]}
+
+    async def unsettled(self) -> str | None:
+        objects = await self.copy_objects()
+        for copy in self.observer.copies:
+            if copy.resource.alive and copy.resource.state not in ("Active", "Failed"):
+                return f"not finished: {copy} is {copy.resource.state}"
+        problems = (self._untrue_status(series, objects) for series in self.git.schedules if not self.lost)
+        return await self.not_ready() or self._forgotten_copy(objects) or next(filter(None, problems), None)
+
+    def _forgotten_copy(self, objects: dict[str, Object]) -> str | None:
+        """A schedule finds the copies that were made under its name or its `moved-from`, and mentions the others."""
+        git, statuses = self.git, json.dumps([item.get("status") for item in self.live_schedules()])
+        for copy in self.observer.copies:
+            if not copy.exists or copy.series not in git.schedules or copy.resource.id in objects:
+                continue
+            if copy.maker in ((git.namespace, copy.series.name), (git.namespace, copy.series.moved_from)):
+                return f"forgotten: {copy} has no object"
+            if copy.resource.id not in statuses:
+                return f"forgotten: {copy} has no object, and no schedule names it"
+        return None
+
+    def _untrue_status(self, series: Series, objects: dict[str, Object]) -> str | None:
+        """Two schedules may have used the same name, so a newer copy of the other schedule is right too."""
+        live = self.live_schedule(series.name)
+        if (reason := condition(live, "Ready").get("reason")) not in ("Available", "Overdue"):
+            return f"not Ready: the schedule {series.name} shows {reason}"
+        good = [copy for copy in self.copies_of_source() if copy.is_good and copy.resource.id in objects]
+        own = [index for index, copy in enumerate(good) if copy.series is series]
+        right = [objects[copy.resource.id]["metadata"]["name"] for copy in good[max(own, default=0) :]]
+        shown = live["status"].get("lastCompleteCopy")
+        if shown in right or not (shown or own):
+            return None
+        return f"not true: the lastCompleteCopy of {series.name} is {shown}, but the source's newest copies are {right}"
