@@ -130,7 +130,7 @@ async def test_copies_stay_when_their_volume_is_replaced() -> None:
         assert [(await system.status(*key))["volumeID"] for key in (SNAPSHOT, BACKUP)] == [original, original]
 
 
-async def test_an_adopted_copy_of_another_volume_is_not_ready() -> None:
+async def test_an_adopted_copy_of_another_volume_says_so() -> None:
     async with running_system() as system:
         await up(system)
         (volume,) = await system.resources("BlockStorage")
@@ -140,9 +140,11 @@ async def test_an_adopted_copy_of_another_volume_is_not_ready() -> None:
         spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}
         await system.apply(sample("BlockStorage", name="other"), make("Backup", "older", spec, resource_id=row["id"]))
         await asyncio.sleep(400)
-        ready = condition(await system.get("Backup", "older") or {}, "Ready")
-        assert ready["status"] == "False"
-        assert "spec.volumeReference" in ready["message"]
+        status = await system.status("Backup", "older")
+        assert (status["phase"], status["volumeID"]) == ("Active", volume["id"])
+        assert (
+            "copy of another or an earlier resource than the one that BlockStorage default/other" in status["message"]
+        )
 
 
 async def test_copies_keep_their_project_without_the_object_of_their_volume() -> None:

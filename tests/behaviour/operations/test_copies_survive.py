@@ -91,8 +91,8 @@ async def test_the_worst_day(way):
             await end_restore(second)
             await more_nights(first, second, 5, 6, 7)
             await until_ready(second)
-            [post] = (await kinds.posts(first, "BlockStorage"))[1:]
-            assert (await second.status("Backup", named(4)[0]))["resourceID"] in str(post["body"])
+            volume = first.simulator.world.store.find(*await ids(first, "BlockStorage"))
+            assert (await second.status("Backup", named(4)[0]))["resourceID"] in str(volume.properties)
             assert await copies(second) == named(3, 4, 6, 7)
             assert await copies(second, "DBaaSBackup") == named(3, 4, 6, 7, stem="dumps")
             assert backups | dumps < await ids(first) | await ids(first, "DBaaSBackup")
