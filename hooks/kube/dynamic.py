@@ -49,6 +49,9 @@ WriteResult = Raw | Stale | KubeFailure
 class DynamicClient:
     """Reads and writes objects of any kind. `manager` is the field manager of all writes."""
 
+    is_preview = False
+    """It predicts what an operator would do, with the permissions of a user, who may see less than that operator."""
+
     def __init__(
         self,
         client: AsyncClient,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 from base64 import b64decode
 from datetime import timedelta
 
@@ -37,6 +38,7 @@ A = "arubacloud.com/"
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
 WITH_DATABASE = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
 ORPHANED_PROJECT = cloud("Project", "shop", {f"{A}delete-policy": "orphan"})
+DISK_CRD = ("CustomResourceDefinition", "blockstorages.arubacloud.com")
 pytestmark = pytest.mark.sweep
 
 
@@ -308,16 +310,69 @@ async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its
         await platform.remove()
 
 
-async def test_a_project_is_not_deleted_while_its_account_cannot_list_the_kinds_with_data() -> None:
-    async def allow(*resources: str) -> None:
-        granted = {"apiGroups": ["arubacloud.com"], "resources": list(resources), "verbs": ["*"]}
-        await platform.user.apply(rights.role("team", "default", granted), rights.binding("team", "default"))
+async def allow_team(platform: Platform, resources: str) -> None:
+    granted = rights.rule(resources, "*", "arubacloud.com"), rights.rule("events")
+    await platform.user.apply(rights.role("team", "default", *granted), rights.binding("team", "default"))
 
+
+@pytest.mark.parametrize("how", ["deletion", "pruning"])
+async def test_a_database_stays_in_a_server_that_its_account_cannot_see(how: str) -> None:
     async with running_both() as platform:
-        await allow("projects")
+        await allow_team(platform, "dbaasdatabases")
+        await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
+        other = cloud("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
+        await platform.deploy(database(), other, serviceAccountName="team")
+        await (platform.remove() if how == "deletion" else platform.deploy(other, serviceAccountName="team"))
+        await platform.assert_untouched(sorted(WITH_DATABASE + ["DBaaSDatabase"] * (how == "pruning")))
+
+
+@pytest.mark.parametrize("has_proof", [True, False])
+async def test_a_project_stays_for_a_disk_in_a_namespace_that_its_account_cannot_see(has_proof: bool) -> None:
+    async with running_both() as platform:
+        await allow_team(platform, "projects")
         await platform.deploy(PROJECT, serviceAccountName="team")
-        assert "may contain objects of the kind Backup.arubacloud.com" in await platform.blocked_deletion()
-        await allow("*")
+        theirs = yaml.safe_load(disk("theirs", KEEP))
+        theirs["metadata"]["namespace"] = "other"
+        theirs["spec"]["projectReference"]["namespace"] = "default"
+        await platform.deploy(manifest("Namespace", "other"), yaml.safe_dump(theirs), name="second")
+        if not has_proof:
+            described = json.dumps({"partOf": [{"field": "spec.projectReference", "kind": "Project"}]})
+            await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: described})
+        await platform.remove()
+        await platform.assert_untouched(["BlockStorage", "Project"])
+        cause = "BlockStorage other/theirs" if has_proof else "a BlockStorage of another Namespace"
+        assert f"Project default/shop is kept for {cause}" in str(await platform.system.events())
+
+
+async def test_an_obstacle_in_another_namespace_is_not_named_without_the_id_of_its_target() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT)
+        described = json.dumps({"uses": [{"field": "spec.projectReference", "kind": "Project"}]})
+        await platform.annotate(*DISK_CRD, {KIND_DESCRIPTION: described})
+        theirs = yaml.safe_load(disk("theirs"))
+        theirs["metadata"]["namespace"] = "other"
+        theirs["spec"]["projectReference"]["namespace"] = "default"
+        await platform.user.apply(manifest("Namespace", "other"), theirs)
+        await asyncio.sleep(60)
+        assert "BlockStorage of another Namespace still needs Project" in await platform.blocked_deletion()
+        assert "theirs" not in str(await platform.user.status())
+
+
+@pytest.mark.parametrize(
+    ("dropped", "resources", "cause"),
+    [
+        (cloud("Project", "second"), "*", "in all Namespaces: Backup.arubacloud.com"),
+        (database(), "dbaasdatabases", "is the data of DBaaS default/shop, which may be kept"),
+    ],
+    ids=["parts", "parent"],
+)
+async def test_what_nobody_may_read_is_an_obstacle(dropped: str, resources: str, cause: str) -> None:
+    async with running_both() as platform:
+        await allow_team(platform, resources)
+        await platform.deploy(*NETWORK, dbaas(), name="base")
+        await platform.deploy(dropped, serviceAccountName="team")
+        with platform.restricted_operator():
+            assert cause in await platform.blocked_deletion()
         await platform.user.until_gone("Component", "app", within=900)
 
 

@@ -34,6 +34,7 @@ from hooks.kube.dynamic import DynamicClient
 READ_TIMEOUT = 120.0
 """Seconds for reading all objects."""
 _PROTECTED = "by its delete policy"
+_UNCHECKED = "unless the operator finds related objects that you cannot list"
 
 
 class Forecast(NamedTuple):
@@ -58,6 +59,7 @@ class Deletion(NamedTuple):
 async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletion:
     """Reads the live objects with the user's permissions. If an object cannot be read, only its record counts."""
     client = DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
+    client.is_preview = True
     deadline, inventory = Deadline(cluster.clock.monotonic() + READ_TIMEOUT), component.status.inventory
     resources = None if dig(component.raw, "spec", "kubeConfig") else await client.resources(deadline)
     if not isinstance(resources, ApiResources):
@@ -108,8 +110,12 @@ def _with_relations(forecasts: Iterable[Forecast], related: RemovalForecast) -> 
     for entry in (*forecasts, *parts):
         if entry.key in removal.kept:
             yield Forecast(entry.key, False, f"for {removal.kept[entry.key]}", is_protected=True)
+        elif entry.key in removal.orphaned:
+            yield Forecast(entry.key, True, "its resource is kept")
+        elif entry.key in removal.unchecked:
+            yield entry._replace(remark="; ".join(filter(None, (entry.remark, _UNCHECKED))))
         else:
-            yield Forecast(entry.key, True, "its resource is kept") if entry.key in removal.orphaned else entry
+            yield entry
 
 
 def _forecast_live(item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedPvcs) -> Iterator[Forecast]:

@@ -46,6 +46,7 @@ async def forecast_rollback(
         DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME),
         owner_id(cluster_id, component.namespace, component.name),
     )
+    client.is_preview = True
     deadline, now = Deadline(cluster.clock.monotonic() + READ_TIMEOUT), cluster.now()
     resources = await client.resources(deadline)
     defaults = read_defaults(component.spec, component.namespace, "", component.annotations)

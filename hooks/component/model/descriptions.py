@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from functools import cache, cached_property, lru_cache
 from importlib.resources import files
 
@@ -74,6 +74,17 @@ class Kinds:
             if references or description.protectedBy or description.pausedBy:
                 found |= {kind, *(target_kind(kind, reference) for reference in references)}
         return frozenset(kind for kind in found if "." in kind[0])
+
+    def dependents_of(self, deleted: Collection[GroupKind]) -> set[GroupKind]:
+        """Returns the kinds of the parts at any depth, and of the users of the `deleted` kinds and of those parts."""
+        parts: set[GroupKind] = set()
+        while more := self._referring({*deleted, *parts}, "partOf") - parts:
+            parts |= more
+        return parts | self._referring({*deleted, *parts}, "uses")
+
+    def _referring(self, targets: Collection[GroupKind], relation: str) -> set[GroupKind]:
+        references = ((kind, reference) for kind in self for reference in getattr(self[kind], relation))
+        return {kind for kind, reference in references if target_kind(kind, reference) in targets}
 
     def how_to_enable(self, kind: GroupKind) -> str | None:
         """Returns what an administrator must enable to get this kind, if another kind of its group says that."""

@@ -4,6 +4,7 @@ import json
 import re
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass, field
 from typing import NamedTuple
 from uuid import UUID
@@ -73,11 +74,19 @@ class ShadowState:
 class ShadowCluster(DynamicClient):
     """A client that overlays `real`, which must turn writes into dry runs. Deleted objects disappear at once."""
 
+    is_preview = True
+
     def __init__(self, real: DynamicClient, state: ShadowState, redactor: Redactor) -> None:
         vars(self).update(vars(real))
         self.state = state
         self.real = real
         self.redactor = redactor
+
+    def as_itself(self) -> DynamicClient:
+        other = copy(self)
+        other.real = self.real.as_itself()
+        other.transport = other.real.transport
+        return other
 
     async def resources(self, deadline: Deadline, fresh: bool = False) -> ApiResources | KubeFailure:
         served = await self.real.resources(deadline, fresh)

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager
 from itertools import count
 from typing import Any
 
@@ -12,7 +12,7 @@ import yaml
 
 from hooks.component.model.names import DELETE_POLICY, RECONCILE_AT, ROLLBACK
 from tests.support.component.app import AppUser
-from tests.support.component.running import running_components
+from tests.support.component.running import BEHIND, RunningCluster, running_components
 from tests.support.component.user import blueprint, component
 from tests.support.system import System, running_system
 
@@ -85,8 +85,8 @@ BOOT = disk("boot", bootable=True, image="LU22-001")
 class Platform:
     """What a platform team does with Components that have cloud objects."""
 
-    def __init__(self, user: AppUser, system: System) -> None:
-        self.user, self.system = user, system
+    def __init__(self, user: AppUser, system: System, cluster: RunningCluster) -> None:
+        self.user, self.system, self._cluster = user, system, cluster
         self._versions = count(1)
 
     async def deploy(self, *manifests: str, name: str = "app", state: str = "Ready", **spec: Any) -> str:
@@ -96,6 +96,20 @@ class Platform:
             blueprint(source, *manifests), component(name, sourceRef={"blueprint": {"name": source}}, **spec)
         )
         return await self.user.until_state(state, name, within=600)
+
+    @contextmanager
+    def restricted_operator(self) -> Iterator[None]:
+        """Takes all permissions for cloud objects from the Component operator's own identity."""
+        hosts = self._cluster.net.hosts
+        app = hosts[BEHIND]
+
+        async def authorizing(scope: Any, receive: Any, send: Any) -> None:
+            nobody = {b"impersonate-user": b"nobody"} if "/arubacloud.com/v1alpha1/" in scope["path"] else {}
+            await app(scope | {"headers": list((nobody | dict(scope["headers"])).items())}, receive, send)
+
+        hosts[BEHIND] = authorizing
+        yield
+        hosts[BEHIND] = app
 
     async def annotate(self, kind: str, name: str, annotations: dict[str, str | None]) -> None:
         await self.user.patch(kind, name, {"metadata": {"annotations": annotations}})
@@ -147,4 +161,4 @@ async def running_both(**options: Any) -> AsyncIterator[Platform]:
         running_components() as cluster,
         running_system(kubernetes=cluster.api, environ=environ, **{"kinds": KINDS, **options}) as system,
     ):
-        yield Platform(cluster.user(), system)
+        yield Platform(cluster.user(), system, cluster)

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
 from hooks.component.engine.decide.removal import Obstacle, Problem, Removal
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import describe_owner, has_owner
@@ -12,35 +13,45 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.messages import about, explain, first_listed, join_messages
 from hooks.component.model.status import Key
 
+_NEEDS_PERMISSION = "the operator or this Component needs permission to list"
+
 
 def describe_obstacles(removal: Removal, snapshot: Snapshot) -> Message:
     """Only the first obstacle gets advice of its own, so that the commands fit into the message."""
     advisor, first = snapshot.advisor, removal.obstacles[0]
-    causes = [about(obstacle.key, _cause(obstacle, snapshot)) for obstacle in removal.obstacles]
-    kept = f"{first.key}" if len(first_listed(causes)[0]) == 1 else "these objects"
+    causes = [_describe(obstacle, removal, snapshot) for obstacle in removal.obstacles]
+    kept = removal.describe(first.key) if len(first_listed(causes)[0]) == 1 else "these objects"
     can_revert = not snapshot.deleting and not snapshot.policies.rolls_back
     return explain(
         "",
         join_messages(causes),
         advisor.for_component(remedies.RESTORE_MANIFESTS) if can_revert else Message(),
         advisor.confirm(remedies.KEEP_NEEDED, [removal.token], objects=kept),
-        *_advise_deletion(first, snapshot),
+        *(() if first.key in removal.hidden else _advise_deletion(first, snapshot)),
     )
 
 
-def _cause(obstacle: Obstacle, snapshot: Snapshot) -> str:
-    key, other, switch = obstacle.key, obstacle.other, obstacle.switch
-    if obstacle.kind:
-        group, kind = obstacle.kind
-        return f"{key} may contain objects of the kind {kind}.{group}, which this Component needs permission to list"
+def _describe(obstacle: Obstacle, removal: Removal, snapshot: Snapshot) -> Message:
+    cause = _cause(obstacle, removal, snapshot)
+    return Message(cause) if obstacle.key in removal.hidden else about(obstacle.key, cause)
+
+
+def _cause(obstacle: Obstacle, removal: Removal, snapshot: Snapshot) -> str:
+    key, switch = obstacle.key, obstacle.switch
+    name, other = removal.describe(key), obstacle.other and removal.describe(obstacle.other)
+    if obstacle.problem is Problem.UNREAD:
+        kinds = list_first([f"{kind}.{group}" for group, kind in obstacle.kinds])
+        return f"objects with data may depend on {name}, and {_NEEDS_PERMISSION} these kinds in all Namespaces: {kinds}"
+    if obstacle.problem is Problem.IN_UNREAD:
+        return f"{name} is the data of {other}, which may be kept, and {_NEEDS_PERMISSION} that kind"
     if switch is None:
-        return f"{key}{_describe_origin(key, snapshot)} still needs {other}"
+        return f"{name}{'' if key in removal.hidden else _describe_origin(key, snapshot)} still needs {other}"
     setting = switch.annotation or switch.field
     if obstacle.problem is Problem.IN_PROTECTED:
-        return f"{key} is the data of {other}, which is protected by {setting}"
+        return f"{name} is the data of {other}, which is protected by {setting}"
     own = not switch.annotation or switch.annotation in annotations_of(_live(key, snapshot))
     state = "protected" if obstacle.problem is Problem.PROTECTED else "paused"
-    return f"{key} is {state} by {setting}{'' if own else ', which its Namespace or its operator sets'}"
+    return f"{name} is {state} by {setting}{'' if own else ', which its Namespace or its operator sets'}"
 
 
 def _describe_origin(key: Key, snapshot: Snapshot) -> str:

@@ -70,7 +70,7 @@ class PrunePlanner(PlanBuilder):
         return self._with_consent_request(plan) if self._unconfirmed else plan
 
     def _keep_step(self, key: Key, cause: Key) -> Step:
-        item = self._records[key].model_copy(update={"keptFor": str(cause)})
+        item = self._records[key].model_copy(update={"keptFor": self._removal.describe(cause)})
         patch = {"labels": {OWNER_ID: None}, "annotations": {OWNER_ID: None}} if key in self._removal.released else None
         return Step(WriteAction.KEEP, item, live=self._snapshot.live[key], metadata_patch=patch)
 
@@ -138,7 +138,8 @@ class PrunePlanner(PlanBuilder):
         elif item.key in self._removal.held:
             pass
         elif user := self._removal.awaited.get(item.key):
-            self._waits.append(about(item.key, f"{item.key} is deleted after {user} of another Component"))
+            name = self._removal.describe(user) if user in self._removal.hidden else f"{user} of another Component"
+            self._waits.append(about(item.key, f"{item.key} is deleted after {name}"))
         elif item.key[:2] == NAMESPACE and (inner := next(self._remaining_in(item.name), None)):
             self._waits.append(about(item.key, f"{item.key} is deleted after {inner}"))
         else:

@@ -16,9 +16,9 @@ from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_deleting, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.engine.read.described import find_switch
+from hooks.component.engine.read.described import content_parents, find_switch
 from hooks.component.engine.read.digest import digest
-from hooks.component.model.descriptions import GroupKind, target_kind
+from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.names import OWNER_ID
@@ -36,7 +36,9 @@ class Problem(Enum):
     NEEDS = auto()
     """The object is not deleted, and needs `other`."""
     UNREAD = auto()
-    """The object may contain data of a kind that cannot be listed."""
+    """Objects with data may be parts or users of the object, and their `kinds` cannot be listed."""
+    IN_UNREAD = auto()
+    """The object is the data of `other`, which cannot be read."""
 
 
 class Obstacle(NamedTuple):
@@ -44,7 +46,7 @@ class Obstacle(NamedTuple):
     problem: Problem
     other: Key | None = None
     switch: ObjectSwitch | None = None
-    kind: GroupKind | None = None
+    kinds: tuple[GroupKind, ...] = ()
 
 
 class Removal(NamedTuple):
@@ -65,6 +67,13 @@ class Removal(NamedTuple):
     """The objects outside the inventory that are deleted with their parent or their Component."""
     orphaned: frozenset[Key] = frozenset()
     """The deleted objects whose external resources remain."""
+    unchecked: frozenset[Key] = frozenset()
+    """In a preview: the objects whose relatives the user cannot read. The operator may keep them."""
+    hidden: frozenset[Key] = frozenset()
+    """The objects of other Namespaces that no message may name, because no ID proves their relation."""
+
+    def describe(self, key: Key) -> str:
+        return f"a {key.kind} of another Namespace" if key in self.hidden else str(key)
 
 
 def plan_removal(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> Removal:
@@ -106,11 +115,13 @@ class _RemovalPlanner:
                 self._keep(found.key, found.key, self._kept, self._with_contents, found.switch is not None)
             obstacles = self._find_obstacles()
         if obstacles:
-            return Removal(obstacles=obstacles, token=token)
+            return Removal(obstacles=obstacles, token=token, hidden=self._find_hidden())
         unmarked = (key for key, verdict in self._verdicts.items() if verdict is not Verdict.NO)
         kept, going = {key: self._kept[key] for key in unmarked if key in self._kept}, self._find_going()
         parts, orphaned = frozenset(going - self._doomed), frozenset(self._keep_needs_of_orphaned())
-        return Removal(kept, released, self._find_held(), self._find_awaited(orphaned), parts=parts, orphaned=orphaned)
+        removal = Removal(kept, released, self._find_held(), self._find_awaited(orphaned), hidden=self._find_hidden())
+        unchecked = frozenset(found.key for found in self._find_unread(going))
+        return removal._replace(parts=parts, orphaned=orphaned, unchecked=unchecked)
 
     def _keep(self, key: Key, cause: Key, kept: dict[Key, Key], whole: set[Key], with_contents: bool) -> None:
         """Keeps an object and what it needs. A parent is kept without its other contents."""
@@ -175,7 +186,8 @@ class _RemovalPlanner:
         blocked = (
             self._check_switches(key, going) for key in sorted(going) if key not in orphaned or not orphaned[key]
         )
-        return (*filter(None, blocked), *self._find_users(going), *self._find_unread(going))
+        unread = () if self._relatives.is_preview else self._find_unread(going)
+        return (*filter(None, blocked), *self._find_users(going), *unread)
 
     def _find_going(self) -> set[Key]:
         """Returns the objects that would be deleted: by this Component, with their parent, or by a child Component."""
@@ -232,9 +244,21 @@ class _RemovalPlanner:
                 yield Obstacle(key, Problem.NEEDS, min(needed))
 
     def _find_unread(self, going: set[Key]) -> Iterator[Obstacle]:
-        for kind in sorted(kind for kind in self._relatives.unread if self._kinds[kind].data):
-            parents = {target_kind(kind, reference) for reference in self._kinds[kind].partOf}
-            yield from (Obstacle(key, Problem.UNREAD, kind=kind) for key in sorted(going) if key[:2] in parents)
+        unread = {kind for kind in self._relatives.unread if self._kinds[kind].data}
+        by_kind = {kind: unread & self._kinds.dependents_of({kind}) for kind in {key[:2] for key in going if unread}}
+        for key in sorted(key for key in going if key[:2] in self._kinds.related):
+            if key in self._relations.successors:
+                continue
+            parents = content_parents(key, self._objects[key], self._kinds) - self._objects.keys()
+            if (unknown := set(filter(self._relatives.is_unknown, parents))) and not self._is_released(key):
+                yield Obstacle(key, Problem.IN_UNREAD, min(unknown))
+            elif kinds := by_kind.get(key[:2]):
+                yield Obstacle(key, Problem.UNREAD, kinds=tuple(sorted(kinds)))
+
+    def _find_hidden(self) -> frozenset[Key]:
+        own = {"", self._snapshot.owner.namespace, *(key.namespace for key in self._records)}
+        others = (key for key in self._objects if key.namespace not in own and key not in self._relatives.members)
+        return frozenset(key for key in others if own.isdisjoint(to.namespace for to in self._relations.proven[key]))
 
     def _find_held(self) -> frozenset[Key]:
         """A postponed object is deleted together with the others, so these wait without being held for good."""

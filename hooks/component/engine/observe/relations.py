@@ -20,10 +20,16 @@ class Relatives(NamedTuple):
     """Objects outside the inventory, and Namespaces."""
     members: Mapping[Key, Key] = MappingProxyType({})
     """The objects that child Components would delete, each with its Component."""
-    unread: frozenset[GroupKind] = frozenset()
-    """The kinds that the Component may not list."""
+    unread: Mapping[GroupKind, frozenset[str]] = MappingProxyType({})
+    """The kinds that could not be listed in all Namespaces, each with the Namespaces in which it was listed."""
     peers: frozenset[Key] = frozenset()
     """What other Components would delete that are being deleted too, and whose objects need those of this one."""
+    is_preview: bool = False
+    """They were read with the permissions of a user. The operator may be able to read the rest."""
+
+    def is_unknown(self, key: Key) -> bool:
+        """Says whether the object may exist although it was not found."""
+        return key not in self.objects and key[:2] in self.unread and key.namespace not in self.unread[key[:2]]
 
 
 class Relations:
@@ -39,6 +45,8 @@ class Relations:
         self.used: dict[Key, set[Key]] = defaultdict(set)
         self.content_of: dict[Key, Key] = {}
         """The parent of each object that is the data of its parent."""
+        self.proven: dict[Key, set[Key]] = defaultdict(set)
+        """For each object, those in other Namespaces whose relation to it an ID proves, in either direction."""
         self.successors = find_successors(objects, needed, kinds)
         self._kinds = kinds
         by_uid = {obj["metadata"].get("uid"): key for key, obj in objects.items()}
@@ -68,13 +76,18 @@ class Relations:
             if named := referenced_key(key, reference, value):
                 cluster_scoped = named._replace(namespace="")
                 target = self.successors.get(named) or (cluster_scoped if cluster_scoped in self.objects else named)
-                if target.namespace in ("", key.namespace) or self._has_id(obj, reference, target):
+                if target.namespace in ("", key.namespace) or not (reference.idField and self._id_field(target)):
                     yield target
+                elif self._has_id(obj, reference, target):
+                    self.proven[key].add(target)
+                    self.proven[target].add(key)
+                    yield target
+
+    def _id_field(self, key: Key) -> str:
+        return self._kinds[key[:2]].idField or ""
 
     def _has_id(self, obj: Raw, reference: Reference, target: Key) -> bool:
         """Anybody can write a reference. Without this proof, another team could block a deletion."""
-        id_field = self._kinds[target[:2]].idField
-        if not (reference.idField and id_field):
-            return True
-        recorded = {str(value).lower() for value in field_values(obj, reference.idField)}
-        return any(str(value).lower() in recorded for value in field_values(self.objects.get(target, {}), id_field))
+        recorded = {str(value).lower() for value in field_values(obj, reference.idField or "")}
+        ids = field_values(self.objects.get(target, {}), self._id_field(target))
+        return any(str(value).lower() in recorded for value in ids)

@@ -1,14 +1,19 @@
-"""Reads the objects outside the inventory that are parts or users of the objects that a plan may delete."""
+"""Reads the objects outside the inventory that are parts or users of the objects that a plan may delete.
 
-from collections.abc import Collection, Iterable, Mapping
+The operator reads them in its own name, because the safety of data must not depend on what a ServiceAccount can see.
+"""
+
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from typing import TypeVar
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations, Relatives
+from hooks.component.engine.read.described import content_parents
 from hooks.component.engine.read.workloads import value_at, values_at
 from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
 from hooks.component.model.kinds import COMPONENT_KIND
@@ -17,31 +22,24 @@ from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Key, State
 from hooks.kube.dynamic import DynamicClient
 
+T = TypeVar("T")
 _DELETING_POLICIES = (DeletePolicy.DELETE, DeletePolicy.ORPHAN_ON_APPLY)
 
 
 async def read_relatives(
     candidates: Mapping[Key, Raw], kinds: Kinds, resources: ApiResources, client: DynamicClient, deadline: Deadline
 ) -> Relatives | KubeFailure:
-    """Lists the related kinds in all Namespaces, or without that permission in those of the `candidates`."""
+    """Reads the related kinds, the Namespaces with their settings, and the inventories of child Components."""
     components = {key: obj for key, obj in candidates.items() if key[:2] == COMPONENT_KIND}
     members = await _read_members(components, kinds, client, deadline)
     if isinstance(members, KubeFailure):
         return members
     keys = [key for key in (*candidates, *members) if key[:2] in kinds.related]
-    wanted = _kinds_to_list({key[:2] for key in keys}, kinds) | ({key[:2] for key in members} & kinds.related)
-    namespaces, unread = sorted({key.namespace for key in keys} - {""}), set()
-
-    async def list_kind(kind: GroupKind) -> list[Raw] | KubeFailure:
-        resource = resources.find(*kind)
-        found = await client.list(resource, deadline, summary=_without_bulk) if resource else []
-        if resource is None or not isinstance(found, KubeFailure) or not found.permanent:
-            return found
-        lists = await gather_or_fail(client.list(resource, deadline, namespace=name) for name in namespaces)
-        if not isinstance(lists, KubeFailure):
-            return [obj for listing in lists for obj in listing]
-        unread.add(kind)
-        return [] if lists.permanent else lists
+    deleted = {key[:2] for key in keys}
+    wanted = kinds.dependents_of(deleted) | ({key[:2] for key in members} & kinds.related)
+    wanted |= {target_kind(kind, parent) for kind in deleted for parent in kinds[kind].partOf if parent.content}
+    keys += (parent for key, obj in candidates.items() for parent in content_parents(key, obj, kinds))
+    namespaces = sorted({key.namespace for key in keys} - {""})
 
     async def get_namespace(name: str) -> list[Raw] | KubeFailure:
         found = await client.as_itself().get(NAMESPACES, "", name, deadline)
@@ -49,12 +47,59 @@ async def read_relatives(
             return [] if found.permanent else found
         return [found] if found else []
 
+    listed = await list_kinds(wanted, namespaces, resources, client, deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    found = await gather_or_fail(map(get_namespace, namespaces))
+    if isinstance(found, KubeFailure):
+        return found
+    objects = {**listed.objects, **{Key.of(obj): obj for listing in found for obj in listing}}
+    return listed._replace(objects=objects, members=members)
+
+
+async def list_kinds(
+    wanted: Collection[GroupKind],
+    namespaces: Sequence[str],
+    resources: ApiResources,
+    client: DynamicClient,
+    deadline: Deadline,
+) -> Relatives | KubeFailure:
+    """Lists the kinds in all Namespaces, or without that permission in as many of the `namespaces` as possible."""
+    unread: dict[GroupKind, frozenset[str]] = {}
+
+    async def list_in(resource: ApiResource, namespace: str) -> list[Raw] | KubeFailure | None:
+        found = await _try_identities(
+            client, lambda reader: reader.list(resource, deadline, namespace=namespace, summary=_without_bulk)
+        )
+        return None if isinstance(found, KubeFailure) and found.permanent else found
+
+    async def list_kind(kind: GroupKind) -> list[Raw] | KubeFailure:
+        if (resource := resources.find(*kind)) is None:
+            return []
+        if (found := await list_in(resource, "")) is not None:
+            return found
+        lists = await gather_or_fail(list_in(resource, name) for name in namespaces)
+        if isinstance(lists, KubeFailure):
+            return lists
+        unread[kind] = frozenset(name for name, listing in zip(namespaces, lists, strict=True) if listing is not None)
+        return [obj for listing in lists for obj in listing or ()]
+
     if down := sorted({group for group, _ in wanted} & resources.unavailable):
         return KubeFailure(f"API discovery is currently unavailable for {down[0]}")
-    lists = await gather_or_fail([*map(list_kind, sorted(wanted)), *map(get_namespace, namespaces)])
+    lists = await gather_or_fail(map(list_kind, sorted(wanted)))
     if isinstance(lists, KubeFailure):
         return lists
-    return Relatives({Key.of(obj): obj for listing in lists for obj in listing}, members, frozenset(unread))
+    objects = {Key.of(obj): obj for listing in lists for obj in listing}
+    return Relatives(objects, unread=unread, is_preview=client.is_preview)
+
+
+async def _try_identities(
+    client: DynamicClient, read: Callable[[DynamicClient], Awaitable[T | KubeFailure]]
+) -> T | KubeFailure:
+    """Reads as the operator. A restricted operator may have fewer permissions than the Component's ServiceAccount."""
+    found = await read(own := client.as_itself())
+    is_refused = isinstance(found, KubeFailure) and found.permanent
+    return await read(client) if is_refused and own.transport is not client.transport else found
 
 
 async def add_peers(
@@ -94,28 +139,15 @@ async def add_peers(
 async def _read_all(
     keys: Iterable[Key], resources: ApiResources, client: DynamicClient, deadline: Deadline
 ) -> list[Raw] | KubeFailure:
-    """Leaves out the objects that do not exist, or that the Component may not read."""
-
-    async def read(key: Key) -> Raw | KubeFailure | None:
-        resource = resources.find(*key[:2])
-        found = resource and await client.get(resource, key.namespace, key.name, deadline)
-        return None if isinstance(found, KubeFailure) and found.permanent else found
-
-    found = await gather_or_fail(map(read, sorted(keys)))
+    served = ((resources.find(*key[:2]), key) for key in sorted(keys))
+    found = await gather_or_fail(_get(resource, key, client, deadline) for resource, key in served if resource)
     return found if isinstance(found, KubeFailure) else [obj for obj in found if obj]
 
 
-def _kinds_to_list(deleted: Collection[GroupKind], kinds: Kinds) -> set[GroupKind]:
-    """Returns the kinds of the parts at any depth, of the users of all these, and of the parents of `content`."""
-    parts: set[GroupKind] = set()
-    while more := _referring({*deleted, *parts}, kinds, "partOf") - parts:
-        parts |= more
-    parents = {target_kind(kind, parent) for kind in deleted for parent in kinds[kind].partOf if parent.content}
-    return parts | parents | _referring({*deleted, *parts}, kinds, "uses")
-
-
-def _referring(targets: Collection[GroupKind], kinds: Kinds, relation: str) -> set[GroupKind]:
-    return {kind for kind in kinds if any(target_kind(kind, ref) in targets for ref in getattr(kinds[kind], relation))}
+async def _get(resource: ApiResource, key: Key, client: DynamicClient, deadline: Deadline) -> Raw | KubeFailure | None:
+    """Returns None if the object does not exist, or may not be read."""
+    found = await _try_identities(client, lambda reader: reader.get(resource, key.namespace, key.name, deadline))
+    return None if isinstance(found, KubeFailure) and found.permanent else found
 
 
 async def _read_members(
@@ -130,10 +162,8 @@ async def _read_members(
             if key in members or not (key[:2] == COMPONENT_KIND or key[:2] in kinds.related):
                 continue
             members[key] = component
-            child = (
-                await client.get(COMPONENT, key.namespace, key.name, deadline) if key[:2] == COMPONENT_KIND else None
-            )
-            if isinstance(child, KubeFailure) and not child.permanent:
+            child = await _get(COMPONENT, key, client, deadline) if key[:2] == COMPONENT_KIND else None
+            if isinstance(child, KubeFailure):
                 return child
             if isinstance(child, dict):
                 pending.append((key, child))

@@ -38,6 +38,17 @@ def referenced_key(holder: Key, reference: Reference, value: Any) -> Key | None:
     return Key(*target_kind(holder[:2], reference), namespace or holder.namespace, name)
 
 
+def referenced_keys(key: Key, obj: Raw, references: Iterable[Reference]) -> set[Key]:
+    """Returns the objects that these references name, whether they exist or not."""
+    named = (referenced_key(key, ref, value) for ref in references for value in field_values(obj, ref.field))
+    return set(filter(None, named))
+
+
+def content_parents(key: Key, obj: Raw, kinds: Kinds) -> set[Key]:
+    """Returns the objects whose data this one says that it is."""
+    return referenced_keys(key, obj, (reference for reference in kinds[key[:2]].partOf if reference.content))
+
+
 def former_key(key: Key, obj: Raw, kinds: Kinds) -> Key | None:
     """Returns the object from which this one takes over, according to its annotation."""
     rename = kinds[key[:2]].rename
