@@ -18,6 +18,7 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.planning.planner import ComponentPlan
+from tests.support import rights
 from tests.support.component import deploying
 from tests.support.component.cloud_objects import (
     KEEP,
@@ -26,6 +27,7 @@ from tests.support.component.cloud_objects import (
     PROTECTED,
     Platform,
     cloud,
+    dbaas,
     disk,
     rule,
     running_both,
@@ -105,6 +107,26 @@ async def test_remove_lists_what_is_kept_and_refuses_what_cannot_finish(monkeypa
         with pytest.raises(CommandError, match="nothing was deleted, because BlockStorage default/other is protected"):
             await kubectl("component remove app --delete-data")
         assert "deletionTimestamp" not in (await platform.user.live("Component", "app"))["metadata"]
+
+
+async def test_remove_finds_no_obstacle_in_a_user_that_it_deletes_too(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with with_credentials(monkeypatch) as platform:
+        await deploying.deploy(platform.user, deploying.manifests(*NETWORK, dbaas(), disk("data", KEEP)))
+        await platform.user.until_state("Ready", "app", within=600)
+        assert "4 to destroy" in await Commands(platform.user)("component remove app --dry-run")
+
+
+async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with with_credentials(monkeypatch) as platform:
+        user = platform.user
+        assert await deploying.deploy(user, deploying.manifests(PROJECT, disk())) == 0
+        await user.apply(rights.role("me", "default", rights.rule("*", "*", "*")), rights.binding("me", "default"))
+        await user.apply(rights.role("ids", "", rights.rule("namespaces", "get")), rights.binding("me", "", "ids"))
+        user.client.headers["Impersonate-User"] = rights.username("me")
+        text = await Commands(user)("component remove app --dry-run")
+        assert "Project default/shop (WITH ITS DATA; unless the operator finds related objects" in text
+        shown = await plan(user, blueprint("app", PROJECT), component("app"))
+        assert (shown.code, shown.says("delete BlockStorage default/data (WITH ITS DATA)")) == (0, True), shown.text
 
 
 async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -14,7 +14,7 @@ from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.live import Live, last_segment, users
 from hooks.aruba.model.states import States
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.common.deadline import Deadline
@@ -76,6 +76,8 @@ class ShadowCloud:
         self._rows: dict[_CollectionKey, _IndexedRows] = {}
         self._listed_in: dict[str, list[_CollectionKey]] = defaultdict(list)
         """The collections that list an ID."""
+        self._linked_from: dict[str, list[tuple[_CollectionKey, str]]] = defaultdict(list)
+        """The listed resources that have a link to an ID."""
         self._failed: dict[_CollectionKey, Failure] = {}
         self._items: dict[tuple[str, str, str], Live | Failure | None] = {}
         self._created_count = 0
@@ -192,7 +194,17 @@ class ShadowCloud:
             self._deleted.add(deleted_id)
             for key in (*self._listed_in.pop(deleted_id, ()), (tenant, path)):  # an inventory has it too
                 self._rows[key].pop(deleted_id, None)
+            for key, linking_id in self._linked_from.pop(deleted_id, ()):
+                if live := self._rows[key].get(linking_id):
+                    self._rows[key].put(self._without_deleted_links(live))
         return gone
+
+    def _without_deleted_links(self, live: Live) -> Live:
+        if self._deleted.isdisjoint(users(live)):
+            return live
+        links = (link for link in live.get("linkedResources") if _has_uri(link))
+        remaining = [link for link in links if last_segment(link["uri"]) not in self._deleted]
+        return live._replace(body={**live.body, "properties": live.body["properties"] | {"linkedResources": remaining}})
 
     async def _create(self, tenant: str, call: Call) -> Live | Failure:
         rows = await self._load_collection(tenant, call.path)
@@ -225,7 +237,10 @@ class ShadowCloud:
             else:
                 self._rows[key] = _IndexedRows()
                 for row in (row for row in found.rows if row.id.lower() not in self._deleted):
-                    self._rows[key].put(_as_unused(row) if row.id.lower() in self._released else row)
+                    is_released = row.id.lower() in self._released
+                    self._rows[key].put(_as_unused(row) if is_released else self._without_deleted_links(row))
+                    for linked_id in users(row):
+                        self._linked_from[linked_id].append((key, row.id.lower()))
                     self._listed_in[row.id.lower()].append(key)
         return self._failed.get(key) or self._rows[key]
 
@@ -234,7 +249,8 @@ class ShadowCloud:
         if key not in self._items:
             found = await self._reader(tenant).get_resource(path, resource_id)
             self._items[key] = found if isinstance(found, Failure) else found.live
-        return self._items[key]
+        item = self._items[key]
+        return self._without_deleted_links(item) if isinstance(item, Live) else item
 
 
 def _as_unused(live: Live) -> Live:
