@@ -268,7 +268,7 @@ IMPORT_COPIES = Remedy(
 CONTINUE_SCHEDULE = Remedy(
     "continue-schedule",
     "A deleted schedule has left copies of the same source",
-    "If {target} replaces {old}, and its retention may delete those copies",
+    "To delete the data of those copies according to the retention of {target}, if it replaces {old}",
     annotations={keys.MOVED_FROM: "{old}"},
     destroys_data=True,
 )

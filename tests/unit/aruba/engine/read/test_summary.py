@@ -28,6 +28,6 @@ def test_a_large_object_becomes_a_small_one():
 
 def test_no_annotation_of_the_operator_is_lost():
     texts = (value for value in vars(annotations).values() if isinstance(value, str))
-    assert set(ALL_ANNOTATIONS) == {
+    assert {*ALL_ANNOTATIONS, annotations.SCHEDULE_LABEL} == {
         text for text in texts if text.startswith("arubacloud.com/") and not text.endswith("-")
     }
