@@ -290,8 +290,7 @@ spec:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
                 creationTime:
-                  description: Time when the cloud created the database. Older backups are of an earlier database with this
-                    name.
+                  description: Time when the cloud created the database.
                   type: string
                 projectReference:
                   description: The reference derived from spec.dbaasReference, if the spec omits projectReference.

@@ -27,7 +27,7 @@ class DBaaSDatabaseStatus(CommonStatus):
     """Observed state of a DBaaSDatabase."""
 
     creationTime: Annotated[str | None, Seen(creation_time)] = None
-    """Time when the cloud created the database. Older backups are of an earlier database with this name."""
+    """Time when the cloud created the database."""
 
 
 def name_fits(spec: DBaaSDatabaseSpec) -> str | None:
