@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import NamedTuple, Protocol
 
@@ -41,6 +41,8 @@ from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 
 RETRY_AFTER = 60.0
 """Seconds until the next pass, if the schedule waits for something that no watch reports."""
+RECOVERY_DELAY = timedelta(seconds=15)
+"""The same restore may still bring the saved objects of the copies, with annotations that the cloud does not have."""
 
 
 class SchedulePort(KubePort, PassClock, Protocol):
@@ -150,8 +152,7 @@ class _SchedulePass(NamedTuple):
         return failure or Stale("the copies have a new label")
 
     async def _recover(self, schedule: Schedule, facts: ScheduleFacts, now: datetime) -> KubeFailure | None:
-        """Waits briefly first, because the saved objects of the copies may be part of the same restore."""
-        if now < (schedule.meta.creationTimestamp or now) + self.settings.deletion_delay:
+        if now < (schedule.meta.creationTimestamp or now) + RECOVERY_DELAY:
             return None
         for manifest in recovered_objects(schedule, facts):
             if failure := await self._create(manifest):
@@ -184,5 +185,5 @@ class _SchedulePass(NamedTuple):
         if outcome.run_failure or outcome.failure or facts.cloud.is_unread or facts.policies.restoring:
             waits.append(RETRY_AFTER)
         if facts.cloud.missing and facts.policies.restoring and not (outcome.failure or is_paused(facts)):
-            waits.append(self.settings.deletion_delay.total_seconds())
+            waits.append(RECOVERY_DELAY.total_seconds() / 3)
         return max(1.0, min(waits)) if waits else 0.0

@@ -141,6 +141,20 @@ async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
             assert (await ready(second), await copies(second)) == (("Available", ""), named(2))
 
 
+async def test_saved_objects_that_arrive_last_keep_their_protection():
+    async with running_system() as first:
+        await start(first)
+        await nights(first, 2)
+        await annotate(first, "Backup", named(2)[0], deletion_protection="true")
+        saved = await first.list("Backup")
+        await lose_cluster(first)
+        async with second_cluster(first) as second:
+            await annotate(after(first, second), "Namespace", "default", adoption_policy="restore")
+            await second.apply(*kinds.needs("Backup"), schedule())
+            await asyncio.sleep(12)
+            await apply_backup(saved, second)  # fails if the name is taken
+
+
 async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentioned():
     """An earlier release wrote no such tags, and the cloud may drop those of a database backup."""
     async with running_system() as first:
@@ -313,8 +327,9 @@ async def test_an_existing_volume_needs_no_backup(way):
             return
         await lose_cluster(first)
         async with second_cluster(first) as second:
-            await restore(second, kinds.subject("Project"), make("BlockStorage", "data", spec, moved_from="shop"))
-            await until_ready(second)
+            lost = make("BlockStorage", "lost", kinds.subject("BlockStorage")["spec"], moved_from="earlier")
+            await restore(second, kinds.subject("Project"), make("BlockStorage", "data", spec, moved_from="shop"), lost)
+            assert await reasons(second, "BlockStorage") == {"data": "Available", "lost": "NotRestored"}
             assert (await second.status("BlockStorage", "data"))["resourceID"] == volume_id
 
 

@@ -52,6 +52,8 @@ def refuse_empty_move(ctx: Context) -> Observation | None:
     """Refuses to create an empty resource for an object that was meant to take over an existing resource."""
     if (old := ctx.move.predecessor) is None:
         return None
+    if ctx.policies.restoring and old.raw is None and old.namespace == ctx.parent.metadata.namespace:
+        return None  # the old object was pruned before the cluster was lost, and `refuse_empty_restore` applies
     is_hidden = old.namespace != ctx.parent.metadata.namespace and ctx.settings.adoption != "any"
     # Creating only if the old object is missing would show whether another team has it.
     return _refuse_unavailable(ctx, old) if old.raw is not None or ctx.kind.may_contain_data or is_hidden else None
