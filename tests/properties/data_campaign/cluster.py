@@ -80,6 +80,14 @@ class Cluster:
             response = await self.system.kube.patch(self.url(after), json=patch, headers=MERGE)
         assert response.is_success or (before and response.status_code == 404), response.text
 
+    async def restore(self, item: Object) -> bool:
+        """Creates a saved object. Like kubectl and Velero, it skips a copy that its schedule has already recovered."""
+        self.note(f"create {_described(item)} {_short(item['metadata'].get('annotations', {}))}")
+        response = await self.system.kube.post(self.system.path(item), json=item)
+        is_copy = f"{PREFIX}schedule" in item["metadata"].get("labels", {})
+        assert response.is_success or (is_copy and response.status_code == 409), response.text
+        return response.is_success
+
     async def annotate(self, item: Object, annotations: dict[str, str | None]) -> None:
         self.note(f"annotate {_described(item)} {annotations}")
         await self._annotate(self.url(item), annotations)

@@ -15,7 +15,7 @@ async def move(scene: Scene) -> None:
     """Renames some objects, or all, with `moved-from`."""
     await _move(scene, {entry: unused_name(scene, entry) for entry in _some(scene)})
     if scene.sometimes(0.3):
-        await _remove_annotations(scene)
+        await remove_annotations(scene)
 
 
 async def move_and_back(scene: Scene) -> None:
@@ -184,7 +184,7 @@ async def _finish_hand_over(scene: Scene, since: int) -> None:
     scene.observer.check_no_writes(since)
 
 
-async def _remove_annotations(scene: Scene) -> None:
+async def remove_annotations(scene: Scene) -> None:
     """Sets the cloud names and updates the references in one commit, and removes `moved-from` in the next."""
     await prune_old_objects(scene)
     git, since = scene.git, scene.observer.last_call()

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from tests.properties.data_campaign import renames
 from tests.properties.data_campaign.cluster import MERGE
-from tests.properties.data_campaign.repository import Change, Object, Repository, identity
+from tests.properties.data_campaign.repository import Object, Repository, identity
 from tests.properties.data_campaign.scene import Scene
 from tests.support.checks import condition
 
@@ -94,8 +94,7 @@ async def _create_saved(scene: Scene, backup: Backup, with_status: bool) -> None
             assert response.is_success, response.text
     pause, status_delay = scene.chance.choice((0.0, 0.2, 1.5)), scene.chance.choice((0.0, 0.0, 0.05, 1.0))
     for saved in scene.shuffled(backup.objects):
-        await scene.cluster.send(Change(None, _as_new(saved)))
-        if with_status:
+        if await scene.cluster.restore(_as_new(saved)) and with_status:
             await asyncio.sleep(status_delay)
             url = f"{scene.cluster.url(saved)}/status"
             response = await kube.patch(url, json={"status": saved["status"]}, headers=MERGE)

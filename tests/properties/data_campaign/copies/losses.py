@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from tests.properties.data_campaign import console, restores
+from tests.properties.data_campaign import console, renames, restores
 from tests.properties.data_campaign.copies import recovery, runs
 from tests.properties.data_campaign.copies.scene import CopyScene
 from tests.support.checks import condition
@@ -62,6 +62,9 @@ async def lose_everything(scene: CopyScene) -> None:
 async def finish_restore(scene: CopyScene) -> None:
     """While the source is lost, the policy `restore` stays, because the operator would create an empty one."""
     await scene.settle()
+    await recovery.import_copies_of_lost_sources(scene)
+    if any("moved-from" in entry.annotations for entry in scene.lost):  # as their message advises
+        await renames.remove_annotations(scene)
     if scene.lost:
         await recovery.use_last_good_copies(scene)
     else:

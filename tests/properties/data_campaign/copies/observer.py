@@ -29,6 +29,10 @@ class Copy:
     def is_good(self) -> bool:
         return self.resource.alive and self.resource.state in ("Active", "Updating")
 
+    @property
+    def shown_name(self) -> str:
+        return self.resource.overrides.get("name", self.resource.name)
+
     def __str__(self) -> str:
         return f"{self.resource.kind.name} {self.resource.name} ({self.resource.id})"
 

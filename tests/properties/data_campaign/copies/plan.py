@@ -33,4 +33,7 @@ def plan_of(seed: int) -> Plan:
     [kind] = chance.choices(list(KINDS), list(KINDS.values()))
     faults = chance.choices(list(FAULTS), list(FAULTS.values()), k=chance.choice((1, 2)))
     [count] = chance.choices((1, 2, 3, 4), (15, 45, 30, 10))
-    return Plan(kind, tuple(faults), tuple(chance.choices(list(EPISODES), list(EPISODES.values()), k=count)))
+    episodes = chance.choices(list(EPISODES), list(EPISODES.values()), k=count)
+    if chance.random() < 0.05:  # no other episode expects adopted resources
+        episodes[-1] = "delete_adopted_project"
+    return Plan(kind, tuple(faults), tuple(episodes))

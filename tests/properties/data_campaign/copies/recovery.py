@@ -23,6 +23,14 @@ async def use_last_good_copies(scene: CopyScene) -> None:
             await _delete(scene, [item])
 
 
+async def import_copies_of_lost_sources(scene: CopyScene) -> None:
+    """Follows the advice during a restore. Afterwards, nothing may connect such a copy with its schedule."""
+    objects = await scene.copy_objects()
+    for copy in scene.observer.copies:
+        if copy.is_good and not copy.source.alive and copy.resource.id not in objects:
+            await _until_ready(scene, await _adopt(scene, copy), f"not usable: {copy}")
+
+
 async def give_up_source(scene: CopyScene) -> None:
     """Removes the schedules and the lost source from Git, and keeps the copies without their objects."""
     git, before = scene.git, scene.git.manifests()

@@ -34,11 +34,7 @@ async def delete_source(scene: CopyScene) -> None:
     async with scene.disturbed():
         await scene.send(scene.shuffled([Change(item, None) for item in pruned]), ONE_COMMIT)
     await scene.linger()
-    scene.note(f"undelete {entry}")
-    line, output = f"undelete {entry.kind.lower()}/{entry.name} -n {git.namespace}", StringIO()
-    with TemporaryDirectory() as journals, patch.dict(os.environ, XDG_STATE_HOME=journals), redirect_stdout(output):
-        if await command(scene.cluster.system, line):
-            raise ViolationError(f"not undeleted: {entry}: {output.getvalue()}")
+    await _undelete(scene, entry)
     await scene.send([Change(None, item) for item in schedules])
 
 
@@ -57,10 +53,12 @@ async def delete_copy(scene: CopyScene) -> None:
     """Deletes one copy by its name. Its schedule must not bring the object back."""
     objects = await scene.copy_objects()
     candidates = [copy for copy in scene.copies_of_source() if copy.resource.id in objects]
-    if not candidates or _is_protected(scene):
+    if not candidates:
         return
     copy = scene.chance.choice(candidates)
     scene.observer.release_copies([copy])
+    if _is_protected(scene):
+        await scene.cluster.annotate(objects[copy.resource.id], {"deletion-protection": "false"})
     async with scene.disturbed():
         await scene.cluster.send(Change(objects[copy.resource.id], None))
 
@@ -78,18 +76,39 @@ async def delete_namespace(scene: CopyScene) -> None:
     await (cluster.annotate(git.manifest(entry), guard) if entry else cluster.annotate_namespace(git.namespace, guard))
     async with scene.disturbed():
         await cluster.delete_namespace(git.namespace)
-    await scene.linger()
-    for item in await cluster.system.objects():
-        await cluster.annotate(item, ORPHAN)
-
-    async def missing() -> str | None:
-        found = await cluster.system.kube.get(f"/api/v1/namespaces/{git.namespace}")
-        return f"not gone: the Namespace, with {sorted(await cluster.objects())}" if found.is_success else None
-
-    await scene.until(missing)
+    await orphan_what_waits(scene, git.namespace)
     await scene.create_namespace()
     await restores.create_objects(scene, restores.Backup(git, [], []), "Git")
     await losses.finish_restore(scene)
+
+
+async def orphan_what_waits(scene: CopyScene, namespace: str) -> None:
+    """Ends the deletion of a Namespace in the way that keeps the resources."""
+    cluster = scene.cluster
+    await scene.linger()
+    for item in await cluster.system.objects():
+        if item["metadata"]["namespace"] == namespace:
+            await cluster.annotate(item, ORPHAN)
+
+    async def missing() -> str | None:
+        found = await cluster.system.kube.get(f"/api/v1/namespaces/{namespace}")
+        return f"not gone: the Namespace, with {sorted(await cluster.objects())}" if found.is_success else None
+
+    await scene.until(missing)
+
+
+async def delete_adopted_project(scene: CopyScene) -> None:
+    """After a restore with the policy `always`, only the new copies would be deleted with the Project's object."""
+    git = scene.git
+    await restores.replace_cluster(scene, restores.Backup(git, [], []), "Git", policy="always")
+    for entry in git:
+        entry.adopted = True
+    await scene.settle()
+    await restores.forbid_adoption(scene)
+    await runs.nights(scene, 1)
+    await scene.cluster.send(Change(git.manifest(git.entries["project"]), None))
+    await scene.linger()
+    await _undelete(scene, git.entries["project"])
 
 
 async def delete_everything(scene: CopyScene) -> None:
@@ -98,7 +117,9 @@ async def delete_everything(scene: CopyScene) -> None:
     copies = [copy for copy in observer.copies if copy.exists]
     # The cloud cannot delete the snapshot of a lost volume, and a copy without an object blocks the Project.
     is_stuck = git.kind == "Snapshot" and not all(copy.source.alive for copy in copies)
-    if is_stuck or _is_protected(scene) or any(copy.resource.id not in objects for copy in copies):
+    has_adopted = git.source.adopted or any(item["status"].get("origin") == "Adopted" for item in objects.values())
+    is_kept = has_adopted or _is_protected(scene)
+    if is_stuck or is_kept or any(copy.resource.id not in objects for copy in copies):
         return
     observer.release_copies(copies)
     for entry in git:
@@ -114,6 +135,14 @@ async def delete_everything(scene: CopyScene) -> None:
         return f"not deleted in the end: {list(map(str, billed))}" if billed else None
 
     await scene.until(missing)
+
+
+async def _undelete(scene: CopyScene, entry: Entry) -> None:
+    scene.note(f"undelete {entry}")
+    line, output = f"undelete {entry.kind.lower()}/{entry.name} -n {scene.git.namespace}", StringIO()
+    with TemporaryDirectory() as journals, patch.dict(os.environ, XDG_STATE_HOME=journals), redirect_stdout(output):
+        if await command(scene.cluster.system, line):
+            raise ViolationError(f"not undeleted: {entry}: {output.getvalue()}")
 
 
 def _source_or_server(scene: CopyScene) -> Entry:

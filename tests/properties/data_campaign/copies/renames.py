@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from tests.properties.data_campaign import renames
-from tests.properties.data_campaign.copies import runs
+from tests.properties.data_campaign.copies import removals, runs
 from tests.properties.data_campaign.copies.repository import Series
 from tests.properties.data_campaign.copies.scene import CopyScene
-from tests.properties.data_campaign.repository import Change
+from tests.properties.data_campaign.repository import Change, Object
 from tests.properties.data_campaign.scene import ONE_COMMIT
 from tests.support.checks import condition
 
@@ -22,7 +22,11 @@ async def move_namespace(scene: CopyScene) -> None:
     """Moves the manifests to another Namespace, and deletes the old one with the objects of the copies."""
     for series in scene.git.schedules:
         series.moved_from = None
+    old_namespace = scene.git.namespace
     await renames.move_namespace(scene, deletes_namespace=1.0)
+    await removals.orphan_what_waits(scene, old_namespace)
+    await scene.settle()
+    await _recover_copies(scene)
 
 
 async def rename_schedule(scene: CopyScene) -> None:
@@ -72,6 +76,23 @@ async def _rename(scene: CopyScene, series: Series, name: str) -> None:
         await runs.nights(scene, 1)
         await scene.send([prune])
     await scene.settle()
+
+
+async def _recover_copies(scene: CopyScene) -> None:
+    """Sets the policy `restore` on each schedule that advises it, until the advice has disappeared."""
+
+    def advising() -> list[Object]:
+        return [item for item in scene.live_schedules() if "adoption-policy=restore" in str(item.get("status"))]
+
+    async def missing() -> str | None:
+        return "forgotten: the policy restore does not recover the copies" if advising() else await scene.unsettled()
+
+    schedules = advising()
+    for item in schedules:
+        await scene.cluster.annotate(item, {"adoption-policy": "restore"})
+    await scene.until(missing)
+    for item in schedules:
+        await scene.cluster.annotate(item, {"adoption-policy": None})
 
 
 def _unused_name(scene: CopyScene) -> str:

@@ -50,7 +50,7 @@ async def fail_run(scene: CopyScene) -> None:
 
         async def missing() -> str | None:
             for series in scene.git.schedules:
-                if condition(scene.live_schedule(series.name), "LastRunSucceeded").get("status") != "False":
+                if condition(scene.live_schedule(series.name), "LastRunFailed").get("status") != "True":
                     return f"not true: {series.name} does not report its failed run"
             return await scene.unsettled()
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from contextlib import AbstractAsyncContextManager, nullcontext
 
+from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.copies.observer import Copy, CopyObserver
 from tests.properties.data_campaign.copies.repository import ScheduledRepository, Series
@@ -26,6 +27,8 @@ class CopyScene(Scene):
             self.git.entries, namespace_annotations=self.git.namespace_annotations, kind=plan.objects
         )
         self.observer = CopyObserver(self.cloud.world, self.git)
+        self._has_tags = plan.objects != "DBaaSBackup" or self.sometimes(0.85)
+        self.cloud.world.set_quirks(Quirks(unsafe_defaults=True, database_backup_drops_tags=not self._has_tags))
         self.lost: list[Entry] = []
         """The entries whose resources were deleted in the console, and have not been created again."""
 
@@ -33,7 +36,8 @@ class CopyScene(Scene):
         return [*super().kinds(), self.git.kind, *schedules.KINDS]
 
     def disturbed(self) -> AbstractAsyncContextManager[None]:
-        return self.cluster.disturbed(4.0) if self.sometimes(0.25) else nullcontext()
+        """Without tags, the user would have to confirm each create whose reply is lost: see `OPERATOR=managed`."""
+        return self.cluster.disturbed(4.0) if self._has_tags and self.sometimes(0.25) else nullcontext()
 
     async def told(self) -> str:
         shown = [f"{identity(item)}: {item.get('status')}" for item in self.live_schedules()]
@@ -71,8 +75,7 @@ class CopyScene(Scene):
 
     async def objects_from_git(self) -> dict[tuple[str, str, str], Object]:
         lost, objects = [identity(self.git.manifest(entry)) for entry in self.lost], await self.cluster.objects()
-        is_copy = {key: key[0] == self.git.kind and key[2] == self.git.namespace for key in objects}
-        return {key: item for key, item in objects.items() if key not in lost and not is_copy[key]}
+        return {key: item for key, item in objects.items() if key not in lost and item["kind"] != self.git.kind}
 
     async def unsettled(self) -> str | None:
         objects = await self.copy_objects()
@@ -83,21 +86,22 @@ class CopyScene(Scene):
         return await self.not_ready() or self._forgotten_copy(objects) or next(filter(None, problems), None)
 
     def _forgotten_copy(self, objects: dict[str, Object]) -> str | None:
-        """A schedule finds the copies that were made under its name or its `moved-from`, and mentions the others."""
+        """In a restore, a schedule recovers the copies of its name or its `moved-from`. It names all others."""
         git, statuses = self.git, json.dumps([item.get("status") for item in self.live_schedules()])
         for copy in self.observer.copies:
             if not copy.exists or copy.series not in git.schedules or copy.resource.id in objects:
                 continue
-            if copy.maker in ((git.namespace, copy.series.name), (git.namespace, copy.series.moved_from)):
+            names = ((git.namespace, copy.series.name), (git.namespace, copy.series.moved_from))
+            if self._has_tags and not git.source.adopted and copy.maker in names:
                 return f"forgotten: {copy} has no object"
-            if copy.resource.id not in statuses:
+            if not any(text in statuses for text in (copy.resource.id, copy.shown_name, copy.resource.name, " more")):
                 return f"forgotten: {copy} has no object, and no schedule names it"
         return None
 
     def _untrue_status(self, series: Series, objects: dict[str, Object]) -> str | None:
         """Two schedules may have used the same name, so a newer copy of the other schedule is right too."""
         live = self.live_schedule(series.name)
-        if (reason := condition(live, "Ready").get("reason")) not in ("Available", "Overdue"):
+        if (reason := condition(live, "Ready").get("reason")) != "Available":
             return f"not Ready: the schedule {series.name} shows {reason}"
         good = [copy for copy in self.copies_of_source() if copy.is_good and copy.resource.id in objects]
         own = [index for index, copy in enumerate(good) if copy.series is series]
