@@ -15,6 +15,7 @@ from hooks.aruba.engine.decide.deletion_guards import GUARDS
 from tests.properties.campaign.run import has_schedules, run
 from tests.properties.data_campaign.components import plan as together
 from tests.properties.data_campaign.components import planted
+from tests.properties.data_campaign.copies import planted as schedules
 from tests.properties.data_campaign.plan import EPISODES, IN_CI, plan_of
 from tests.properties.data_campaign.planted import WITNESSES, without
 from tests.properties.data_campaign.repository import DATA
@@ -90,6 +91,15 @@ def test_a_seed_fails_without_a_rule_of_components(rule):
         result = run("together", seed)
     assert any(re.match(finding, problem) for problem in result.problems), f"without {rule}: {result}"
     assert seed in together.IN_CI or not run("together", seed).problems, f"seed {seed} fails with the rule too"
+
+
+@pytest.mark.parametrize("rule", schedules.FAULTS)
+def test_a_seed_fails_without_a_rule_of_schedules(rule):
+    seed, finding = schedules.WITNESSES[rule]
+    with schedules.without(rule):
+        result = run("copies", seed)
+    assert any(re.match(finding, problem) for problem in result.problems), f"without {rule}: {result}"
+    assert not run("copies", seed).problems, f"seed {seed} fails with the rule too"
 
 
 def test_a_seed_has_the_same_trace_in_another_process():

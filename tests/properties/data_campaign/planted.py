@@ -28,6 +28,7 @@ CONTENT = "destroyed .* is protected, orphaned or without its object"
 WITH_OWNER = "destroyed .* it was deleted together with"
 HALF_DONE = "destroyed .* the deletion of .* has to wait"
 AT_RISK = "destroyed .* may be lost with it"
+NEEDED_COPY = "destroyed .* newer copies and keep is"
 WITNESSES = {
     # Without this rule, the operator still has no credentials for the DELETE. Only the explanation is lost.
     "check_tenant": Witness(736, "not explained"),
@@ -48,6 +49,8 @@ WITNESSES = {
     "check_endangered_references": Witness(1519, AT_RISK),
     "check_unmanaged_data": Witness(295, "destroyed DBaaSDatabase"),
     "check_unmanaged_contents": Witness(3, HALF_DONE),
+    "check_scheduled_copy": Witness(1142, NEEDED_COPY),
+    "check_copies_in_kept_project": Witness(1990, NEEDED_COPY),
 }
 
 

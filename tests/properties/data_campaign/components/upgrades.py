@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from copy import deepcopy
 from dataclasses import replace
-from hashlib import sha256
 
 from tests.properties.data_campaign import renames, restores
 from tests.properties.data_campaign.components.scene import ComponentScene
@@ -116,11 +115,16 @@ async def schedule(scene: ComponentScene) -> None:
 
 async def _copy_now(scene: ComponentScene, schedule: Entry, kind: str) -> None:
     token = f"now-{next(scene.numbers)}"
-    name = f"nightly-run-{sha256(token.encode()).hexdigest()[:9]}"
-    copy = scene.git.entries[name] = Entry(name, kind, name, name, "project", uses=("volume",), has_manifest=False)
-    scene.git.place(copy).component = None
+    copy = Entry(token, kind, "", "", "project", uses=("volume",), has_manifest=False)
     scene.observer.expect_creation(copy)
     await scene.annotate_by_hand(schedule, {PREFIX + "run-at": token})
+
+    async def has_run() -> bool:
+        return scene.live(schedule)["status"].get("lastHandledRunAt") == token
+
+    await scene.cluster.system.until(has_run)
+    copy.name = copy.cloud_name = scene.live(schedule)["status"]["lastCopy"]
+    scene.git.entries[copy.role], scene.git.place(copy).component = copy, None
     await until_ready(scene, copy)
     await scene.annotate_by_hand(schedule, {PREFIX + "run-at": None})
 

@@ -15,6 +15,9 @@ from tests.support import schedules
 from tests.support.checks import condition
 from tests.support.system import GROUP
 
+CUT_LIST = ", and more"
+"""Ends a list of names that is too long for a message."""
+
 
 class CopyScene(Scene):
     git: ScheduledRepository
@@ -94,7 +97,7 @@ class CopyScene(Scene):
             names = ((git.namespace, copy.series.name), (git.namespace, copy.series.moved_from))
             if self._has_tags and not git.source.adopted and copy.maker in names:
                 return f"forgotten: {copy} has no object"
-            if not any(text in statuses for text in (copy.resource.id, copy.shown_name, copy.resource.name, " more")):
+            if not any(text in statuses for text in (copy.resource.id, copy.shown_name, copy.resource.name, CUT_LIST)):
                 return f"forgotten: {copy} has no object, and no schedule names it"
         return None
 
