@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import sys
 from contextlib import AbstractContextManager
+from pkgutil import resolve_name
 from unittest.mock import patch
 
+from tests.properties.campaign.run import TRIALS
 from tests.properties.data_campaign.planted import Witness, search
 
 PLANNER = "hooks.component.engine.decide.removal._RemovalPlanner"
@@ -36,6 +38,7 @@ WITNESSES = {
 
 
 def without(name: str) -> AbstractContextManager[object]:
+    resolve_name(TRIALS["together"])  # a module that is first imported under the patch would keep the replacement
     return patch(*FAULTS[name])
 
 
