@@ -510,6 +510,31 @@ async def test_a_rollback_does_not_bring_back_a_schedule_that_would_delete_copie
         await platform.assert_untouched(["Backup", "Backup", "BlockStorage", "Project"])
 
 
+async def test_a_failed_backup_blocks_no_upgrade() -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk(), schedule())
+        await platform.system.quirks(copyFails=True)
+        await make_copies(platform, 1)
+        assert "has failed" in (await platform.system.status("BackupSchedule", "nightly"))["message"]
+        await platform.deploy(PROJECT, disk(), schedule(), config_map("settings"))
+
+
+@pytest.mark.parametrize("is_pruned", [True, False])
+async def test_a_rollback_keeps_the_new_name_of_a_schedule(is_pruned: bool) -> None:
+    renamed = yaml.safe_load(schedule())
+    renamed["metadata"] = {"name": "daily", "annotations": {f"{A}moved-from": "nightly"}}
+    unready = cloud("VPC", projectReference="missing")
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk(), schedule(), **HISTORY)
+        await make_copies(platform, 1)
+        others = () if is_pruned else (unready,)
+        state = "Ready" if is_pruned else "Processing"
+        await platform.deploy(PROJECT, disk(), json.dumps(renamed), *others, state=state, **HISTORY)
+        await asyncio.sleep(30)
+        await platform.roll_back()
+        assert (await platform.system.status("BackupSchedule", "daily"))["copies"] == 1
+
+
 async def test_a_rollback_skips_a_job_whose_time_has_passed() -> None:
     async with running_both(kinds=("ScheduledJob", "CloudServer")) as platform:
         at = format_time(platform.user.clock.now() + timedelta(minutes=20))

@@ -82,6 +82,7 @@ def describe_schedule_for_components() -> KindDescription:
             IrreversibleField(field="spec.schedule", ifFailed=RESTORE),  # more frequent runs displace older copies
             IrreversibleField(field="spec.template", ifFailed=RESTORE),
         ),
+        rename=Rename.model_validate({"from": MOVED_FROM, "done": HANDED_OVER}),
     )
 
 

@@ -262,7 +262,7 @@ RECOVER_COPIES = Remedy(
 IMPORT_COPIES = Remedy(
     "import-copies",
     "The same, if nothing shows which schedule has made them",
-    "To write manifests for them, if no other cluster manages them",
+    "To write manifests that keep them outside the retention, if no other cluster manages them",
     "kubectl aruba import --project {project} -n {namespace} --take-over {resources}",
 )
 CONTINUE_SCHEDULE = Remedy(

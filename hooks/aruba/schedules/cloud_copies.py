@@ -14,7 +14,8 @@ from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.by_name import unstamped
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live, creation_time
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
@@ -29,6 +30,8 @@ from hooks.common.webhook_api.requests import Parent, SyncCall
 
 READ_TIMEOUT = 10.0
 """Seconds for the requests to the cloud. A run must not depend on them."""
+BATCH_SIZE = 10
+"""How many copies without an object one pass reads. Their new objects start the pass for the next ones."""
 
 
 async def with_cloud_copies(
@@ -47,10 +50,8 @@ async def with_cloud_copies(
         return facts
     search = _CloudSearch(schedule, facts, ctx, ports, deadline.within(ports.clock.monotonic(), READ_TIMEOUT))
     ports.cloud.begin_pass(Requester(schedule.namespace, ctx.path, Activity.AT_REST))
-    found = await search.find(ctx.now - settings.listing_age)
-    is_fine = isinstance(found, ScheduleFacts) and not (found.cloud.without_object or facts.awaiting_adoption)
-    if isinstance(found, ScheduleFacts) and (facts.policies.restoring or not is_fine):
-        found = await search.find(ctx.now - MaxAge.TO_CONFIRM)  # retention may have deleted a copy since
+    is_urgent = facts.policies.restoring or bool(facts.awaiting_adoption)
+    found = await search.find(ctx.now - (MaxAge.TO_CONFIRM if is_urgent else settings.listing_age), proof=is_urgent)
     return facts._replace(cloud=CloudCopies(is_unread=True)) if isinstance(found, Failure) else found
 
 
@@ -78,30 +79,67 @@ class _CloudSearch:
     ) -> None:
         self._schedule, self._facts, self._ctx, self._ports, self._deadline = schedule, facts, ctx, ports, deadline
         self._path = ctx.path or ""
+        self._parents = schedule.kind.collection.ids(self._path)
         self._names = tuple(filter(None, (schedule.meta.name, facts.rename.old_name)))
 
-    async def find(self, since: datetime) -> ScheduleFacts | Failure | KubeFailure:
-        """Returns the facts with what a listing shows that began after this time."""
-        cloud, kind, facts = self._ports.cloud, self._schedule.kind, self._facts
-        listing = await cloud.list_resources(self._ctx.tenant, self._path, since, self._deadline, proof=False)
+    async def find(self, since: datetime, *, proof: bool) -> ScheduleFacts | Failure | KubeFailure:
+        """Returns the facts with what listings show that began after this time."""
+        kind, facts = self._schedule.kind, self._facts
+        listing = await self._ports.cloud.list_resources(
+            self._ctx.tenant, self._path, since, self._deadline, proof=proof
+        )
         if isinstance(listing, Failure):
             return listing
-        leaving = (StateClass.DELETING, StateClass.GONE)
-        rows = [row for row in listing.rows if row.id and classify_state(States.SHOWN, row.state) not in leaving]
-        unclaimed = [row for row in _unclaimed(rows, facts.neighbours, trusted=True) if self._is_related(row)]
-        listed = await self._ports.kube.list_objects(kind.names.plural, "", self._deadline) if unclaimed else []
+        rows = [row for row in listing.rows if _exists(row)]
+        unclaimed = await self._without_object(kind, [row for row in rows if self._is_related(row)])
+        if not isinstance(unclaimed, list):
+            return unclaimed
+        of_other_kinds = await self._find_other_kinds(since)
+        if not isinstance(of_other_kinds, list):
+            return of_other_kinds
+        missing = tuple(CloudCopy(row, record.time) for row in unclaimed if (record := self._own_record(row)))
+        times = {copy.object.id: copy.time for copy in facts.copies}
+        managed = tuple(CloudCopy(row, times[row.id]) for row in rows if row.id in times)
+        others = [row for row in unclaimed if not (self._own_record(row) or self._is_new(row))]
+        found = CloudCopies(managed + missing, missing, (*others, *of_other_kinds), self._parents["project"])
+        return (self._with_gone(facts, rows) if listing.complete else facts)._replace(cloud=found)
+
+    async def _find_other_kinds(self, since: datetime) -> list[Live] | Failure | KubeFailure:
+        """Returns its copies from before a change of `template.kind` that have no object."""
+        found: list[Live] = []
+        for kind in self._ctx.catalog.users(self._facts.source.kind):
+            if kind.source is None or kind is self._schedule.kind:
+                continue
+            path = kind.collection.at(self._parents)
+            listing = await self._ports.cloud.list_resources(self._ctx.tenant, path, since, self._deadline, proof=False)
+            if isinstance(listing, Failure):
+                return listing
+            unclaimed = await self._without_object(kind, [row for row in listing.rows if self._own_record(row)])
+            if not isinstance(unclaimed, list):
+                return unclaimed
+            found += unclaimed
+        return found
+
+    async def _without_object(self, kind: Kind, rows: Sequence[Live]) -> list[Live] | Failure | KubeFailure:
+        """Returns the first of the copies that no object has: its own, and then the newest.
+
+        Each is read again, because a listing may omit the tags, or show a copy that retention has just deleted.
+        """
+        rows = _unclaimed(rows, self._facts.neighbours, trusted=True)
+        listed = await self._ports.kube.list_objects(kind.names.plural, "", self._deadline) if rows else []
         if isinstance(listed, KubeFailure):
             return listed
-        unclaimed = _unclaimed(unclaimed, (wrap_object(kind, raw) for raw in listed), trusted=False)
-        completed = await self._with_tags(unclaimed, since)
-        if isinstance(completed, Failure):
-            return completed
-        by_id = {row.id: row for row in (*rows, *completed)}
-        own = [CloudCopy(row, record.time) for row in by_id.values() if (record := self._own_record(row))]
-        missing = tuple(copy for copy in own if copy.row in completed)
-        others = tuple(row for row in completed if not (self._own_record(row) or self._is_new(row)))
-        found = CloudCopies(tuple(own), missing, others, kind.collection.ids(self._path)["project"])
-        return (self._with_gone(facts, rows) if listing.complete else facts)._replace(cloud=found)
+        rows = _unclaimed(rows, (wrap_object(kind, raw) for raw in listed), trusted=False)
+        rows.sort(key=lambda row: (bool(self._own_record(row)), creation_time(row) or "", row.id), reverse=True)
+        ctx, path, confirmed = self._ctx, kind.collection.at(self._parents), []
+        for row in rows[:BATCH_SIZE]:
+            reading = await self._ports.cloud.get_resource(
+                ctx.tenant, path, row.id, ctx.now, self._deadline, proof=True
+            )
+            if isinstance(reading, Failure):
+                return reading
+            confirmed += [reading.live] if reading.live is not None and _exists(reading.live) else []
+        return confirmed
 
     def _own_record(self, row: Live) -> CopyRecord | None:
         """Returns the record of a copy that this schedule has made. Another Namespace may have the same names."""
@@ -115,7 +153,7 @@ class _CloudSearch:
         record = read_record(row)
         if record and (record.is_in(self._schedule.namespace) or self._has_same_source(row)):
             return True
-        may_adopt = self._schedule.kind.collection.ids(self._path)["project"].lower() in self._ctx.adoptable_projects
+        may_adopt = self._parents["project"].lower() in self._ctx.adoptable_projects
         if record:
             return may_adopt and any(map(record.is_named, self._names))
         may_be_scheduled = not row.tags or (
@@ -135,23 +173,9 @@ class _CloudSearch:
 
     def _is_new(self, row: Live) -> bool:
         """Whether the object that has requested the copy may not have recorded its ID yet."""
-        created = parse_time(row.meta("creationDate"))
+        created = parse_time(creation_time(row))
         is_waiting = any(not copy.object.id for copy in self._facts.copies)
         return is_waiting and created is not None and self._ctx.now - created < self._ctx.settings.create_window
-
-    async def _with_tags(self, rows: Sequence[Live], since: datetime) -> list[Live] | Failure:
-        """Reads the untagged copies one by one, because a listing may omit the tags. Only a restore is worth that."""
-        completed = []
-        for row in rows:
-            if row.tags or not self._facts.policies.restoring:
-                completed.append(row)
-                continue
-            tenant, cloud = self._ctx.tenant, self._ports.cloud
-            reading = await cloud.get_resource(tenant, self._path, row.id, since, self._deadline, proof=True)
-            if isinstance(reading, Failure):
-                return reading
-            completed.append(reading.live or row)
-        return completed
 
     def _with_gone(self, facts: ScheduleFacts, rows: Sequence[Live]) -> ScheduleFacts:
         """Marks the restored objects whose copies have been deleted since they were saved."""
@@ -163,6 +187,10 @@ class _CloudSearch:
 
         marked = (copy._replace(state=CopyState.GONE) if is_gone(copy.object) else copy for copy in facts.copies)
         return facts._replace(copies=tuple(marked))
+
+
+def _exists(row: Live) -> bool:
+    return bool(row.id) and classify_state(States.SHOWN, row.state) not in (StateClass.DELETING, StateClass.GONE)
 
 
 def _unclaimed(rows: Sequence[Live], objects: Iterable[OtherObject], *, trusted: bool) -> list[Live]:

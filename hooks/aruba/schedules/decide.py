@@ -94,7 +94,7 @@ def recovered_objects(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Raw]
     """
     if not facts.policies.restoring or is_paused(facts) or facts.source.deleting:
         return
-    taken = {other.name for other in facts.neighbours}
+    taken = {other.name for other in facts.neighbours if other.kind is schedule.kind}
     for copy in facts.cloud.missing:
         name = copy.row.name if has_copy_name(copy.row) else scheduled_name(schedule.meta.name, copy.time)
         name = unscheduled_name(schedule.meta.name, copy.row.id) if name in taken else name

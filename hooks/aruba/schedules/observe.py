@@ -93,7 +93,7 @@ class ScheduleFacts(NamedTuple):
     """Decides which objects count as users of the source or of a copy, as it does for their deletion."""
     rename: ScheduleRename
     neighbours: tuple[OtherObject, ...]
-    """All objects of the copies' kind in the Namespace."""
+    """All copies in the Namespace."""
     unmanaged: tuple[OtherObject, ...]
     """The objects with its label that it never deletes: they have no scheduled time, or are of another kind."""
     abandoned: tuple[OtherObject, ...]
@@ -129,12 +129,12 @@ async def observe_schedule(
         return region
     annotations, defaults = namespace_annotations(namespace), settings.default_policies
     policies = read_policies(schedule.meta, annotations, defaults)
-    rename = await read_rename(schedule.meta, schedule.status, policies.restoring, kube, deadline)
-    if isinstance(rename, KubeFailure):
-        return rename
     listed = await _list_copies(schedule, catalog, kube, deadline)
     if isinstance(listed, KubeFailure):
         return listed
+    rename = await read_rename(schedule, listed, policies.restoring, kube, deadline)
+    if isinstance(rename, KubeFailure):
+        return rename
     names = {schedule.meta.name, *[rename.old_name] * rename.takes_copies}
     abandoned = await _find_abandoned([copy for copy in listed if copy.schedule not in names], source, kube, deadline)
     if isinstance(abandoned, KubeFailure):
@@ -154,7 +154,7 @@ async def observe_schedule(
         copies=tuple(sorted(copies, key=lambda copy: (copy.time, copy.object.name), reverse=True)),
         relatives=RelativeFilter(source, tenant, settings.for_kind(schedule.kind), Grants(namespace).grants),
         rename=rename,
-        neighbours=tuple(copy for copy in listed if copy.kind is schedule.kind),
+        neighbours=tuple(listed),
         unmanaged=tuple(unmanaged),
         abandoned=abandoned,
     )

@@ -4,6 +4,7 @@ Afterwards the old name is free, and a later schedule with that name keeps its c
 """
 
 from collections.abc import Sequence
+from datetime import timedelta
 from typing import NamedTuple
 
 from hooks.aruba.engine.act.outcome import patch_other
@@ -11,10 +12,14 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import HANDED_OVER, SCHEDULE_LABEL
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.schedules.model import SCHEDULE
+from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.objects import ObjectMeta
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
+
+LONGEST_RESTORE = timedelta(hours=1)
+"""The most time between the first and the last object of one restore."""
 
 
 class ScheduleRename(NamedTuple):
@@ -36,24 +41,37 @@ async def read_schedule_meta(
 
 
 async def read_rename(
-    meta: ObjectMeta, status: Raw, restoring: bool, kube: KubePort, deadline: Deadline
+    schedule: Schedule, copies: Sequence[OtherObject], restoring: bool, kube: KubePort, deadline: Deadline
 ) -> ScheduleRename | KubeFailure:
     """Reads the old schedule. One that is not older than this one only uses the name again.
 
-    A restore has lost both the ages and the record of a finished rename, so nothing is taken over during a restore.
+    A restore loses the record of a finished rename. So a restored schedule takes nothing from objects that were
+    restored with it.
     """
+    meta, status = schedule.meta, schedule.status
     if (named := moved_from(meta)) is None:
         return ScheduleRename()
     old = await read_schedule_meta(*named, kube, deadline)
     if isinstance(old, KubeFailure):
         return old
-    may_begin = not restoring and status.get("movedFrom") != named.name
+    if old is not None and _successor_name(old) == meta.name:
+        return ScheduleRename(named.name, takes_copies=True)
+    earlier = [old] if old else [copy.meta for copy in copies if copy.schedule == named.name]
+    is_restored = (
+        restoring and not status.get("phase") and not any(_age(item, meta) > LONGEST_RESTORE for item in earlier)
+    )
+    may_begin = not is_restored and status.get("movedFrom") != named.name
     if old is None:
         return ScheduleRename(named.name, takes_copies=may_begin)
-    if _successor_name(old) == meta.name:
-        return ScheduleRename(named.name, takes_copies=True)
-    is_older = old.creationTimestamp and meta.creationTimestamp and old.creationTimestamp < meta.creationTimestamp
-    return ScheduleRename(named.name, takes_copies=True, unmarked=old) if may_begin and is_older else ScheduleRename()
+    is_predecessor = may_begin and _age(old, meta) > timedelta()
+    return ScheduleRename(named.name, takes_copies=True, unmarked=old) if is_predecessor else ScheduleRename()
+
+
+def _age(earlier: ObjectMeta, later: ObjectMeta) -> timedelta:
+    """Returns how old the first object was when the second one was created."""
+    if earlier.creationTimestamp is None or later.creationTimestamp is None:
+        return timedelta.max if earlier.creationTimestamp else timedelta()  # a plan has not created the second one
+    return later.creationTimestamp - earlier.creationTimestamp
 
 
 async def take_over(

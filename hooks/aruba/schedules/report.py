@@ -1,12 +1,13 @@
 """Builds the status of a schedule. No I/O."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.fingerprint import short_digest
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import MODE, SUSPEND, reconcile_at
+from hooks.aruba.model.annotations import MODE, SCHEDULED_FOR, SUSPEND, reconcile_at
 from hooks.aruba.model.moves import MOVED, moved_from
 from hooks.aruba.model.phases import GROUP, Phase
 from hooks.aruba.schedules.decide import ScheduleRun, complete_copies, is_paused, last_run_time, may_act, newest_copy
@@ -18,7 +19,7 @@ from hooks.common.advice.details import details_of, read_message
 from hooks.common.kube_types.conditions import Condition, conditions_by_type, with_transition_time
 from hooks.common.kube_types.objects import ObjectMeta, Raw
 from hooks.common.text import MAX_LISTED, capitalize, list_first
-from hooks.common.times import format_time
+from hooks.common.times import format_time, parse_time
 from hooks.common.webhook_api.requests import Parent
 
 AVAILABLE, LAST_RUN_FAILED = "Available", "LastRunFailed"
@@ -98,19 +99,20 @@ def _overdue_time(schedule: Schedule, facts: ScheduleFacts, since: datetime, now
     usual = schedule.timetable.next_after(since) + schedule.grace
     if not is_paused(facts):
         return usual
-    expiry = _first_expiry(schedule, facts, now)
+    expiry = _first_expiry(schedule, (copy.object for copy in complete_copies(facts, now)))
     latest = usual + SUSPENSION_GRACE
     return max(usual, min(latest, expiry - SUSPENSION_GRACE)) if expiry else latest
 
 
-def _first_expiry(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> datetime | None:
-    """Returns when the cloud deletes the first complete copy. It does not always show that time."""
-    days = schedule.retention_days
-    return (
-        min((copy.expiry or copy.time + timedelta(days) for copy in complete_copies(facts, now)), default=None)
-        if days
-        else None
-    )
+def _first_expiry(schedule: Schedule, copies: Iterable[OtherObject]) -> datetime | None:
+    """Returns when the cloud deletes the first of these copies. If it does not show that time, it is estimated."""
+
+    def expiry(copy: OtherObject) -> datetime | None:
+        days = schedule.retention_days if copy.kind is schedule.kind else None
+        created = copy.created_in_cloud or parse_time(copy.annotation(SCHEDULED_FOR))
+        return parse_time(copy.status.get("expiryTime")) or (created + timedelta(days) if created and days else None)
+
+    return min(filter(None, map(expiry, copies)), default=None)
 
 
 def _finished_rename(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome) -> str | None:
@@ -216,12 +218,17 @@ def _uncounted_notes(schedule: Schedule, facts: ScheduleFacts, outcome: Schedule
     ):
         if names:
             yield Message(f"{text}: {list_first(names)}")
+    irreplaceable = (*(copy.object for copy in complete if not copy.of_source), *facts.unmanaged, *facts.abandoned)
+    expiry = _first_expiry(schedule, (copy for copy in irreplaceable if not copy.lost))
     for old in sorted({copy.schedule for copy in facts.abandoned})[:MAX_LISTED]:
         copies = [copy for copy in facts.abandoned if copy.schedule == old]
         can_take = old != schedule.status.get("movedFrom") and any(copy.kind is schedule.kind for copy in copies)
         advice = (remedies.CONTINUE_SCHEDULE.advise(_subject(schedule.meta), old=old),) if can_take else ()
         listed = list_first([copy.name for copy in copies])
         yield Message(f"These copies are of the deleted schedule {old}, {kept}: {listed}", advice)
+    if expiry:
+        warning = f"The cloud itself deletes the first of these copies at {format_time(expiry)}"
+        yield Message(f"{warning}: if you need their data, create a volume from them before that")
 
 
 def _cloud_notes(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Message]:
@@ -246,6 +253,6 @@ def _cloud_notes(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Message]:
 
 def _pause_note(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> str:
     cause = f"{SUSPEND} is true" if facts.policies.suspended else f"{MODE} is observe"
-    expiry = _first_expiry(schedule, facts, now)
+    expiry = _first_expiry(schedule, (copy.object for copy in complete_copies(facts, now)))
     warning = f", but the cloud lets the oldest copy expire at {format_time(expiry)}" if expiry else ""
     return f"No copy is created or deleted while {cause}{warning}"

@@ -91,12 +91,13 @@ async def test_the_worst_day(way):
             await end_restore(second)
             await more_nights(first, second, 5, 6, 7)
             await until_ready(second)
-            volume = first.simulator.world.store.find(*await ids(first, "BlockStorage"))
-            assert (await second.status("Backup", named(4)[0]))["resourceID"] in str(volume.properties)
+            *_, create = await first.calls(method="POST", path="blockStorages")
+            assert (await second.status("Backup", named(4)[0]))["resourceID"] in str(create["requestBody"])
             assert await copies(second) == named(3, 4, 6, 7)
             assert await copies(second, "DBaaSBackup") == named(3, 4, 6, 7, stem="dumps")
             assert backups | dumps < await ids(first) | await ids(first, "DBaaSBackup")
             assert "of an earlier source" in (await ready(second, "dumps"))[1]
+            assert "deletes the first of these copies at 2026-08-05" in (await ready(second))[1]
 
 
 @pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
@@ -112,8 +113,7 @@ async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_th
             await restore(after(first, second), *kinds.needs(kind), schedule(kind=kind))
             status = await second.status(SCHEDULE, "nightly")
             assert (status["copies"], status["lastCompleteCopy"]) == (2, named(4)[0])
-            await end_restore(second)
-            await more_nights(first, second, 5)
+            await more_nights(first, second, 5)  # a copy that retention deletes during the restore stays deleted
             assert (await copies(second, kind), len(await ids(first, kind))) == (named(2, 4, 5), 3)
             assert f"outside the retention, and are kept until you delete them: {kind} {named(2)[0]}" in str(
                 await ready(second)
@@ -189,6 +189,10 @@ async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_
         assert (await copies(system), len(await ids(system))) == (named(3), 2)
         assert f"have no object, and they are billed: {named(2)[0]}" in (await ready(system))[1]
         assert "message" not in await system.status(SCHEDULE, "nightly", "other")
+        await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"kind": "Snapshot"}}})
+        await asyncio.sleep(30)
+        _, message = await ready(system)
+        assert [name for name in named(2, 3) if name in message] == named(2, 3)
 
 
 @pytest.mark.parametrize("shows_dates", [True, False])
@@ -249,6 +253,18 @@ async def test_protection_reaches_the_copies_and_retention_continues(protected):
         assert len(await ids(system, kind)) == 1
         await annotate(system, kind, named(3)[0], deletion_protection="false")
         await system.until(lambda: has_none(system, kind))
+
+
+async def test_the_protection_of_a_volume_also_reaches_the_copies_of_its_lost_data():
+    async with running_system() as system:
+        await start(system)
+        await nights(system, 2)
+        await databases.drop(system, "BlockStorage")
+        await annotate(system, "BlockStorage", "shop", deletion_protection="true", on_external_delete="recreate")
+        await system.until(lambda: ids(system, "BlockStorage"), within=900, every=5)
+        await asyncio.sleep(30)
+        await system.delete("Backup", named(2)[0])
+        await databases.until_reason(system, "Backup", "DeletionBlocked", named(2)[0])
 
 
 async def has_none(system, kind):
@@ -384,10 +400,14 @@ async def test_a_newer_schedule_is_no_predecessor_and_an_old_one_runs_again_with
 
 async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2)
         await annotate(system, "Namespace", "default", adoption_policy="restore")
+        await system.apply(schedule())
+        await asyncio.sleep(5)
         await rename(system, "nightly", "daily")
         await end_restore(system)
+        skip_to(system, "2026-07-02T01:00:00Z")
         await asyncio.sleep(RESYNC)
-        assert (await labels(system), (await ready(system))[0]) == ({named(2)[0]: "nightly"}, "Available")
+        assert (await ready(system))[0] != "Moved"
+        await annotate(system, "Namespace", "default", adoption_policy="restore")  # somebody has left it on
+        await rename(system, "nightly", "later")
+        assert (await ready(system))[0] == "Moved"

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: backupschedules.arubacloud.com
   annotations:
-    component-operator.cs.sap.com/kind-description: '{"unsafeToCreate":true,"instructions":["arubacloud.com/"],"partOf":[{"field":"spec.template.spec.volumeReference","kind":"BlockStorage"},{"field":"spec.template.spec.databaseReference","kind":"DBaaSDatabase"}],"irreversible":[{"field":"spec.keep","grows":true},{"field":"spec.schedule","ifFailed":"restore"},{"field":"spec.template","ifFailed":"restore"}]}'
+    component-operator.cs.sap.com/kind-description: '{"unsafeToCreate":true,"instructions":["arubacloud.com/"],"partOf":[{"field":"spec.template.spec.volumeReference","kind":"BlockStorage"},{"field":"spec.template.spec.databaseReference","kind":"DBaaSDatabase"}],"irreversible":[{"field":"spec.keep","grows":true},{"field":"spec.schedule","ifFailed":"restore"},{"field":"spec.template","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over"}}'
     helm.sh/resource-policy: keep
 spec:
   group: arubacloud.com

@@ -125,15 +125,14 @@ def check_scheduled_copy(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
 
     The copy's own annotation overrides the source's. That is how retention continues.
     """
-    if not (ctx.as_object.schedule and _owner_policies_apply(ctx, facts)):
+    if facts.scheduled is None or not _owner_policies_apply(ctx, facts):
         return
-    protected = next((source.object for source in facts.sources if source.policies.protected), None)
+    protected, namespace_deleting, with_source = facts.scheduled
     if protected and not ctx.policies.protected and PROTECTION not in ctx.parent.metadata.annotations:
         cause = f"it is a scheduled copy of {protected}, which is protected"
         yield Objection(cause, advice=(remedies.DELETE_PROTECTED.advise(ctx.subject),))
     with_project = any(owner.verified and has_cascade_started(owner.object.status) for owner in ctx.ancestors)
-    with_source = any(source.object.allows_deletion for source in facts.sources)
-    if facts.namespace_deleting and not (with_project or with_source):
+    if namespace_deleting and not (with_project or with_source):
         cause = "it is a scheduled copy, which the deletion of its Namespace does not destroy while the Project remains"
         yield ask_consent(ctx, cause, ctx.as_object)
 

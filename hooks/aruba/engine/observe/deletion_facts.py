@@ -18,7 +18,6 @@ from hooks.aruba.engine.observe.leftovers import Leftovers
 from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.engine.read.owners import Ancestor
 from hooks.aruba.engine.read.policies import Policies
 
 
@@ -39,6 +38,15 @@ class Descendant(NamedTuple):
     @property
     def loses_resource(self) -> bool:
         return self.has_resource and not self.keeps_resource
+
+
+class ScheduledCopyFacts(NamedTuple):
+    """What decides whether the deletion of a schedule's copy was asked for."""
+
+    protected_source: OtherObject | None
+    """A protected object that has the copied resource, or that has lost it."""
+    namespace_deleting: bool
+    source_allows_deletion: bool
 
 
 class DeletionFacts(NamedTuple):
@@ -66,10 +74,7 @@ class DeletionFacts(NamedTuple):
     """The objects of the references `may_delete`, also those that do not exist."""
     leftovers: Leftovers = Leftovers()
     awaited_source: AwaitedSource | None = None
-    sources: tuple[Ancestor, ...] = ()
-    """The objects of the resources that this copy was made of."""
-    namespace_deleting: bool = False
-    """Whether the Namespace of this copy is being deleted."""
+    scheduled: ScheduledCopyFacts | None = None
 
     @property
     def remaining_copies(self) -> int:

@@ -9,7 +9,12 @@ from hooks.aruba.engine.observe.deleted_together import (
     UserForecast,
     is_in_cascade,
 )
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
+from hooks.aruba.engine.observe.deletion_facts import (
+    DeletionFacts,
+    Descendant,
+    ScheduledCopyFacts,
+    deletion_requested_at,
+)
 from hooks.aruba.engine.observe.dependents import (
     Dependents,
     has_cascade_started,
@@ -25,7 +30,7 @@ from hooks.aruba.engine.observe.other_policies import (
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.moves import follow_rename
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
-from hooks.aruba.engine.read.owners import read_source
+from hooks.aruba.engine.read.owners import read_named_source, read_source
 from hooks.aruba.engine.read.policies import Policies
 from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.engine.read.status import read_status
@@ -111,11 +116,20 @@ async def _add_sources(ctx: Context, facts: DeletionFacts, lister: ObjectLister)
     awaited = await _forecast(ctx, lister).find_awaited_source(sources)
     if isinstance(awaited, KubeFailure):
         return awaited
-    namespace = await kube.get_namespace(own.namespace, deadline) if own.schedule else None
+    if not own.schedule:
+        return facts._replace(awaited_source=awaited)
+    named = await read_named_source(own, ctx.catalog, kube, deadline)
+    if isinstance(named, KubeFailure):
+        return named
+    namespace = await kube.get_namespace(own.namespace, deadline)
     if isinstance(namespace, KubeFailure):
         return namespace
     deleting = bool(raw_at(namespace, "metadata.deletionTimestamp"))
-    return facts._replace(sources=sources, awaited_source=awaited, namespace_deleting=deleting)
+    protected = next((source.object for source in (*sources, *named) if source.policies.protected), None)
+    return facts._replace(
+        awaited_source=awaited,
+        scheduled=ScheduledCopyFacts(protected, deleting, any(source.object.allows_deletion for source in sources)),
+    )
 
 
 def _forecast(ctx: Context, lister: ObjectLister) -> UserForecast:

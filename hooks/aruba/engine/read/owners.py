@@ -84,6 +84,21 @@ async def read_source(
     return tuple(sorted(sources, key=lambda source: len(source.object.kind.collection.placeholders)))
 
 
+async def read_named_source(
+    copy: OtherObject, catalog: Catalog, kube: KubePort, deadline: Deadline
+) -> tuple[Ancestor, ...] | KubeFailure:
+    """Reads the objects that a copy names in its own Namespace, although they may have lost the copied resource."""
+    sources: list[Ancestor] = []
+    for field, ref in named_references(copy.kind, copy.spec, copy.namespace):
+        if field.source and field.to and ref.namespace == copy.namespace:
+            named = OtherObject(catalog[field.to.kind], *ref, None)
+            source = await _read_ancestor(named, "", copy.namespace, None, kube, deadline)
+            if isinstance(source, KubeFailure):
+                return source
+            sources.append(source)
+    return tuple(sources)
+
+
 async def _read_by_id(
     named: OtherObject, resource_id: str, copy: OtherObject, kube: KubePort, deadline: Deadline
 ) -> Ancestor | KubeFailure:
