@@ -37,7 +37,8 @@ from tests.support.component.user import blueprint, component, config_map, defin
 A = "arubacloud.com/"
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
 WITH_DATABASE = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
-ORPHANED_PROJECT = cloud("Project", "shop", {f"{A}delete-policy": "orphan"})
+ORPHANED = {f"{A}delete-policy": "orphan"}
+ORPHANED_PROJECT = cloud("Project", "shop", ORPHANED)
 DISK_CRD = ("CustomResourceDefinition", "blockstorages.arubacloud.com")
 pytestmark = pytest.mark.sweep
 
@@ -478,13 +479,31 @@ async def test_a_rollback_keeps_a_password_that_the_cloud_has_also_in_the_secret
         assert await platform.system.writes(since) == []
 
 
-async def test_a_rollback_adopts_the_resource_that_the_upgrade_has_orphaned() -> None:
+@pytest.mark.parametrize("where", ["manifest", "BlockStorage", "Namespace"])
+async def test_a_rollback_adopts_the_resource_that_the_upgrade_has_orphaned(where: str) -> None:
     async with running_both() as platform:
-        await platform.deploy(PROJECT, disk("data", {f"{A}delete-policy": "orphan"}), **HISTORY)
+        await platform.deploy(PROJECT, disk("data", ORPHANED if where == "manifest" else {}), **HISTORY)
+        if where != "manifest":
+            await platform.annotate(where, "default" if where == "Namespace" else "data", ORPHANED)
         await platform.deploy(PROJECT, **HISTORY)
         await platform.roll_back()
         (resource,) = await platform.system.resources("BlockStorage")
         assert (await platform.system.status("BlockStorage", "data"))["resourceID"] == resource["id"]
+        assert "leftResources" not in await platform.user.status()
+
+
+@pytest.mark.parametrize("how", ["rename", "adoption"])
+async def test_a_rollback_skips_an_object_whose_resource_another_component_has(how: str) -> None:
+    async with running_both() as platform:
+        await platform.deploy(PROJECT, disk("data", ORPHANED if how == "adoption" else {}), **HISTORY)
+        held = (await platform.system.status("BlockStorage", "data"))["resourceID"]
+        if how == "rename":
+            await platform.deploy(disk("new", {f"{A}moved-from": "data"}), name="second")
+        await platform.deploy(PROJECT, **HISTORY)
+        adopting = {f"{A}resource-id": held, f"{A}adoption-policy": "always"}
+        await platform.deploy(disk("new", adopting if how == "adoption" else {}), name="second")
+        assert "because BlockStorage default/new has its resource now" in await platform.roll_back()
+        assert [obj["status"]["resourceID"] for obj in await platform.system.list("BlockStorage")] == [held]
 
 
 async def test_a_rollback_does_not_repeat_a_restore() -> None:

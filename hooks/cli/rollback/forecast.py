@@ -9,8 +9,9 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
+from hooks.component.engine.act.related import prepare_rollback
 from hooks.component.engine.decide.ignored_fields import with_live_values
-from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests, adapt_to_rollback
+from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
 from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds
@@ -62,9 +63,12 @@ async def forecast_rollback(
     live = await read_live_objects(inventory, dependents, owner, resources, client, deadline, custom_kinds=READ_WHOLE)
     if isinstance(live, KubeFailure):
         return None
-    manifests = adapt_to_rollback(dependents, inventory, live, kinds, now)
     policies = delete_policies(component, kinds)._replace(rolls_back=True)
-    snapshot = Snapshot(manifests.dependents, live, owner, False, (), now, policies=policies)
+    snapshot = Snapshot(dependents, live, owner, False, (), now, policies=policies)
+    manifests = await prepare_rollback(snapshot, inventory, resources, client, deadline)
+    if isinstance(manifests, KubeFailure):
+        return None
+    snapshot = snapshot._replace(dependents=manifests.dependents)
     removal = await forecast_removal(inventory, snapshot, resources, client, deadline)
     applied = []
     for key, dependent in manifests.dependents.items():

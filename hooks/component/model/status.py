@@ -415,6 +415,25 @@ class ExistingObjects(ApiModel):
     """When the operator first found exactly these objects."""
 
 
+class LeftResource(ApiModel):
+    """A pruned object."""
+
+    group: str
+    """API group."""
+    kind: str
+    """Kind."""
+    namespace: str = ""
+    """Namespace."""
+    name: str
+    """Name."""
+    id: str = ""
+    """ID of its resource."""
+
+    @property
+    def key(self) -> Key:
+        return Key(self.group, self.kind, self.namespace, self.name)
+
+
 class ObjectState(StoredObject):
     """An object that is waited for."""
 
@@ -501,6 +520,8 @@ class ComponentStatus(ApiModel):
     """The managed objects in deletion order, then the hooks. An object is created only after it is listed."""
     existingObjects: ExistingObjects | None = None
     """Shows that no object was created recently, so that a deletion need not wait for late requests."""
+    leftResources: tuple[LeftResource, ...] = ()
+    """The pruned objects whose external resources remain, for a rollback."""
     cluster: str | None = None
     """Where the objects are: local, or the URL of another API server."""
     clusterID: str | None = None

@@ -1076,6 +1076,32 @@ spec:
                   required:
                     - digest
                     - since
+                leftResources:
+                  description: The pruned objects whose external resources remain, for a rollback.
+                  type: array
+                  items:
+                    description: A pruned object.
+                    type: object
+                    properties:
+                      group:
+                        description: API group.
+                        type: string
+                      kind:
+                        description: Kind.
+                        type: string
+                      namespace:
+                        description: Namespace.
+                        type: string
+                      name:
+                        description: Name.
+                        type: string
+                      id:
+                        description: ID of its resource.
+                        type: string
+                    required:
+                      - group
+                      - kind
+                      - name
                 cluster:
                   description: 'Where the objects are: local, or the URL of another API server.'
                   type: string

@@ -1,6 +1,6 @@
 """Reads the objects outside the inventory on which a plan depends. Each is read only when a plan needs it."""
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Collection, Container, Iterable, Mapping
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
@@ -9,6 +9,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.autoscaling import changes_replicas, scale_targets
 from hooks.component.engine.decide.early_pruning import find_successors
+from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback, find_missing
 from hooks.component.engine.decide.kept_fields import with_kept_fields
 from hooks.component.engine.decide.protection import Verdict
 from hooks.component.engine.decide.pruning import find_verdicts
@@ -17,7 +18,7 @@ from hooks.component.engine.decide.volume_growth import VolumeGrowth, needs_grow
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.observe.relations import Relatives
-from hooks.component.engine.observe.relatives import add_peers, read_relatives
+from hooks.component.engine.observe.relatives import add_peers, list_kinds, read_relatives
 from hooks.component.engine.observe.remains import Remains, find_remains
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import claim_names, config_sources, value_at, values_at
@@ -227,6 +228,16 @@ class RelatedReader:
                 return found
             self._lists[query] = found if isinstance(found, list) else None
         return self._lists.get(query)
+
+
+async def prepare_rollback(
+    snapshot: Snapshot, inventory: Collection[Item], resources: ApiResources, client: DynamicClient, deadline: Deadline
+) -> RollbackManifests | KubeFailure:
+    """Returns the manifests that a rollback applies. It lists the kinds of the missing objects that have a resource."""
+    missing = find_missing(snapshot)
+    namespaces = sorted({key.namespace for key in missing} - {""})
+    others = await list_kinds({key[:2] for key in missing}, namespaces, resources, client, deadline)
+    return others if isinstance(others, KubeFailure) else adapt_to_rollback(snapshot, inventory, others.objects)
 
 
 def _may_grow(dependent: Dependent, snapshot: Snapshot) -> bool:

@@ -14,9 +14,9 @@ from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
-from hooks.component.engine.act.related import RelatedReader
+from hooks.component.engine.act.related import RelatedReader, prepare_rollback
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
-from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests, adapt_to_rollback
+from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
 from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.shared_crds import is_shared_with
@@ -126,14 +126,11 @@ class Rollout(NamedTuple):
     ) -> Plan | KubeFailure:
         build_check = None if for_hooks else self.build_readiness
         client, kube, deadline, existing = self.client, self.kube, self.deadline, component.status.existingObjects
-        observed = await self._observe(component, inventory, dependents)
+        observed = await self._observe(component, inventory, dependents, for_hooks)
         if isinstance(observed, KubeFailure):
             return observed
-        snapshot, resources = observed
+        snapshot, resources, adapted = observed
         owner, kinds, spec = snapshot.owner, snapshot.policies.kinds, component.spec
-        adapted = RollbackManifests(dict(snapshot.dependents), {})
-        if snapshot.policies.rolls_back and not for_hooks:
-            adapted = adapt_to_rollback(snapshot.dependents, inventory, snapshot.live, kinds, snapshot.now)
         snapshot = snapshot._replace(dependents=(dependents := adapted.dependents)).with_live(snapshot.live)
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
         writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline, component.advisor, kinds)
@@ -171,8 +168,8 @@ class Rollout(NamedTuple):
                 )
 
     async def _observe(
-        self, component: Component, inventory: Sequence[Item], dependents: Mapping[Key, Dependent]
-    ) -> tuple[Snapshot, ApiResources] | KubeFailure:
+        self, component: Component, inventory: Sequence[Item], dependents: Mapping[Key, Dependent], for_hooks: bool
+    ) -> tuple[Snapshot, ApiResources, RollbackManifests] | KubeFailure:
         client, deadline, policies = self.client, self.deadline, delete_policies(component)
         owner_and_kinds = await read_owner_and_kinds(component, client, self.kube, deadline)
         if isinstance(owner_and_kinds, KubeFailure):
@@ -194,7 +191,7 @@ class Rollout(NamedTuple):
         kinds = await find_kinds(dependents, live, resources, client, deadline, fresh)
         if isinstance(kinds, KubeFailure):
             return kinds
-        return Snapshot(
+        snapshot = Snapshot(
             {key: obj._replace(instructions=kinds.instructions) for key, obj in dependents.items()},
             live,
             owner,
@@ -205,7 +202,11 @@ class Rollout(NamedTuple):
             attempt_id=self.attempt_id,
             settled=find_settled(component.status.existingObjects, find_owned(inventory, live, owner), now),
             advisor=component.advisor,
-        ), resources
+        )
+        if for_hooks or not policies.rolls_back:
+            return snapshot, resources, RollbackManifests(dict(snapshot.dependents), {})
+        adapted = await prepare_rollback(snapshot, inventory, resources, client, deadline)
+        return adapted if isinstance(adapted, KubeFailure) else (snapshot, resources, adapted)
 
     async def _next_plan(
         self,

@@ -14,12 +14,15 @@ from hooks.common.kube_types.kind_description import RESTORE, IrreversibleField,
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
+from hooks.component.engine.decide.left_resources import find_holder
 from hooks.component.engine.decide.managed_fields import is_protection, own_metadata
+from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import (
+    external_key,
     field_values,
     find_switch,
     former_key,
@@ -53,22 +56,29 @@ class RollbackManifests(NamedTuple):
         return tuple(about(key, f"{key} {text}") for key, text in self.left.items())
 
 
-def adapt_to_rollback(
-    dependents: Mapping[Key, Dependent], inventory: Iterable[Item], live: Mapping[Key, Raw], kinds: Kinds, now: datetime
-) -> RollbackManifests:
-    """`dependents` are those of the earlier revision."""
-    renamed = _find_renamed(dependents, inventory, live, kinds)
+def adapt_to_rollback(snapshot: Snapshot, inventory: Collection[Item], others: Mapping[Key, Raw]) -> RollbackManifests:
+    """The dependents are those of the earlier revision. `others` may have the resources of those that are missing."""
+    dependents, live, kinds, now = snapshot.dependents, snapshot.live, snapshot.policies.kinds, snapshot.now
+    left_ids = {record.key: record.id for record in snapshot.policies.left_resources}
+    holders = _find_holders(snapshot, left_ids, others)
+    renamed = _find_renamed(dependents, inventory, live, kinds, holders)
+    taken = {old: holder for old, holder in holders.items() if old not in renamed}
+    targets = renamed | {old: holder for old, holder in taken.items() if holder.namespace == old.namespace}
     former, adapted, left = {new: old for old, new in renamed.items()}, {}, {}
     passwords = set(_followed_values(live, kinds, now))
     for stored in dependents.values():
-        dependent = _with_new_names(stored, renamed, kinds[stored.key[:2]])
+        if holder := taken.get(stored.key):
+            name = holder if stored.key in targets else "an object of another Namespace"
+            left[stored.key] = f"is not created again, because {name} has its resource now"
+            continue
+        dependent = _with_new_names(stored, targets, kinds[stored.key[:2]])
         key, found = dependent.key, live.get(dependent.key)
         if found is None or is_deleting(found):
             description, annotations = kinds[key[:2]], annotations_of(dependent.body)
             if cause := _reason_not_to_create(dependent.body, description, now):
                 left[key] = f"is not created again, because {cause}"
                 continue
-            if find_switch(description.orphanedBy, dependent.body):
+            if key in left_ids or find_switch(description.orphanedBy, dependent.body):
                 dependent = dependent.with_annotations(description.adoptWith | annotations)
             adapted[key] = _without_stale_rename(dependent, live, kinds)
             continue
@@ -185,24 +195,43 @@ def _is_within(wanted: Any, live: Any) -> bool:
     return bool(wanted == live)
 
 
+def _find_holders(snapshot: Snapshot, left_ids: Mapping[Key, str], others: Mapping[Key, Raw]) -> dict[Key, Key]:
+    """Returns the objects that have the resources of the missing ones, by the keys of the latter."""
+    holders = {
+        key: find_holder(key, snapshot.dependents[key].body, left_ids.get(key, ""), others, snapshot.policies.kinds)
+        for key in find_missing(snapshot)
+    }
+    return {key: holder for key, holder in holders.items() if holder}
+
+
+def find_missing(snapshot: Snapshot) -> list[Key]:
+    """Returns the objects that a rollback would create, and whose resources another object can have got."""
+    kinds, live = snapshot.policies.kinds, snapshot.live
+    missing = (key for key in snapshot.dependents if key not in live or is_deleting(live[key]))
+    return [key for key in missing if kinds[key[:2]].idField and (kinds[key[:2]].rename or kinds[key[:2]].adoptWith)]
+
+
 def _find_renamed(
-    dependents: Mapping[Key, Dependent], inventory: Iterable[Item], live: Mapping[Key, Raw], kinds: Kinds
+    dependents: Mapping[Key, Dependent],
+    inventory: Iterable[Item],
+    live: Mapping[Key, Raw],
+    kinds: Kinds,
+    holders: Mapping[Key, Key],
 ) -> dict[Key, Key]:
     """Returns the present key of each object that was renamed after the earlier revision."""
 
     def has_resource(key: Key) -> bool:
         return key in live and not is_deleting(live[key]) and not has_handed_over(key, live[key], kinds)
 
-    def external_key(key: Key, obj: Raw) -> Key:
-        rename = kinds[key[:2]].rename
-        return key._replace(name=annotations_of(obj).get(rename.externalName or "") or key.name) if rename else key
-
-    renamed, missing = {}, {external_key(key, obj.body): key for key, obj in dependents.items() if key not in live}
+    renamed, held = {}, {holder: old for old, holder in holders.items()}
+    missing = {external_key(key, obj.body, kinds): key for key, obj in dependents.items() if key not in live}
     for item in inventory:
         if kinds[item.key[:2]].rename and item.key not in dependents and has_resource(item.key):
             names = (key_with_name(item.key, name) for name in item.formerNames)
-            namesake = missing.get(external_key(item.key, live[item.key]))  # a second resource cannot have its name
-            earlier = filter(None, (former_key(item.key, live[item.key], kinds), *names, namesake))
+            namesake = missing.get(
+                external_key(item.key, live[item.key], kinds)
+            )  # no second resource can have its name
+            earlier = filter(None, (former_key(item.key, live[item.key], kinds), *names, namesake, held.get(item.key)))
             if old := next((key for key in earlier if key in dependents and not has_resource(key)), None):
                 renamed[old] = item.key
     return renamed

@@ -29,7 +29,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, PrunePolicy, UpdatePolicy, read_policy, to_kebab
-from hooks.component.model.status import Item, Key, OperationStage
+from hooks.component.model.status import Item, Key, LeftResource, OperationStage
 
 
 class DeleteReason(Enum):
@@ -72,6 +72,7 @@ class DeletePolicies(NamedTuple):
     """The operation began under this version's rules. An operator upgrade alone must not change any object."""
     renamed: frozenset[Key] = frozenset()
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
+    left_resources: tuple[LeftResource, ...] = ()
 
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
@@ -91,6 +92,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         follows_parent=follows_parent,
         guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
         finished=finished,
+        left_resources=component.status.leftResources,
         current_rules=bool(operation and operation.rulesVersion >= RULES_VERSION),
     )
 

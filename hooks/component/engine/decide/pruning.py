@@ -6,6 +6,7 @@ from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.left_resources import record_left_resources
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
@@ -54,6 +55,9 @@ class PrunePlanner(PlanBuilder):
             return self.build()._replace(blocked=True)
         if self._removal.kept:
             return self.build()._replace(steps=tuple(starmap(self._keep_step, self._removal.kept.items())))
+        left = record_left_resources(verdicts, self._removal.orphaned, self._snapshot)
+        if left != self._snapshot.policies.left_resources and not self._snapshot.deleting:
+            return self.build(store=True)._replace(left_resources=left)
         for item in unneeded:
             if verdicts.get(item.key) is Verdict.AFTER_CONSENT:
                 live = self._snapshot.live[item.key]

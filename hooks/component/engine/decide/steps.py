@@ -19,7 +19,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import find_successors
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import default_kinds
-from hooks.component.model.status import ExistingObjects, Item, Key, ManagedType
+from hooks.component.model.status import ExistingObjects, Item, Key, LeftResource, ManagedType
 
 DEFAULT_POLICIES = DeletePolicies(default_kinds())
 
@@ -142,6 +142,8 @@ class Plan(NamedTuple):
     """The objects of earlier passes that must become ready, if the waits are about nothing else."""
     existing: ExistingObjects | None = None
     """The new `status.existingObjects`."""
+    left_resources: tuple[LeftResource, ...] | None = None
+    """The new `status.leftResources`; None if they are unchanged."""
     workloads: Mapping[Key, str] | None = None
     """The UID of each needed workload that exists; None if they are not known."""
 

@@ -62,6 +62,18 @@ def key_with_name(key: Key, text: str) -> Key:
     return key._replace(namespace=namespace or key.namespace, name=name)
 
 
+def external_key(key: Key, obj: Raw, kinds: Kinds) -> Key:
+    """Returns the key with the name of the object's resource."""
+    rename = kinds[key[:2]].rename
+    return key._replace(name=annotations_of(obj).get(rename.externalName or "") or key.name) if rename else key
+
+
+def resource_id(key: Key, obj: Raw, kinds: Kinds) -> str:
+    """Returns the ID of the object's resource in lower case, or an empty string."""
+    path = kinds[key[:2]].idField
+    return str(next(field_values(obj, path), None) or "").lower() if path else ""
+
+
 def has_handed_over(key: Key, obj: Raw, kinds: Kinds) -> bool:
     rename = kinds[key[:2]].rename
     return rename is not None and rename.done in annotations_of(obj)

@@ -20,6 +20,7 @@ from hooks.component.model.status import (
     ExistingObjects,
     Item,
     Key,
+    LeftResource,
     ObjectState,
     Operation,
     Reason,
@@ -56,6 +57,8 @@ class Outcome(NamedTuple):
     """The new inventory; None if it is unchanged."""
     existing: ExistingObjects | None = None
     """The new `status.existingObjects`; None if it is unchanged."""
+    left_resources: tuple[LeftResource, ...] | None = None
+    """The new `status.leftResources`; None if they are unchanged."""
     workloads: Mapping[Key, str] | None = None
     """The UID of each needed workload that exists; None if the pass has not read them."""
     hooks: tuple[Item, ...] | None = None
@@ -183,7 +186,7 @@ def rollout_outcome(plan: Plan) -> Outcome:
         outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
     if kept := _describe_kept_data(plan):
         outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=plan.unconfirmed)
-    return outcome._replace(inventory=plan.inventory, existing=plan.existing)
+    return outcome._replace(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
 
 
 def _describe_kept_data(plan: Plan) -> Message:

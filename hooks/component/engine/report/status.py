@@ -101,6 +101,8 @@ def _record_fields(component: Component | UnreadableComponent, outcome: Outcome)
     changes: Raw = {}
     if outcome.history is not None:
         changes["history"] = [_dump(entry) for entry in outcome.history] or None
+    if outcome.left_resources is not None:
+        changes["leftResources"] = [_dump(record) for record in outcome.left_resources] or None
     if outcome.tests is not None:
         changes["tests"] = _dump(outcome.tests)
     if outcome.handled_rollback is not None:
