@@ -152,6 +152,25 @@ async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest
         assert [edit.summary for edit in found.edits if edit.fate.reverted is not False] == []
 
 
+@pytest.mark.parametrize(
+    ("policy", "has_credentials", "remark"),
+    [
+        ("orphan", True, "it adopts its kept resource In Aruba"),
+        ("delete", True, "it comes back EMPTY, without its earlier data"),
+        ("orphan", False, "it comes back EMPTY unless its resource was kept, which could not be checked"),
+    ],
+)
+async def test_the_preview_of_a_rollback_says_whether_data_comes_back(
+    monkeypatch: pytest.MonkeyPatch, policy: str, has_credentials: bool, remark: str
+) -> None:
+    async with with_credentials(monkeypatch, has_credentials) as platform:
+        await platform.deploy(PROJECT, disk(), rollback={"history": 5})
+        await platform.annotate("BlockStorage", "data", {"arubacloud.com/delete-policy": policy})
+        await platform.deploy(PROJECT, rollback={"history": 5})
+        text = " ".join((await Commands(platform.user)("component rollback app --dry-run")).split())
+        assert f"BlockStorage default/data: {remark}" in text
+
+
 async def test_previews_include_the_objects_of_a_child_component(monkeypatch: pytest.MonkeyPatch) -> None:
     def manifests(*disks: str) -> tuple[str, ...]:
         return PROJECT, *map(yaml.safe_dump, (blueprint("child", disk("first"), *disks), component("child")))

@@ -100,13 +100,17 @@ async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
         return await plan_aruba([], cluster, cloud, settings, delete=False, rendered=rendered)
 
 
-async def print_cloud_plan(cluster: ApiClient, applied: Iterable[Raw], deleted: Iterable[Raw], args: Namespace) -> bool:
-    """Prints what these writes of a Component do in the cloud, if anything. Returns false if one would not finish."""
-    if not (rendered := RenderedObjects.of(applied, deleted)):
-        return True
-    report = await check_rendered(rendered, args, cluster)
-    print("In Aruba Cloud:", as_text(with_cluster_flags(report, args)), sep="\n")
-    return report.succeeds
+async def plan_writes(
+    cluster: ApiClient, applied: Iterable[Raw], deleted: Iterable[Raw], args: Namespace
+) -> PlanReport | None:
+    """Returns what these writes of a Component do in the cloud, or None if they do not concern it."""
+    rendered = RenderedObjects.of(applied, deleted)
+    return await check_rendered(rendered, args, cluster) if rendered else None
+
+
+def print_cloud_plan(report: PlanReport | None, args: Namespace) -> None:
+    if report:
+        print("In Aruba Cloud:", as_text(with_cluster_flags(report, args)), sep="\n")
 
 
 def _read_settings(args: Namespace) -> Settings:

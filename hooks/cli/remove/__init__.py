@@ -7,7 +7,7 @@ created. The source is deleted last, and its label is all that a later run needs
 from argparse import ArgumentParser, Namespace
 from collections.abc import Sequence
 
-from hooks.cli.plan.cloud import print_cloud_plan
+from hooks.cli.plan.cloud import plan_writes, print_cloud_plan
 from hooks.cli.remove import remedies
 from hooks.cli.remove.forecast import Deletion, Forecast, forecast_deletion
 from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
@@ -84,7 +84,8 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         print(*wrap_message(for_cluster(Message("", entry.advice), args), ""), sep="\n")
     for note in note_appliers("creates it again", *(item.raw for item in (live, *to_delete) if item)):
         print_message(note)
-    if not await print_cloud_plan(cluster, (), deleted, args) and component and not component.deleting:
+    print_cloud_plan(in_cloud := await plan_writes(cluster, (), deleted, args), args)
+    if in_cloud and not in_cloud.succeeds and component and not component.deleting:
         raise CommandError("nothing was deleted, because the deletion of these cloud objects would not finish")
     if args.dry_run:
         print_message("Nothing was deleted, because of --dry-run")

@@ -94,11 +94,11 @@ async def _print_preview(cluster: ApiClient, component: Component, target: Revis
             f"{title} makes changes that cannot be shown, because its manifests are not readable: {stored.text}"
         )
         return False
-    effects, applied, deleted = await preview_rollback(cluster, component, stored)
+    effects, in_cloud = await preview_rollback(cluster, component, stored, args)
     print_message(f"{title} will:" if effects else f"{title} changes no object.")
     for verb, subject, remark in effects:
         print_line(f"  {verb:<7}  {one_line(f'{subject}: {remark}' if remark else subject)}")
-    await print_cloud_plan(cluster, applied, deleted, args)
+    print_cloud_plan(in_cloud, args)
     return True
 
 

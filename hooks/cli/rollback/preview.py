@@ -1,10 +1,15 @@
 """Says what a rollback will do to each object, from the stored revision, the inventory and the live objects."""
 
+from argparse import Namespace
 from collections.abc import AsyncIterator
 from typing import NamedTuple
 
+from hooks.aruba.planning.simulation import PlanVerb
+from hooks.cli.plan.cloud import plan_writes
+from hooks.cli.plan.output import PlanReport
+from hooks.cli.plan.rendered import is_cloud_object
 from hooks.cli.rollback.forecast import RollbackForecast, forecast_rollback
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
@@ -14,14 +19,13 @@ from hooks.component.engine.decide.volume_growth import size_changes
 from hooks.component.engine.observe.ownership import has_owner, owner_of
 from hooks.component.engine.observe.remains import UNKNOWN_REMAINS, find_remains
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.described import find_switch
 from hooks.component.engine.read.digest import ONCE_DIGEST, digest
 from hooks.component.engine.read.gitops_annotations import is_create_only, is_skipped, update_policy
 from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of
-from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.helm import ROLLBACK_EVENTS, annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
 from hooks.component.model.names import GROUP, MOVED, UPDATE_POLICY
@@ -30,6 +34,12 @@ from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key, Phase
 
 _VERBS = ("delete", "keep", "create", "restore", "run", "skip")
+_PERSISTENT_VOLUME = ("", "PersistentVolume")
+_SOURCE_FIELDS = (
+    *("dataSource", "dataSourceRef", "source"),
+    *("snapshotReference", "backupReference", "volumeReference", "databaseReference"),
+)
+"""The fields with which a volume, snapshot or backup starts as a copy."""
 _REMARKS = {
     PVC: "it keeps its size and its data",
     CRD: "it keeps its newer schema",
@@ -50,24 +60,23 @@ class Effect(NamedTuple):
 class RollbackPreview(NamedTuple):
     effects: list[Effect]
     """Deletions come first. Objects that do not change are left out."""
-    applied: list[Raw]
-    """The custom objects that change, as they would be afterwards."""
-    deleted: list[Raw]
+    in_cloud: PlanReport | None
 
 
-async def preview_rollback(cluster: ApiClient, component: Component, stored: StoredManifests) -> RollbackPreview:
+async def preview_rollback(
+    cluster: ApiClient, component: Component, stored: StoredManifests, args: Namespace
+) -> RollbackPreview:
     preview = _Preview(cluster, component)
-    effects = [effect async for effect in preview.find_effects(stored)]
+    effects = [effect async for effect in preview.find_effects(stored, args)]
     effects.sort(key=lambda effect: (_VERBS.index(effect.verb), effect.subject))
-    return RollbackPreview(effects, preview.applied, preview.deleted)
+    return RollbackPreview(effects, preview.in_cloud)
 
 
 class _Preview:
     """Where a live object cannot be read, the inventory decides."""
 
     def __init__(self, cluster: ApiClient, component: Component) -> None:
-        self.applied: list[Raw] = []
-        self.deleted: list[Raw] = []
+        self.in_cloud: PlanReport | None = None
         self._cluster = cluster
         self._component = component
         self._reader = OwnedObjectReader(cluster)
@@ -76,13 +85,13 @@ class _Preview:
         self._secrets: dict[Key, Raw] = {}
         """The Secrets with the passwords that the rollback keeps."""
 
-    async def find_effects(self, stored: StoredManifests) -> AsyncIterator[Effect]:
+    async def find_effects(self, stored: StoredManifests, args: Namespace) -> AsyncIterator[Effect]:
         items = {item.key: item for item in self._component.status.inventory}
         bodies = stored.bodies(await self._find_cluster_scoped_kinds())
         forecast = await forecast_rollback(self._cluster, self._component, bodies) if self._is_local else None
         if forecast:
             self._kinds, adapted = forecast.removal.snapshot.policies.kinds, forecast.manifests
-            self.applied, self.deleted = forecast.applied, forecast.removal.deleted_objects
+            self.in_cloud = await plan_writes(self._cluster, forecast.applied, forecast.removal.deleted_objects, args)
             bodies = {adapted.renamed.get(key, key): body for key, body in bodies.items()}
             self._secrets = {Key.of(body): body for body in forecast.applied if is_secret(body)}
         for key, item in items.items():
@@ -133,7 +142,7 @@ class _Preview:
         live = await self._read(key, body["apiVersion"].rpartition("/")[2], whole=whole)
         kept = await self._describe_kept(key, body, item, live) if key[:2] == STATEFUL_SET else ""
         if live is None or not (live or item):
-            return _describe_creation(key, body, kept, self._kinds, is_certain=live is None)
+            return self._describe_creation(key, body, kept, is_certain=live is None)
         if live and self._belongs_to_another(live):
             return Effect("skip", str(key), "it now belongs to another Component")
         if unchanged or is_create_only(body):
@@ -143,6 +152,29 @@ class _Preview:
         if is_secret(body):
             return Effect("restore", str(key), _describe_secret(self._secrets.get(key, body), live))
         return Effect("restore", str(key), _REMARKS.get(key[:2], kept))
+
+    def _describe_creation(self, key: Key, body: Raw, kept: str, *, is_certain: bool) -> Effect:
+        condition = "" if is_certain else "if it does not exist, "
+        if key[:2] in RUN_KINDS:
+            return Effect("run", str(key), f"{condition}it runs again")
+        return Effect("create", str(key), f"{condition}{self._describe_data(key, body) or kept}".rstrip(", "))
+
+    def _describe_data(self, key: Key, body: Raw) -> str:
+        """Says which data an object has when it is created again. Only the cloud knows whether a resource is left."""
+        description = self._kinds[key[:2]]
+        changes = self.in_cloud.data["changes"] if self.in_cloud and is_cloud_object(body) else ()
+        verbs = {step["action"] for step in changes if (step["kind"], step["namespace"], step["name"]) == key[1:]}
+        if verbs & {PlanVerb.ADOPT, PlanVerb.MOVE}:
+            return "it adopts its kept resource"
+        if not description.data:
+            return ""
+        if key[:2] == _PERSISTENT_VOLUME or dig(body, "spec", "volumeName"):
+            return "it has its earlier data only if the volume was retained, which is not checked"
+        source = next((field for field in _SOURCE_FIELDS if dig(body, "spec", field)), None)
+        state = f"with the data of spec.{source}" if source else "EMPTY"
+        if description.external and PlanVerb.ADD not in verbs:
+            return f"it comes back {state} unless its resource was kept, which could not be checked"
+        return f"it comes back {state}, without its earlier data"
 
     def _is_recreated(self, body: Raw) -> bool:
         """The record has the policy of the newer manifest, which does not count."""
@@ -178,17 +210,6 @@ def _has_applied(item: Item, body: Raw) -> bool:
     """A record gets the digest of a manifest before the write, which the API server may then refuse."""
     is_written = item.phase is not Phase.SCHEDULED_FOR_APPLICATION
     return item.digest == ONCE_DIGEST or (is_written and item.digest.partition("@")[0] == digest(body))
-
-
-def _describe_creation(key: Key, body: Raw, kept: str, kinds: Kinds, *, is_certain: bool) -> Effect:
-    condition = "" if is_certain else "if it does not exist, "
-    if key[:2] in RUN_KINDS:
-        return Effect("run", str(key), f"{condition}it runs again")
-    if kinds[key[:2]].adoptWith and find_switch(kinds[key[:2]].orphanedBy, body):
-        return Effect("create", str(key), f"{condition}it adopts its kept resource, if that still exists")
-    if kinds[key[:2]].data:
-        return Effect("create", str(key), f"{condition}it comes back EMPTY, without its earlier data")
-    return Effect("create", str(key), f"{condition}{kept}".rstrip(", "))
 
 
 def _describe_secret(body: Raw, live: Raw) -> str:
