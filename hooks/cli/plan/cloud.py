@@ -153,23 +153,16 @@ async def plan_aruba(
     `prune` is the label selector of the other objects that are deleted; an empty one selects all. The API server has
     checked the `rendered` objects already.
     """
-    everything = [*documents, *(("a Component", item) for item in rendered.applied)]
-    manifests, refusals = validate_manifests(discover(), everything, cluster.namespace)
-    if delete and refusals:  # kubectl would delete them all the same
-        raise CannotPlan(*map(describe_refusal, refusals))
+    manifests, refusals, foreign = _read_documents(documents, rendered, cluster.namespace, delete=delete)
     in_files, whole = [*manifests, *(refusal.manifest for refusal in refusals)], rendered.names
     (schedules, manifests), (pruned_schedules, pruned) = split_schedules(manifests), split_schedules(rendered.deleted)
     catalog, unserved = await _find_kinds(cluster, in_files)
-    foreign = [item for _, item in everything if item.get("apiVersion") != API_VERSION]
     namespaces = {str(dig(item, "metadata", "name")) for item in foreign if item.get("kind") == "Namespace"}
     objects = await copy_objects(catalog, cluster, [*manifests, *schedules, *pruned])
-    admissible = [
-        item for item in manifests if item["kind"] not in unserved and (item["kind"], path_name(item)) not in whole
-    ]
+    admissible = _without_checked(manifests, unserved, whole)
     notes, refused = await check_admission(cluster, objects, admissible, namespaces, delete=delete)
-    notes, refusals, manifests = [*earlier_notes, *notes], [*refusals, *refused], _without(manifests, refused)
-    notes += [f"the cluster has no kind {kind}: {missing_group_hint(catalog[kind].group)}" for kind in unserved]
-    notes += _note_lookalikes(catalog, foreign)
+    refusals, manifests = [*refusals, *refused], _without(manifests, refused)
+    notes = [*earlier_notes, *notes, *_note_kinds(catalog, unserved, foreign)]
     clock, absent = ShadowClock(cluster.now()), [] if delete else objects.prune_candidates(in_files, prune or "")
     planner = SchedulePlanner(catalog, cluster, objects, settings)
     if delete:
@@ -189,12 +182,40 @@ async def plan_aruba(
     resources = ShadowCloud(catalog, cloud.for_tenant, clock)
     count_pass, engine = partial(cluster.progress.count, "Passes simulated"), operator.engine_settings(settings)
     planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
-    if failures := resources.read_failures():
-        certain = [outcome for outcome in (*outcomes, *planner.outcomes) if _is_certain(outcome, objects, catalog)]
-        raise _UnreadableCloud(f"cannot read the cloud: {failures[0].text}", certain, refusals)
+    _check_cloud_reads(resources, [*outcomes, *planner.outcomes], refusals, objects, catalog)
     notes += _warn_of_rejections(manifests, planned, objects)
     all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
     return build_report(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals)
+
+
+def _read_documents(
+    documents: list[tuple[str, Raw]], rendered: RenderedObjects, namespace: str, *, delete: bool
+) -> tuple[list[Raw], list[RefusedManifest], list[Raw]]:
+    """Returns the valid cloud objects, the invalid ones, and the objects of other API groups."""
+    everything = [*documents, *(("a Component", item) for item in rendered.applied)]
+    manifests, refusals = validate_manifests(discover(), everything, namespace)
+    if delete and refusals:  # kubectl would delete them all the same
+        raise CannotPlan(*map(describe_refusal, refusals))
+    return manifests, refusals, [item for _, item in everything if item.get("apiVersion") != API_VERSION]
+
+
+def _without_checked(manifests: list[Raw], unserved: Container[str], checked: Container[tuple[str, str]]) -> list[Raw]:
+    """Returns the manifests that the API server can check, and has not checked yet."""
+    return [
+        item for item in manifests if item["kind"] not in unserved and (item["kind"], path_name(item)) not in checked
+    ]
+
+
+def _check_cloud_reads(
+    resources: ShadowCloud,
+    outcomes: Iterable[FinalStatus],
+    refusals: list[RefusedManifest],
+    objects: ShadowObjects,
+    catalog: Catalog,
+) -> None:
+    if failures := resources.read_failures():
+        certain = [outcome for outcome in outcomes if _is_certain(outcome, objects, catalog)]
+        raise _UnreadableCloud(f"cannot read the cloud: {failures[0].text}", certain, refusals)
 
 
 async def _find_kinds(cluster: ApiClient, manifests: list[Raw]) -> tuple[Catalog, list[str]]:
@@ -205,7 +226,8 @@ async def _find_kinds(cluster: ApiClient, manifests: list[Raw]) -> tuple[Catalog
     return wanted.installed({*map(str, served), *unserved}), unserved
 
 
-def _note_lookalikes(catalog: Catalog, foreign: list[Raw]) -> Iterator[str]:
+def _note_kinds(catalog: Catalog, unserved: Iterable[str], foreign: list[Raw]) -> Iterator[str]:
+    yield from (f"the cluster has no kind {kind}: {missing_group_hint(catalog[kind].group)}" for kind in unserved)
     if lookalikes := [f"{obj.get('apiVersion')} {obj['kind']}" for obj in foreign if catalog.get(str(obj.get("kind")))]:
         yield f"left out, because the apiVersion is not {API_VERSION}: {list_first(lookalikes)}"
 

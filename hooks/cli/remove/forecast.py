@@ -20,13 +20,14 @@ from hooks.component.engine.decide.protection import (
     loses_data,
     may_delete,
 )
+from hooks.component.engine.decide.pruning import is_container_of
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, owner_id, owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.kinds import CRD, NAMESPACE, STATEFUL_SET, covers_kind
+from hooks.component.model.kinds import CRD, STATEFUL_SET
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import DynamicClient
@@ -144,13 +145,9 @@ def _forecast_record(item: Item, policies: DeletePolicies, cause: str) -> Foreca
 
 
 def _keep_containers(forecasts: Sequence[Forecast], inventory: Sequence[Item]) -> Iterator[Forecast]:
-    """Marks the Namespace and the CRD of a protected object as kept, because deleting either would delete it."""
+    """Marks the Namespace and the CRD of a protected object as kept."""
     records = {item.key: item for item in inventory}
     kept = [records[entry.key] for entry in forecasts if entry.is_protected]
     for entry in forecasts:
-        types = records[entry.key].managedTypes if entry.key in records else ()
-        contains_kept = any(
-            entry.key == (*NAMESPACE, "", item.namespace) or covers_kind(types, item.group, item.version, item.kind)
-            for item in kept
-        )
+        contains_kept = entry.key in records and any(is_container_of(records[entry.key], item) for item in kept)
         yield Forecast(entry.key, False, "a kept object needs it") if entry.deleted and contains_kept else entry

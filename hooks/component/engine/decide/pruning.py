@@ -167,10 +167,9 @@ class PrunePlanner(PlanBuilder):
         return _verdict(item, live, self._snapshot)
 
     def _keep_containers(self, item: Item) -> None:
-        """Orphans the Namespace and the CRD of a kept object, because deleting either would delete the object."""
+        """Orphans the Namespace and the CRD of a kept object."""
         for container in self._containers:
-            defines = covers_kind(container.managedTypes, item.group, item.version, item.kind)
-            if defines or container.key == (*NAMESPACE, "", item.namespace):
+            if is_container_of(container, item):
                 self._update_record(container.key, deletePolicy=DeletePolicy.ORPHAN)
 
     def _drop_record(self, item: Item) -> None:
@@ -187,6 +186,12 @@ class PrunePlanner(PlanBuilder):
             live = self._snapshot.live.get(key)
             if key.namespace == namespace and item.since and live and is_owned_by(live, self._snapshot.owner):
                 yield key
+
+
+def is_container_of(container: Item, item: Item) -> bool:
+    """Says whether `container` is the Namespace or the CRD of the object, so that deleting it deletes the object."""
+    defines = covers_kind(container.managedTypes, item.group, item.version, item.kind)
+    return defines or container.key == (*NAMESPACE, "", item.namespace)
 
 
 def find_verdicts(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Verdict]:
