@@ -1,25 +1,25 @@
 """Builds the status of a schedule. No I/O."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.fingerprint import short_digest
-from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import MODE, SCHEDULED_FOR, SUSPEND, reconcile_at
+from hooks.aruba.model.annotations import reconcile_at
 from hooks.aruba.model.moves import MOVED, moved_from
-from hooks.aruba.model.phases import GROUP, Phase
+from hooks.aruba.model.phases import Phase
 from hooks.aruba.schedules.decide import ScheduleRun, complete_copies, is_paused, last_run_time, may_act, newest_copy
 from hooks.aruba.schedules.model import SCHEDULE
+from hooks.aruba.schedules.notes import first_expiry, pause_note, schedule_notes, subject_of
 from hooks.aruba.schedules.observe import CopyState, ScheduleFacts
 from hooks.aruba.schedules.schedule import Schedule
-from hooks.common.advice import Advice, Message, Subject
+from hooks.common.advice import Advice, Message
 from hooks.common.advice.details import details_of, read_message
 from hooks.common.kube_types.conditions import Condition, conditions_by_type, with_transition_time
-from hooks.common.kube_types.objects import ObjectMeta, Raw
-from hooks.common.text import MAX_LISTED, capitalize, list_first
-from hooks.common.times import format_time, parse_time
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import capitalize
+from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent
 
 AVAILABLE, LAST_RUN_FAILED = "Available", "LastRunFailed"
@@ -43,9 +43,10 @@ class ScheduleOutcome(NamedTuple):
 def moved_status(parent: Parent, successor: str, now: datetime) -> Raw:
     """Returns the status of the old schedule of a rename. It has no times, so that no backup counts as overdue."""
     text = f"{SCHEDULE.kind} {parent.metadata.namespace}/{successor} has taken over the copies, and makes the new ones"
-    message = Message(text, (remedies.advise_removal(_subject(parent.metadata), "To remove this object"),))
+    message = Message(text, (remedies.advise_removal(subject_of(parent.metadata), "To remove this object"),))
     conditions = [Condition("Ready", "False", MOVED, str(message))]
     status = _common_fields(parent, Phase.ACTIVE, str(message), conditions, now) | {"details": details_of(message)}
+    status["movedFrom"] = (parent.status or {}).get("movedFrom")
     return {name: value for name, value in status.items() if value}
 
 
@@ -74,10 +75,10 @@ def build_status(
     }
     reason, problem = next(_find_problems(schedule, facts, outcome), (AVAILABLE, Message()))
     run_reason, run_problem = next(_find_run_problems(schedule, facts, outcome, overdue, now), ("", Message()))
-    message = Message.join((problem, run_problem, *_notes(schedule, facts, outcome, now)), ". ").fitted()
+    message = Message.join((problem, run_problem, *schedule_notes(schedule, facts, outcome.kept, now)), ". ").fitted()
     conditions = [Condition("Ready", str(not problem), reason, str(problem))]
     conditions += [Condition(LAST_RUN_FAILED, "True", run_reason, str(run_problem.fitted()))] * bool(run_problem)
-    conditions += [Condition("Suspended", "True", "Suspended", _pause_note(schedule, facts, now))] * paused
+    conditions += [Condition("Suspended", "True", "Suspended", pause_note(schedule, facts, now))] * paused
     last, last_complete = newest_copy(facts.copies, now), newest_copy(complete, now)
     handled = (run and run.requested) or schedule.status.get("lastHandledRunAt")
     phase = Phase.PENDING if facts.source_problem else Phase.ACTIVE
@@ -99,20 +100,9 @@ def _overdue_time(schedule: Schedule, facts: ScheduleFacts, since: datetime, now
     usual = schedule.timetable.next_after(since) + schedule.grace
     if not is_paused(facts):
         return usual
-    expiry = _first_expiry(schedule, (copy.object for copy in complete_copies(facts, now)))
+    expiry = first_expiry(schedule, (copy.object for copy in complete_copies(facts, now)))
     latest = usual + SUSPENSION_GRACE
     return max(usual, min(latest, expiry - SUSPENSION_GRACE)) if expiry else latest
-
-
-def _first_expiry(schedule: Schedule, copies: Iterable[OtherObject]) -> datetime | None:
-    """Returns when the cloud deletes the first of these copies. If it does not show that time, it is estimated."""
-
-    def expiry(copy: OtherObject) -> datetime | None:
-        days = schedule.retention_days if copy.kind is schedule.kind else None
-        created = copy.created_in_cloud or parse_time(copy.annotation(SCHEDULED_FOR))
-        return parse_time(copy.status.get("expiryTime")) or (created + timedelta(days) if created and days else None)
-
-    return min(filter(None, map(expiry, copies)), default=None)
 
 
 def _finished_rename(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome) -> str | None:
@@ -172,14 +162,10 @@ def _find_run_problems(
         yield "Overdue", Message(f"The last complete copy is too old{hint}", advice)
 
 
-def _subject(meta: ObjectMeta) -> Subject:
-    return Subject.of(GROUP, SCHEDULE.kind, meta.model_dump())
-
-
 def _advise_run(schedule: Schedule) -> Advice:
     """Returns how to request a run, with a value that differs from the last request and is the same in each pass."""
     value = short_digest(f"{schedule.meta.uid} {schedule.status.get('lastHandledRunAt')}")
-    return remedies.RUN_NOW.advise(_subject(schedule.meta), value=value)
+    return remedies.RUN_NOW.advise(subject_of(schedule.meta), value=value)
 
 
 def describe_short_retention(schedule: Schedule) -> str:
@@ -190,69 +176,3 @@ def describe_short_retention(schedule: Schedule) -> str:
         f"The cloud deletes each copy after {schedule.retention_days} days, but {schedule.spec.keep} copies need "
         f"{schedule.needed_days} days: raise or remove spec.template.spec.retentionDays"
     )
-
-
-def _notes(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome, now: datetime) -> Iterator[Message]:
-    if is_paused(facts):
-        yield Message(_pause_note(schedule, facts, now))
-    yield from (Message(capitalize(text)) for _, text in facts.policies.invalid)
-    yield from _uncounted_notes(schedule, facts, outcome)
-    yield from _cloud_notes(schedule, facts)
-
-
-def _uncounted_notes(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOutcome) -> Iterator[Message]:
-    """Names the copies that are billed, although retention neither counts nor deletes them."""
-    complete = [copy for copy in facts.copies if copy.state is CopyState.COMPLETE and not copy.object.deleting]
-    waiting, kept = facts.awaiting_adoption, "and are kept until you delete them"
-    unknown = (
-        "cannot be compared with a source that has no resource"
-        if facts.source_problem
-        else "may be of an earlier source"
-    )
-    for text, names in (
-        ("These old copies are not deleted", [f"{name} ({reason})" for name, reason in outcome.kept.items()]),
-        (f"These copies are of an earlier source, {kept}", [c.object.name for c in complete if c.of_source is False]),
-        (f"These copies {unknown}, and are kept", [c.object.name for c in complete if c.of_source is None]),
-        (f"These copies are outside the retention, {kept}", [f"{c.kind} {c.name}" for c in facts.unmanaged if c.id]),
-        ("These objects have not adopted their copies yet, see their messages", [copy.name for copy in waiting]),
-    ):
-        if names:
-            yield Message(f"{text}: {list_first(names)}")
-    irreplaceable = (*(copy.object for copy in complete if not copy.of_source), *facts.unmanaged, *facts.abandoned)
-    expiry = _first_expiry(schedule, (copy for copy in irreplaceable if not copy.lost))
-    for old in sorted({copy.schedule for copy in facts.abandoned})[:MAX_LISTED]:
-        copies = [copy for copy in facts.abandoned if copy.schedule == old]
-        can_take = old != schedule.status.get("movedFrom") and any(copy.kind is schedule.kind for copy in copies)
-        advice = (remedies.CONTINUE_SCHEDULE.advise(_subject(schedule.meta), old=old),) if can_take else ()
-        listed = list_first([copy.name for copy in copies])
-        yield Message(f"These copies are of the deleted schedule {old}, {kept}: {listed}", advice)
-    if expiry:
-        warning = f"The cloud itself deletes the first of these copies at {format_time(expiry)}"
-        yield Message(f"{warning}: if you need their data, create a volume from them before that")
-
-
-def _cloud_notes(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Message]:
-    cloud = facts.cloud
-    if cloud.is_unread:
-        yield Message("The cloud cannot be read, so copies without an object may be missing from this status")
-    if cloud.missing:
-        names = list_first([copy.row.name for copy in cloud.missing])
-        advice = () if facts.policies.restoring else (remedies.RECOVER_COPIES.advise(_subject(schedule.meta)),)
-        yield Message(
-            f"The cloud has copies of this schedule that have no object, and they are billed: {names}", advice
-        )
-    if cloud.others:
-        names = list_first([f"{row.name} ({row.id})" for row in cloud.others])
-        resources = tuple(f"--resource={row.id}" for row in cloud.others[:MAX_LISTED])
-        command = remedies.IMPORT_COPIES.advise(
-            project=cloud.project, namespace=schedule.namespace, resources=resources
-        )
-        text = "The cloud has copies without an object that a schedule may have made. They are kept and billed"
-        yield Message(f"{text}: {names}", (command,))
-
-
-def _pause_note(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> str:
-    cause = f"{SUSPEND} is true" if facts.policies.suspended else f"{MODE} is observe"
-    expiry = _first_expiry(schedule, (copy.object for copy in complete_copies(facts, now)))
-    warning = f", but the cloud lets the oldest copy expire at {format_time(expiry)}" if expiry else ""
-    return f"No copy is created or deleted while {cause}{warning}"
