@@ -225,16 +225,8 @@ class ComponentScene(Scene):
         for entry in (entry for entry in self.git.resources() if not entry.has_manifest):
             if not (live := self.live(entry)) or not settled(live):
                 return f"not Ready: {entry}"
-            await self._follow_renamed_volume(live)
         await self._delete_kept_predecessors()
         return await super().not_ready()
-
-    async def _follow_renamed_volume(self, copy: Object) -> None:
-        """No manifest has the references of scheduled copies, so the user updates them with kubectl."""
-        reference = copy["spec"].get("volumeReference")
-        if reference and reference["name"] != (name := self.git.entries["volume"].name):
-            spec = copy["spec"] | {"volumeReference": reference | {"name": name}}
-            await self.cluster.send(Change(copy, copy | {"spec": spec}))
 
     async def _delete_kept_predecessors(self) -> None:
         """A Component never deletes an object that it must keep. After a rename, the user deletes the old one."""
