@@ -1,6 +1,6 @@
 """BackupSchedule: creates Backups, Snapshots or DBaaSBackups at the times of a cron expression, and deletes old ones.
 
-It only creates and deletes objects, so it never calls the cloud, and the engine does not know it. Start with
-`controller`, which runs a pass: `schedule` reads the object, `observe` its source and copies, `decide` chooses what to
-create and delete, and `report` builds the status.
+It writes only objects, and only reads the cloud. Start with `controller`, which runs a pass: `schedule` reads the
+object, `observe` its source and copies, `cloud_copies` the copies without an object, `decide` chooses what to create
+and delete, and `report` builds the status. `record` has the tags of a copy, and `rename` the hand-over.
 """
