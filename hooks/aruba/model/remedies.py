@@ -255,7 +255,7 @@ RUN_NOW = Remedy(
 RECOVER_COPIES = Remedy(
     "recover-copies",
     "The cloud has copies of a schedule that have no object",
-    "To give them objects, so that they can be restored and the retention applies to them",
+    "To give them objects, so that the retention applies to them",
     annotations={keys.ADOPTION_POLICY: "restore"},
     once=True,
 )
