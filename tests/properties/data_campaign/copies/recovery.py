@@ -40,6 +40,8 @@ async def give_up_source(scene: CopyScene) -> None:
     copies = [item for item in await scene.cluster.system.objects() if item["kind"] == git.kind]
     for item in copies:
         await scene.cluster.annotate(item, ORPHAN)
+    for entry in scene.lost:
+        await scene.annotate(entry, {"deletion-protection": None})
     await _delete(scene, [*copies, *map(git.manifest, scene.lost)])
 
 

@@ -9,6 +9,7 @@ from tests.properties.data_campaign.cluster import MERGE
 from tests.properties.data_campaign.copies.observer import Copy
 from tests.properties.data_campaign.copies.repository import Series
 from tests.properties.data_campaign.copies.scene import CopyScene
+from tests.properties.data_campaign.repository import PREFIX, Object
 from tests.support.checks import condition
 
 
@@ -80,6 +81,13 @@ async def _await_copy(scene: CopyScene, series: Series, made: int, is_wanted: Ca
 
 
 async def _surplus(scene: CopyScene) -> str | None:
+    """A recovered copy may have had a protection, so the schedule may keep it if it says so."""
     objects, allowed = await scene.copy_objects(), sum(series.keep for series in scene.git.schedules)
-    billed = [str(copy) for copy in scene.copies_of_source() if copy.resource.id in objects]
+
+    def counts(item: Object) -> bool:
+        is_recovered = f"{PREFIX}resource-id" in item["metadata"]["annotations"]
+        return not (is_recovered and item["metadata"]["name"] in scene.messages())
+
+    managed = (copy for copy in scene.copies_of_source() if copy.resource.id in objects)
+    billed = [str(copy) for copy in managed if counts(objects[copy.resource.id])]
     return f"still billed: {billed}, although the schedules keep {allowed}" if len(billed) > allowed else None

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from contextlib import AbstractAsyncContextManager, nullcontext
 
 from hooks.fakes.aruba_cloud.quirks import Quirks
@@ -56,6 +55,9 @@ class CopyScene(Scene):
         wanted = (schedules.SCHEDULE, name, self.git.namespace)
         return next((item for item in self.live_schedules() if identity(item) == wanted), {})
 
+    def messages(self) -> str:
+        return "\n".join(item.get("status", {}).get("message", "") for item in self.live_schedules())
+
     async def copy_objects(self) -> dict[str, Object]:
         """Returns the objects of the copies by the IDs of their resources."""
         items = (item for item in await self.cluster.system.objects() if item["kind"] == self.git.kind)
@@ -90,14 +92,14 @@ class CopyScene(Scene):
 
     def _forgotten_copy(self, objects: dict[str, Object]) -> str | None:
         """In a restore, a schedule recovers the copies of its name or its `moved-from`. It names all others."""
-        git, statuses = self.git, json.dumps([item.get("status") for item in self.live_schedules()])
+        git, messages = self.git, self.messages()
         for copy in self.observer.copies:
             if not copy.exists or copy.series not in git.schedules or copy.resource.id in objects:
                 continue
             names = ((git.namespace, copy.series.name), (git.namespace, copy.series.moved_from))
             if self._has_tags and not git.source.adopted and copy.maker in names:
                 return f"forgotten: {copy} has no object"
-            if not any(text in statuses for text in (copy.resource.id, copy.shown_name, copy.resource.name, CUT_LIST)):
+            if not any(text in messages for text in (copy.resource.id, copy.shown_name, copy.resource.name, CUT_LIST)):
                 return f"forgotten: {copy} has no object, and no schedule names it"
         return None
 

@@ -27,6 +27,7 @@ async def _play(scene: CopyScene) -> None:
         await getattr(module, episode)(scene)
         await scene.settle()
         await runs.nights(scene, scene.chance.choice((0, 1, 1, 2)))
+    await scene.settle()
     if scene.lost and scene.sometimes(0.5):
         await losses.recreate_source(scene)
         await runs.nights(scene, scene.git.schedules[0].keep)
