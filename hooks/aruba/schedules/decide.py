@@ -52,7 +52,7 @@ def due_run(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> Schedule
     if not may_act(facts):
         return None
     requested = schedule.requested_run
-    if requested and requested != schedule.status.get("lastHandledRunAt"):
+    if requested and requested != handled_request(schedule, facts):
         # A value may be used again. The status is the same until this request is handled, and differs afterwards.
         handled = (schedule.status.get(field) for field in ("lastHandledRunAt", "lastScheduleTime"))
         name = unscheduled_name(schedule.meta.name, " ".join(map(str, (schedule.meta.uid, *handled, requested))))
@@ -60,6 +60,12 @@ def due_run(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> Schedule
     known = (schedule.meta.creationTimestamp, last_run_time(schedule, facts, now))
     time = schedule.timetable.latest(max(filter(None, known), default=now), now)
     return ScheduleRun(scheduled_name(schedule.meta.name, time), time) if time else None
+
+
+def handled_request(schedule: Schedule, facts: ScheduleFacts) -> str:
+    """Returns the last value of `run-at` that has had its run. A restored schedule brings an old request with it."""
+    is_restored = facts.policies.restoring and schedule.is_new
+    return schedule.requested_run if is_restored else str(schedule.status.get("lastHandledRunAt") or "")
 
 
 def last_run_time(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> datetime | None:

@@ -57,9 +57,7 @@ async def read_rename(
     if old is not None and _successor_name(old) == meta.name:
         return ScheduleRename(named.name, takes_copies=True)
     earlier = [old] if old else [copy.meta for copy in copies if copy.schedule == named.name]
-    is_restored = (
-        restoring and not status.get("phase") and not any(_age(item, meta) > LONGEST_RESTORE for item in earlier)
-    )
+    is_restored = restoring and schedule.is_new and not any(_age(item, meta) > LONGEST_RESTORE for item in earlier)
     may_begin = not is_restored and status.get("movedFrom") != named.name
     if old is None:
         return ScheduleRename(named.name, takes_copies=may_begin)

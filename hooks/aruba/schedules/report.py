@@ -9,7 +9,15 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import reconcile_at
 from hooks.aruba.model.moves import MOVED, moved_from
 from hooks.aruba.model.phases import Phase
-from hooks.aruba.schedules.decide import ScheduleRun, complete_copies, is_paused, last_run_time, may_act, newest_copy
+from hooks.aruba.schedules.decide import (
+    ScheduleRun,
+    complete_copies,
+    handled_request,
+    is_paused,
+    last_run_time,
+    may_act,
+    newest_copy,
+)
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.notes import first_expiry, pause_note, schedule_notes, subject_of
 from hooks.aruba.schedules.observe import CopyState, ScheduleFacts
@@ -80,7 +88,7 @@ def build_status(
     conditions += [Condition(LAST_RUN_FAILED, "True", run_reason, str(run_problem.fitted()))] * bool(run_problem)
     conditions += [Condition("Suspended", "True", "Suspended", pause_note(schedule, facts, now))] * paused
     last, last_complete = newest_copy(facts.copies, now), newest_copy(complete, now)
-    handled = (run and run.requested) or schedule.status.get("lastHandledRunAt")
+    handled = (run and run.requested) or handled_request(schedule, facts)
     phase = Phase.PENDING if facts.source_problem else Phase.ACTIVE
     status = {
         **_common_fields(parent, phase, str(message), conditions, now),

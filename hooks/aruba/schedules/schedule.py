@@ -59,6 +59,11 @@ class Schedule(NamedTuple):
         return self.meta.namespace or ""
 
     @property
+    def is_new(self) -> bool:
+        """Whether this is its first pass."""
+        return not self.status.get("phase")
+
+    @property
     def requested_run(self) -> str:
         """The value of `run-at`. It is cut because the status repeats it."""
         return self.meta.annotations.get(RUN_AT, "")[:128]

@@ -110,7 +110,8 @@ async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_th
         await lose_cluster(first)
         await first.quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.tags", "responses": ["list"]}])
         async with second_cluster(first) as second:
-            await restore(after(first, second), *kinds.needs(kind), schedule(kind=kind))
+            requested = make(SCHEDULE, "nightly", schedule(kind=kind)["spec"], run_at="long ago")
+            await restore(after(first, second), *kinds.needs(kind), requested)
             status = await second.status(SCHEDULE, "nightly")
             assert (status["copies"], status["lastCompleteCopy"]) == (2, named(4)[0])
             await more_nights(first, second, 5)  # a copy that retention deletes during the restore stays deleted
