@@ -89,6 +89,8 @@ async def test_the_worst_day(way):
 
             await second.patch("BlockStorage", "shop", {"spec": {"backupReference": ref(named(4)[0]), "image": None}})
             await end_restore(second)
+            for kind in ("DBaaS", "DBaaSDatabase") if way == "saved" else ():  # as their messages advise
+                await annotate(second, kind, "shop", on_external_delete="recreate")
             await more_nights(first, second, 5, 6, 7)
             await until_ready(second)
             *_, create = await first.calls(method="POST", path="blockStorages")

@@ -199,7 +199,9 @@ def _unconfirmed_fields(ctx: Context, desired: Values, actual: Values, desired_d
     """Finds the values that the cloud does not show and that may have been edited since they were last sent."""
     previous = ctx.previous
     if previous.applied_spec:
-        edited = desired_digest != previous.applied_spec if desired_digest else ctx.edited
+        # The edit may only be the new name of a reference. The digest tells once that object has its resource.
+        may_be_edited = ctx.edited and not redirected_references(ctx.kind, ctx.references, previous)
+        edited = desired_digest != previous.applied_spec if desired_digest else may_be_edited
     else:
         edited = ctx.origin is Origin.CREATED and ctx.parent.metadata.generation > 1
     for put in ctx.kind.changes if edited or previous.last_change else ():
