@@ -349,9 +349,9 @@ async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_the
 async def test_a_reference_to_the_new_name_is_no_edit_of_the_values_that_the_cloud_hides():
     async with running_system() as system:
         await start(system, *kinds.needs("SecurityRule"), kinds.subject("SecurityRule", tags=["hidden"]))
-        since = await last_call(system)
-        await system.patch("SecurityRule", "shop", {"spec": {"securityGroupReference": {"name": "web"}}})
+        since, rule = await last_call(system), kinds.name("SecurityRule")
+        await system.patch("SecurityRule", rule, {"spec": {"securityGroupReference": {"name": "web"}}})
         await asyncio.sleep(30)
-        await system.apply(renamed(kinds.subject("SecurityGroup"), "web", moved_from="shop"))
-        await until_reason(system, "SecurityRule", "Available")
+        await system.apply(renamed(kinds.subject("SecurityGroup"), "web", moved_from=kinds.name("SecurityGroup")))
+        await until_reason(system, "SecurityRule", "Available", rule)
         assert await system.writes(since) == []
