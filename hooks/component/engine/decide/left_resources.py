@@ -38,7 +38,7 @@ def record_left_resources(
 
 
 def find_holder(key: Key, manifest: Raw, left_id: str, objects: Mapping[Key, Raw], kinds: Kinds) -> Key | None:
-    """Returns the object that now has the resource of a missing one. In another Namespace, only its ID proves that."""
+    """Returns the object that has the resource of a missing one. In another Namespace, only its ID proves that."""
     references = kinds[key[:2]].partOf
     name, parents = external_key(key, manifest, kinds), referenced_keys(key, manifest, references)
     for other, obj in objects.items():
