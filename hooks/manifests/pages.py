@@ -91,6 +91,11 @@ def join_words(words: list[str], conjunction: str = "and") -> str:
     return f" {conjunction} ".join(part for part in (", ".join(words[:-1]), words[-1]) if part)
 
 
+def describe_records(names: Iterable[str]) -> str:
+    """Returns the sentence that replaces the rows of status fields that only the operator reads."""
+    return f"The operator keeps its own records in {join_words([f'`{name}`' for name in names])}."
+
+
 def short_names(kind: ServedKind) -> str:
     return ", ".join(f"`{name}`" for name in kind.names["shortNames"])
 

@@ -39,8 +39,6 @@ def described(kind: str, title: str) -> dict[str, list[str]]:
     if title == "Spec":
         (listed,) = re.findall(r"\(common.md#spec\): (.*)", page(kind))
         common = {name: row for name, row in common.items() if f"`{name}`" in listed}
-    for group in re.findall(r"\[([\w ]+ status)\]\(common.md", page(kind)) if title == "Status" else ():
-        common |= rows(page("common"), group)
     assert not own.keys() & common.keys()
     assert f"(common.md#{title.lower()})" in page(kind)
     return own | common
@@ -60,7 +58,8 @@ def test_every_field_has_its_row(kind):
     assert set(described(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]
     implied = re.findall(r"`(\w+)`", "".join(re.findall("From references: .*", page(kind))))
-    assert set(status) <= {*described(kind, "Status"), *implied}
+    records = re.findall(r"`(\w+)`", "".join(re.findall("its own records in .*", page("common"))))
+    assert set(status) <= {*described(kind, "Status"), *implied, *records}
     columns = CRDS[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
     for column in columns:
         wide = ", with `-o wide`" if column.get("priority") else ""
@@ -88,8 +87,7 @@ def test_the_row_of_a_connection_secret_lists_its_keys():
 def test_what_the_kinds_share_is_on_one_page():
     assert "phase" in rows(page("common"), "Status")
     assert "phase" not in rows(page("Subnet"), "Status")
-    assert "connection.names" in described("KaaS", "Status").keys() - rows(page("KaaS"), "Status").keys()
-    assert "connection.names" not in described("Subnet", "Status")
+    assert "connection.names" not in described("KaaS", "Status")
     assert "`projectID`, `vpcID`, `projectReference`." in page("Subnet")
     assert "(common.md#spec): `tenant`, `tags`" in page("Subnet")
 

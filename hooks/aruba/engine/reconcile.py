@@ -1,4 +1,9 @@
-"""Runs one pass over one object, from the webhook call to the reply (protocol §2)."""
+"""Runs one pass over one object, from the webhook call to the reply (protocol §2).
+
+A pass starts no write to the cloud with less than 3 s left. Before it only reports, it checks the `resourceVersion`
+live, unless the call shows this replica's last reply, the object is at rest, or the pass releases it. If the next pass
+is due very soon, the same call may run that pass too (`reply_delay`).
+"""
 
 from __future__ import annotations
 

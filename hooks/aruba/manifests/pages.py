@@ -13,9 +13,7 @@ from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.output import ConnectedStatus
 from hooks.aruba.model.phases import API_VERSION
-from hooks.aruba.model.schema import CommonStatus, RotatingStatus
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.manifests import pages
 from hooks.manifests.pages import join_words, markdown_table
@@ -53,8 +51,25 @@ _COMMON_SPEC_INTRO = (
     "The page of a kind lists which of these fields it has. Its `projectReference` names the Project that the resource"
     " belongs to."
 )
-_STATUS_GROUPS: dict[str, type[CommonStatus]] = {"Connection Secret": ConnectedStatus, "Secret value": RotatingStatus}
-"""Status fields that a few kinds share, by their heading on the common page."""
+_RECORDS = (
+    "refusedSince",
+    "missingSince",
+    "readFailure",
+    "remainingCopies",
+    "conflict",
+    "lastChange",
+    "waitingChanges",
+    "appliedSpec",
+    "boundReferences",
+    "account",
+    "namesakes",
+    "connection",
+    "seenSecret",
+    "sentSecret",
+    "secretDigest",
+    "pendingSecret",
+)
+"""Status fields that only the operator reads. The common page names them, and the CRDs describe them."""
 _INDEX_INTRO = (
     "Each page describes the fields of one kind, except for the [common fields](common.md). A"
     " [group](../../operate/install.md#enable-more-kinds) is disabled until you enable it. One more kind,"
@@ -89,8 +104,6 @@ def kind_pages(catalog: Catalog) -> dict[str, str]:
     """Returns the page of each kind, that of the rows that most kinds share, and the list of kinds, by file name."""
     tables = {str(kind): _tables(kind) for kind in catalog}
     common = {title: _common_rows([item[title] for item in tables.values()]) for title in (*_TITLES, "Columns")}
-    for title in _STATUS_GROUPS:
-        common[title] = next(item[title] for item in tables.values() if item[title])
     own = {f"{kind.names.singular}.md": _kind_page(catalog, kind, tables[str(kind)], common) for kind in catalog}
     own[f"{SCHEDULE.singular}.md"] = schedule_page(schedule_kind())
     return {**own, "common.md": _common_page(common), "README.md": _index_page(catalog)}
@@ -98,14 +111,12 @@ def kind_pages(catalog: Catalog) -> dict[str, str]:
 
 def _tables(kind: Kind) -> Tables:
     crd = describe_kind(kind)
-    implied = _reference_status_fields(kind)
-    status = [tuple(row) for row in pages.status_rows(crd) if f"`{_outer_field(row[0])}`" not in implied]
-    tables = {"Spec": [*map(tuple, _spec_rows(kind))], "Columns": [*map(tuple, pages.column_rows(crd))]}
-    for title, model in _STATUS_GROUPS.items():
-        names = model.model_fields.keys() - CommonStatus.model_fields.keys()
-        tables[title] = [row for row in status if _outer_field(row[0]) in names]
-        status = [row for row in status if row not in tables[title]]
-    return tables | {"Status": status}
+    omitted = {*_reference_status_fields(kind), *_RECORDS}
+    return {
+        "Spec": [*map(tuple, _spec_rows(kind))],
+        "Status": [tuple(row) for row in pages.status_rows(crd) if _outer_field(row[0]) not in omitted],
+        "Columns": [*map(tuple, pages.column_rows(crd))],
+    }
 
 
 def _outer_field(cell: str) -> str:
@@ -115,7 +126,7 @@ def _outer_field(cell: str) -> str:
 def _reference_status_fields(kind: Kind) -> list[str]:
     """Returns the status fields that the common page explains once for all references."""
     ids = [field.id_field for field in kind.references if not field.seed]
-    return [f"`{name}`" for name in (*ids, *(field.name for field in kind.references if field.inherited))]
+    return [*ids, *(field.name for field in kind.references if field.inherited)]
 
 
 def _common_rows(tables: list[list[Row]]) -> list[Row]:
@@ -134,11 +145,11 @@ def _index_page(catalog: Catalog) -> str:
 
 def _common_page(common: Tables) -> str:
     legend = markdown_table(["Value", "Meaning"], map(list, _MUTABILITY_LEGEND.items()))
+    records = f"{pages.describe_records(_RECORDS)} `kubectl explain` describes them."
     sections = {
         "Reading the tables": f"{_SPEC_INTRO}\n\n{legend}",
         "Spec": f"{_COMMON_SPEC_INTRO}\n\n{_table(_SPEC_TITLES, common['Spec'])}",
-        "Status": f"{_table(pages.STATUS_TITLES, common['Status'])}\n{_STATUS_INTRO}\n",
-        **{f"{title} status": _table(pages.STATUS_TITLES, common[title]) for title in _STATUS_GROUPS},
+        "Status": f"{_table(pages.STATUS_TITLES, common['Status'])}\n{_STATUS_INTRO}\n\n{records}\n",
         "Columns": f"`kubectl get` shows {_describe_columns(common['Columns'])}.\n",
     }
     parts = (f"## {title}\n\n{text}" for title, text in sections.items())
@@ -158,7 +169,7 @@ def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> 
     own["Spec"] = [_without_common_text(row, common["Spec"]) for row in own["Spec"]]
     shared = [row[0] for row in tables["Spec"] if row in common["Spec"]]
     spec = f"[Common fields](common.md#spec): {', '.join(shared)}.\n\n{_table(_SPEC_TITLES, own['Spec'])}"
-    sections = {"Spec": spec, "Status": _status_section(kind, tables, own)}
+    sections = {"Spec": spec, "Status": _status_section(kind, own)}
     minimal = samples(kind)["minimal"]
     example = minimal | {"metadata": {"name": minimal["metadata"]["name"]}}
     example["spec"] = shorten_references(kind, minimal["spec"])
@@ -172,14 +183,11 @@ def _without_common_text(row: Row, common: list[Row]) -> Row:
     return (*row[:-1], "See [common fields](common.md#spec).") if is_repeated else row
 
 
-def _status_section(kind: Kind, tables: Tables, own: Tables) -> str:
-    """Returns links to the shared status fields, and the kind's own fields and columns."""
-    links = ["[Common fields](common.md#status)"]
-    groups = (title for title in _STATUS_GROUPS if tables[title])
-    links += [f"[{title} status](common.md#{title.lower().replace(' ', '-')}-status)" for title in groups]
-    parts = [f"{', '.join(links)}."]
+def _status_section(kind: Kind, own: Tables) -> str:
+    """Returns a link to the shared status fields, and the kind's own fields and columns."""
+    parts = ["[Common fields](common.md#status)."]
     if implied := _reference_status_fields(kind):
-        parts[0] += f" From references: {', '.join(implied)}."
+        parts[0] += f" From references: {', '.join(f'`{name}`' for name in implied)}."
     if own["Status"]:
         parts.append(_table(pages.STATUS_TITLES, own["Status"]).rstrip())
     if own["Columns"]:

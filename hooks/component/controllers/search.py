@@ -2,6 +2,9 @@
 
 Anybody can write labels and annotations, so these only find candidates. A candidate counts if its spec or its status
 names the object. If the settings forbid references across Namespaces, no other Namespace is read at all.
+
+A deletion guard must not rely on labels or a cache, so it lists all Components that may refer to the object. Components
+that are deleted together share that list.
 """
 
 from collections.abc import Callable, Collection

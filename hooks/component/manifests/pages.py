@@ -9,6 +9,7 @@ from hooks.manifests.pages import (
     COLUMN_TITLES,
     column_rows,
     describe_limits,
+    describe_records,
     describe_type,
     iter_fields,
     kind_page,
@@ -17,10 +18,35 @@ from hooks.manifests.pages import (
 from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 
 _INTRODUCTIONS = {
-    "Component": "Its source can be a [Blueprint](blueprint.md).",
+    "Component": (
+        "Its source can be a [Blueprint](blueprint.md). The policies in the spec are defaults for the"
+        " [annotations](../annotations.md#on-a-manifest) of its objects, which explain each value."
+    ),
     "Blueprint": "[Components](component.md) use it as their source. It is deleted only when none of them uses it.",
     "BlueprintVersion": "It belongs to a [Blueprint](blueprint.md). Do not create or change such objects.",
 }
+_RECORDS = (
+    "processingDigest",
+    "lastProcessingDigest",
+    "revisedAt",
+    "rollbackRequest",
+    "createdAt",
+    "beforeDeletion",
+    "waits",
+    "existingObjects",
+    "leftResources",
+    "clusterSecret",
+)
+"""Status fields that only the operator reads. The page names them, and the CRD describes them."""
+_PARTS_FOR_USERS = {
+    "operation": ("type", "stage", "revision", "startedAt", "retries"),
+    "history": ("revision", "readyAt", "sourceRevision", "chart", "changes", "objects", "secret", "message"),
+    "inventory": ("group", "version", "kind", "namespace", "name", "phase", "status", "lastAppliedAt", "keptFor"),
+    "conditions": (),
+    "details": (),
+    "sourceRef": (),
+}
+"""The inner fields that the page lists for these status fields. Other fields are listed with all their parts."""
 _REFERENCE_FIELDS = strip_keyword(structural_schema(ObjectRef), "default")["properties"]
 
 
@@ -40,12 +66,28 @@ def _index_page(banner: str, kinds: Sequence[ServedKind]) -> str:
 def _page_of(banner: str, kind: ServedKind) -> str:
     sections = {"Spec": _describe_fields("spec", kind.spec)}
     if kind.status is not None:
-        explain = f"For the deeper levels, run `kubectl explain {kind.names['singular']}.status`."
-        sections["Status"] = f"{explain}\n\n{_describe_fields('status', kind.status)}"
+        sections["Status"] = _describe_status(kind.names["singular"], kind.status)
     if shared_types := _describe_shared_types(kind.spec):
         sections["Shared types"] = shared_types
     sections["Columns"] = markdown_table(COLUMN_TITLES, column_rows(kind))
     return kind_page(banner, API_VERSION, kind, _INTRODUCTIONS[kind.names["kind"]], sections)
+
+
+def _describe_status(singular: str, status: Schema) -> str:
+    """Describes the status fields that people and their programs read, and names the others."""
+    fields = {name: _without_records(name, node) for name, node in status["properties"].items() if name not in _RECORDS}
+    text = f"`kubectl explain {singular}.status` describes all fields, also the inner ones that this page omits."
+    if records := [name for name in status["properties"] if name in _RECORDS]:
+        text += f" {describe_records(records)}"
+    return f"{text}\n\n{_describe_fields('status', status | {'properties': fields})}"
+
+
+def _without_records(name: str, node: Schema) -> Schema:
+    if name not in _PARTS_FOR_USERS:
+        return node
+    if "items" in node:
+        return node | {"items": _without_records(name, node["items"])}
+    return node | {"properties": {part: node["properties"][part] for part in _PARTS_FOR_USERS[name]}}
 
 
 def _describe_fields(part: str, schema: Schema) -> str:

@@ -1,6 +1,14 @@
 """Gets a replaced resource out of the way when the cloud refuses the create of its replacement (protocol §16).
 
 The least harmful means comes first: keep the old resource if the edit was reverted, rename it, and only then delete it.
+
+A replaced resource is renamed if the refusal may be about the name. It is an obstacle if that name stays, or if only
+replaced resources have the values in `Replace.unique`. An object waits for the replaced resources of other objects,
+unless they wait in a circle (protocol §16.2).
+
+Another refusal, an edit or a reference that is not ready restarts the time until an obstacle is deleted. A refusal that
+names another member, such as the target, deletes nothing. After the DELETE, the create is repeated at least every
+minute.
 """
 
 import re

@@ -1,4 +1,12 @@
-"""Deletes a resource for a resize, once the cloud shows nothing that would stop the new one (protocol §16.1)."""
+"""Deletes a resource for a resize, once the cloud shows nothing that would stop the new one (protocol §16.1).
+
+One pass checks the cloud, and its reply puts the record into `status.resize`. The next pass checks again. A fenced
+PATCH copies the record to the annotation `resizing`, and the DELETE follows at once. For 60 seconds, the server counts
+as being deleted. Then the DELETE is repeated if the edit still stands.
+
+Once the server is proven gone, the intent of the create moves its ID to `replaced`. When the cloud matches the spec,
+the record is removed.
+"""
 
 from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self

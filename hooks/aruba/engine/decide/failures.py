@@ -1,4 +1,8 @@
-"""What each class of failure means: the reason to report, whether a person must act, and the backoff (protocol §13)."""
+"""What each class of failure means: the reason to report, whether a person must act, and the backoff (protocol §13).
+
+`Stalled` is set if the API finds the request invalid, and if something else must be deleted first. The pauses stay
+below a minute while a replacement has a service down.
+"""
 
 from datetime import datetime
 from types import MappingProxyType

@@ -2,6 +2,9 @@
 
 Only an owner reads its whole tree. So a child that is deleted together with its owner waits for the owner's result, and
 an owner waits for the deletions of those who use its tree. A copy waits until its source waits for nothing but copies.
+
+The owner's result is the reason `ChildrenExist`, and the child wakes the owner with `reconcile-at`. The wait for an
+outside user ends when the deletion of that user, or of one of its owners, has passed the guards.
 """
 
 from collections.abc import Awaitable, Callable, Sequence

@@ -2,6 +2,9 @@
 
 An object normally gets the new thing before it gives up the old one. In a circle nobody can, so an object that finds
 itself in one gives up its old thing first. An object that waits outside of a circle keeps what it has (protocol §16.2).
+
+Nothing is detached if the circle has a suspended or observed object, a protected resource, or an attachment that no
+status records.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Mapping

@@ -3,6 +3,9 @@
 Native owner references cannot cross namespaces. So an annotation and a label name the owner, as the Go operator writes
 them (go §2.5), and one label names each object that this one uses. An object that others use names them in an
 annotation, so that an admission policy can refuse its deletion.
+
+The claim and the intent first try a JSON patch. Its `test` operations compare the whole object with the call, which
+saves the live read. If it is refused, the pass reads the object and uses the fenced merge patch.
 """
 
 from typing import NamedTuple

@@ -2,6 +2,10 @@
 
 A pass that finds nothing new must return an identical status, because every difference starts another pass
 (protocol §12.3).
+
+So a message that names the objects to wait for stays for a minute, and the message of a failed request ends with
+`nextAttemptTime`. After a failed lookup, the message stays while the cause is the same, compared without trace IDs,
+times and numbers. `lastTransitionTime` changes only with the status of its condition.
 """
 
 from datetime import datetime, timedelta

@@ -3,6 +3,10 @@
 A depending Component has one label for each dependency, whose value is the state that it last saw. So one listing finds
 those that have not seen the present state, and writing that state into the label wakes them. Only Components with the
 label `has-dependers` are reported, so that the others cost no calls.
+
+A Component gives itself that label in its first pass, and again when it becomes Ready, because replacing it removes its
+labels. A Component that is deleted, or drops a dependency, wakes the dependencies whose deletion waits for it. Such a
+deletion also polls.
 """
 
 from collections.abc import Collection

@@ -3,6 +3,10 @@
 Metacontroller reports no deleted object, and a workload must not get a finalizer. So each workload owns an empty Lease
 that has a second owner. When the workload is gone, the garbage collector removes its reference from the Lease, and that
 update is reported.
+
+The second owner is the Component or, in another Namespace, the Namespace `kube-system`. The webhook deletes a Lease
+once it has woken the Component. An idle pass checks its Leases with one list for each Namespace. A Component that is
+deleted removes its Leases first, which is cheaper.
 """
 
 from collections.abc import Container, Mapping

@@ -1,4 +1,9 @@
-"""Wakes a Component when one of its workloads changes its readiness, or when a watch Lease shows its deletion."""
+"""Wakes a Component when one of its workloads changes its readiness, or when a watch Lease shows its deletion.
+
+The Component is woken only if the workload's readiness or digest differs from its record. With a health check
+expression, with the annotation `drift`, and for a running Helm hook, every change counts. A workload that is not ready
+is also checked again later, because a running pass may still store an older result.
+"""
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw

@@ -2,6 +2,15 @@
 
 A pass creates only objects that it did not find. So no create is on its way for an object that has existed without
 interruption since a pass ended, once the writes of all earlier passes are over.
+
+`status.existingObjects` has a digest of the UIDs of all objects, and the time at which a pass first ended with exactly
+these. If a pass finds the same UIDs at least `SETTLE_TIME` later, it marks the unneeded records as `settled`, and each
+is removed as soon as its object is gone. This needs each update to name the UID of its object. Otherwise the API server
+would treat a late update of a deleted object as a create.
+
+All records of a deleted Component are marked as unneeded in its first pass, also if it must then wait for Components
+that depend on it. So the time passes only once, however many delete waves it has, and however long a chain of
+Components is.
 """
 
 from collections.abc import Iterable, Mapping
