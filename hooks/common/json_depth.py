@@ -1,4 +1,8 @@
-"""Measures and cuts the levels of JSON. The API server stores 10,000, and Python's parsers read far fewer."""
+"""Measures and cuts the levels of JSON. The API server stores 10,000, and Python's parsers read far fewer.
+
+An object that is too deep to parse is cut, not skipped, so that such a Component still blocks the deletion of what it
+needs.
+"""
 
 import re
 from collections.abc import Callable

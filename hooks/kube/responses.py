@@ -1,4 +1,7 @@
-"""Classifies the API server's responses."""
+"""Classifies the API server's responses.
+
+After a fenced patch, a 409, a 404 for the object, and a 422 about `metadata.uid` mean that the view was stale.
+"""
 
 import json
 from typing import Any

@@ -35,10 +35,10 @@ def kind_page(banner: str, api_version: str, kind: ServedKind, facts: str, secti
         f"<!-- {banner} -->\n# {names['kind']}",
         f"{kind.spec['description']} `{api_version}`, `kubectl get {names['plural']}`{short}.",
         facts,
-        *(f"## {title}\n\n{text}" for title, text in sections.items()),
     ]
     if kind.samples:
         parts += ["## Example", f"```yaml\n{to_yaml(kind.samples['full'])}```\n"]
+    parts += (f"## {title}\n\n{text}" for title, text in sections.items())
     return "\n\n".join(part.rstrip("\n") for part in parts) + "\n"
 
 

@@ -29,7 +29,8 @@ EXPIRY_MARGIN = 0.5
 REFUSED_BACKOFF = (10.0, 300.0)
 """Initial and maximum backoff in seconds after a refused login. Each attempt may use up the `secret_id`."""
 MIN_AGE_FOR_RELOGIN = 300.0
-"""If a read is denied, a valid token is replaced only if its login is older than this, in seconds."""
+"""If a read is denied, a valid token is replaced only if its login is older than this, in seconds. So no
+tenant can use up a limited `secret_id`."""
 REPLICATION_DELAY = 10.0
 """Seconds in which a standby node may not know a new token yet. A denial then counts as an outage."""
 UNKNOWN_TOKEN_TEXT = "it does not know the token that it has just issued"  # noqa: S105 - a message

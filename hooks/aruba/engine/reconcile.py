@@ -3,6 +3,9 @@
 A pass starts no write to the cloud with less than 3 s left. Before it only reports, it checks the `resourceVersion`
 live, unless the call shows this replica's last reply, the object is at rest, or the pass releases it. If the next pass
 is due very soon, the same call may run that pass too (`reply_delay`).
+
+`suspend` and `mode: observe` apply between `decide` and `act`, so that the message can name the step that was held
+back.
 """
 
 from __future__ import annotations

@@ -68,6 +68,7 @@ _RECORDS = (
     "sentSecret",
     "secretDigest",
     "pendingSecret",
+    "nodePoolsMade",
 )
 """Status fields that only the operator reads. The common page names them, and the CRDs describe them."""
 _INDEX_INTRO = (
@@ -240,8 +241,10 @@ def _describe_type(parent: Schema, field: FieldSpec) -> str:
 
 
 def _describe_field(node: Schema, field: FieldSpec) -> str:
-    ignored = f" Not compared with the cloud: {field.ignored.why}." if field.ignored is not None else ""
-    return pages.describe_field(node) + ignored
+    """Describes a field. Why a reference is not compared with the cloud is an internal matter, and is omitted."""
+    if field.ignored is None or field.to is not None:
+        return pages.describe_field(node)
+    return f"{pages.describe_field(node)} Not compared with the cloud: {field.ignored.why}."
 
 
 def _summary(kind: Kind) -> str:

@@ -2,6 +2,16 @@
 
 A name can be used again, and in many collections. So the operator makes an ID of the name and a stamp, which follows
 from the collection and the time of creation. The stamp never reaches the API.
+
+An example is `shop~3f09c1d2ab45`. Without the stamp, two services would share `shop`, and so would a database and its
+successor, and `shop` would be `Shop`. An accepted POST records the name and the first read adds the stamp, because a
+response without a date would never match a read.
+
+After a lost answer, only a resource from within the window counts, and a refusal claims nothing. Otherwise any later
+namesake would be taken. Data that is found this way is `Adopted`, or a person's database from that minute would be
+deleted. It stays when its object is deleted alone, and is deleted with its owner. After a `kubectl replace`, the owner
+asks first. A DBaaS with a database that has no object waits for `delete-policy: delete`, because the cloud deletes all
+of its databases.
 """
 
 import re

@@ -3,6 +3,10 @@
 The annotation `replaced` has one word for each: its path while it exists, with `@` and the time after its DELETE, and
 only its ID when it is gone. That ID stays, because a late listing or an old status may still show the resource. A
 second `@` is followed by the time since which the resource seems to be in the way of its replacement.
+
+One fenced PATCH records the intent of the new create, and moves the ID to the annotation. The reply adds it to
+`status.replaces`. No POST follows before that status is stored, so one of the two survives `kubectl replace`. A
+replaced resource is never the object's, although it has the tag and the name.
 """
 
 from collections.abc import Collection, Iterable

@@ -2,6 +2,9 @@
 
 Metacontroller calls with a cached object, which may not show our last reply yet (mc §3.5). A replica that remembers
 nothing reads the live object to find that out, so this memory only saves requests (docs/design.md#cheap-passes).
+
+With several replicas, a pass that skips the live read may overwrite a newer status once. The create protocol allows for
+that.
 """
 
 from collections.abc import Callable

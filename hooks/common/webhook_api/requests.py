@@ -8,7 +8,10 @@ from hooks.common.kube_types.objects import ObjectMeta, Raw
 from hooks.common.webhook_api.type_checks import check_types
 
 Related = dict[str, dict[str, Raw]]
-"""Objects by `<Kind>.<group>/<version>` (core group: `<Kind>.<version>`) and `<namespace>/<name>`."""
+"""Objects by `<Kind>.<group>/<version>` (core group: `<Kind>.<version>`) and `<namespace>/<name>`.
+
+The inner key of a cluster-scoped object is only its name.
+"""
 
 
 class Parent(BaseModel):

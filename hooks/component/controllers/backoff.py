@@ -2,6 +2,8 @@
 
 Each replica knows only its own passes. This state only saves requests and status writes: without it, a failure appears
 in the status later, and a retry can come earlier. `hooks.component.sources.throttles` does the same for sources.
+
+The failures are kept in memory, because a status write for each would add load to an API server that is in trouble.
 """
 
 from datetime import timedelta

@@ -1,6 +1,8 @@
 """The customize webhook: selects the related objects whose changes trigger a pass. Unwatched changes are polled.
 
 Kinds that a DecoratorController reports need no rule (see `wakeups`), so a usual installation has none.
+
+The webhook asks which kinds exist, because a rule for a Flux kind that is not installed would stop all passes.
 """
 
 from collections.abc import Container, Iterable, Iterator
@@ -26,7 +28,8 @@ from hooks.component.sources.resolve import DISCOVERY_TIMEOUT, SOURCE_POLL, is_p
 from hooks.component.sources.secrets import KINDS, referenced_objects
 
 DRIFT_POLL = 5.0
-"""Seconds between two passes if `drift: correct` is set for a kind that is not watched."""
+"""Seconds between two passes if `drift: correct` is set for a kind that is not watched. Each costs about four
+requests, plus one for each kind and Namespace."""
 CONFIG_POLL = 30.0
 """Seconds between two passes with a restart policy. Only the render shows which ConfigMaps and Secrets count."""
 SECOND_PASS_DELAY = 0.2

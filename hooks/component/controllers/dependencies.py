@@ -36,7 +36,8 @@ MAX_SINGLE_READS = 30
 LISTING_TTL = 2.0
 """Seconds for which `customize` reuses a listing, because Metacontroller calls it for many Components in a row."""
 DELETION_LISTING_TTL = 30.0
-"""Seconds for which a listing is reused for each Component that it shows as being deleted."""
+"""Seconds for which a listing is reused for each Component that it shows as being deleted. That is safe,
+because a Component that adds the dependency later applies nothing."""
 ACYCLIC_TTL = 300.0
 """Seconds for which a replica remembers that a spec is in no cycle."""
 CACHE_SIZE = 20_000

@@ -19,12 +19,16 @@ from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 
 _INTRODUCTIONS = {
     "Component": (
-        "Its source can be a [Blueprint](blueprint.md). The policies in the spec are defaults for the"
-        " [annotations](../annotations.md#on-a-manifest) of its objects, which explain each value."
+        "The example installs the folder `shop` of a [Blueprint](blueprint.md) with its own values, once the Component"
+        " `database` is ready. The samples in `docs/reference/component-operator/samples` show the other fields. The"
+        " policies in the spec are defaults for [annotations](../annotations.md#on-a-manifest), which explain each"
+        " value."
     ),
     "Blueprint": "[Components](component.md) use it as their source. It is deleted only when none of them uses it.",
     "BlueprintVersion": "It belongs to a [Blueprint](blueprint.md). Do not create or change such objects.",
 }
+_EXAMPLE_FIELDS = ("sourceRef", "path", "values", "dependencies")
+"""The fields of the full sample that the example of a Component shows."""
 _RECORDS = (
     "processingDigest",
     "lastProcessingDigest",
@@ -70,6 +74,10 @@ def _page_of(banner: str, kind: ServedKind) -> str:
     if shared_types := _describe_shared_types(kind.spec):
         sections["Shared types"] = shared_types
     sections["Columns"] = markdown_table(COLUMN_TITLES, column_rows(kind))
+    if kind.names["kind"] == "Component":
+        full = kind.samples["full"]
+        example = full | {"spec": {name: full["spec"][name] for name in _EXAMPLE_FIELDS}}
+        kind = kind._replace(samples={"full": example})
     return kind_page(banner, API_VERSION, kind, _INTRODUCTIONS[kind.names["kind"]], sections)
 
 

@@ -1,4 +1,8 @@
-"""Redacts the messages of a pass before they reach the status, Events, notifications or the log."""
+"""Redacts the messages of a pass before they reach the status, Events, notifications or the log.
+
+The secrets are learned only at the end of the pass. Quoted and cut values are recognized too, because Helm and the API
+server change a text before the operator sees it.
+"""
 
 import asyncio
 import traceback

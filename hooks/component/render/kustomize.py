@@ -1,4 +1,7 @@
-"""Runs `kubectl kustomize` on files in memory."""
+"""Runs `kubectl kustomize` on files in memory.
+
+Kustomize's time is quadratic, so `spec.postBuild` runs in batches unless a patch renames an object.
+"""
 
 import json
 import os

@@ -1,4 +1,8 @@
-"""Runs jobs on a few workers, so that one slow chart does not stop all other Components."""
+"""Runs jobs on a few workers, so that one slow chart does not stop all other Components.
+
+A job that crashes a worker runs again with a trace, because the engine cannot say where it was. A pass does not wait
+behind slow renders of its Namespace, because it would hold a worker of Metacontroller.
+"""
 
 import asyncio
 import marshal

@@ -2,7 +2,8 @@
 
 Random values are stable, so that passwords never change. But charts also write `rollme: {{ randAlphaNum 5 }}` into a
 Pod template, or a random suffix into the name of a Job, and expect a new value in each upgrade. Such calls are
-recognized by where their result appears. A second render with new results for them must change nothing else.
+recognized by where their result appears, because a template does not say what a value is for. A second render with new
+results for them must change nothing else.
 """
 
 from __future__ import annotations

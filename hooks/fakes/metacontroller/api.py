@@ -18,6 +18,7 @@ Object: TypeAlias = dict[str, Any]
 
 # client-go's DefaultBackoff: four attempts with these pauses (mc §3.4)
 CONFLICT_DELAYS = (0.01, 0.05, 0.25)
+"""Seconds between the four attempts of a write that meets conflicts, as in Metacontroller."""
 WATCH_SECONDS = 300
 
 

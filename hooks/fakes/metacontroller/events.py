@@ -18,6 +18,7 @@ log = logging.getLogger(__name__)
 
 BURST = 25
 REFILL_INTERVAL = 300.0
+"""After `BURST` Events, an object gets one more in this many seconds, as in client-go."""
 CACHE_SIZE = 4096
 MAX_MESSAGE_LENGTH = 1024
 

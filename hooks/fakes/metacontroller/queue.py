@@ -2,6 +2,9 @@
 
 Only one worker processes a key at a time. A key that is added several times is processed once; if it is added while it
 is processed, it returns to the queue afterwards.
+
+The backoff of a key doubles with each failure, and a success resets it. All retries of one controller share a token
+bucket.
 """
 
 import asyncio

@@ -2,6 +2,9 @@
 
 Null counts as a missing field, as in Go. Unknown fields, duplicate keys, wrong types and NaN are errors. Unlike
 Metacontroller, this parser also rejects duplicate keys inside children.
+
+Metacontroller always accepts unknown fields inside `status` or a child, and never an empty body or Infinity. Field
+names are case-sensitive, and `1` and `1.0` are not equal.
 """
 
 import json

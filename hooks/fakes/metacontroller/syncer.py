@@ -1,6 +1,10 @@
 """Runs one pass for one parent: finalizer, related objects, webhook call, finalizer, status (mc §3.3).
 
 The parent comes from the cache and can be stale. Only a change of the finalizer returns a newer object.
+
+The pass stops if the parent has neither the selected labels nor the finalizer, and checks that again after a change of
+the finalizer. The finalizer is added and removed by GET and PUT. A parent in deletion never gets it, and without a
+`finalize` hook it is removed. Errors of the status write other than 404 and 409 fail the pass.
 """
 
 from __future__ import annotations

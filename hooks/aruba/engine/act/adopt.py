@@ -2,6 +2,8 @@
 
 The object first records its intent in an annotation, and then lists its kind live. If two objects compete, at least one
 therefore sees the other. The younger object withdraws. Nothing is sent to the cloud.
+
+A fenced PATCH then replaces the annotation `adopting` by `resource-id`, `resource-tenant` and `resource-path`.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,8 @@
-"""Sends an action that attaches or detaches, and records it on the object before and after the request."""
+"""Sends an action that attaches or detaches, and records it on the object before and after the request.
+
+After a kill or a lost reply, the action is repeated. If the cloud refuses that and the server has changed meanwhile,
+the first action counts as done.
+"""
 
 from datetime import timedelta
 

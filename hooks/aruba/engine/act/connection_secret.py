@@ -1,6 +1,7 @@
 """Writes the connection Secret, repairs it, and deletes the Secrets with earlier names.
 
 The status records the name before the Secret is created, so that a lost reply cannot leak a Secret.
+It also records the Secret's version instead of a digest. Another version means that somebody has edited the Secret.
 """
 
 from base64 import b64decode, b64encode

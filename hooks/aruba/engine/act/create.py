@@ -1,4 +1,8 @@
-"""Creates a cloud resource at most once: record the intent, make a fenced write, send the POST (protocol §4 to §6)."""
+"""Creates a cloud resource at most once: record the intent, make a fenced write, send the POST (protocol §4 to §6).
+
+If the reply to the fence shows that the operator's clock was wrong by more than 5 s, the pass sends nothing. It
+corrects the mark instead.
+"""
 
 from datetime import datetime, timedelta
 

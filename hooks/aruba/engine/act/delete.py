@@ -1,4 +1,14 @@
-"""Deletes the children, then the resource, then the finalizer (protocol §9)."""
+"""Deletes the children, then the resource, then the finalizer (protocol §9).
+
+Before the DELETE, the operator checks that nothing in the cloud still needs the resource, such as snapshots of a
+volume. A 404 counts as accepted if the project answers (protocol §7.3). A refusal is checked with a GET, because the
+API also refuses a second DELETE. If the resource is gone or in state `Deleting`, the DELETE has worked.
+
+If a VPC, subnet or group is refused as the default one and its owner is deleted too, a PUT removes that flag. A preset
+rule is deleted with its group. After any other refusal, the message names up to five resources that are still inside.
+If the cloud accepts the DELETE and then reports that the resource has failed, the DELETE is repeated after one to five
+minutes.
+"""
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta

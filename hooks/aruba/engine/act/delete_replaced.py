@@ -1,4 +1,8 @@
-"""Deletes a resource that an edit has replaced (protocol §16)."""
+"""Deletes a resource that an edit has replaced (protocol §16).
+
+That happens when the new resource is ready, or the object is deleted. The replaced resource must have the owner tag, be
+in the status, or have the object's name where the object may adopt. Otherwise the object reports `Ambiguous`.
+"""
 
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self

@@ -2,6 +2,14 @@
 
 The new object adopts the resource, and first marks the old object. From then on the old object neither changes nor
 deletes the resource. When the old object is deleted, it relabels its children and users before it is released.
+
+The new object looks up the old object's ID in the collection that its own references lead to, and checks for rivals as
+in any adoption. It records the resource with the old owner tag, and takes over the other records and the status fields
+that describe the resource. If the reply is lost, the next pass repeats these steps. The old object is released only
+when the new one is Active and owns the connection Secret, or after `SUCCESSOR_TIMEOUT`.
+
+During a replacement (protocol §16), the new object copies the old object's records and continues the replacement. The
+hand-over waits up to 30 s for the response to its create.
 """
 
 from datetime import timedelta

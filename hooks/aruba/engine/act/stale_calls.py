@@ -1,6 +1,9 @@
 """Detects stale webhook calls by reading live what the step depends on.
 
 The call comes from Metacontroller's cache, and may even be forged, so every write is preceded by these checks.
+
+If only the CRD's schema has changed, the pass runs again with the live object. No watch reports such a change, so
+Metacontroller would send the old form for ever.
 """
 
 from collections.abc import Mapping

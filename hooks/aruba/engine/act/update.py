@@ -1,4 +1,10 @@
-"""Sends one change of an existing resource."""
+"""Sends one change of an existing resource.
+
+Changes take turns, each with its own backoff, so that one that never settles blocks no other. An annotation announces
+each new password, so that a lost reply hides no change.
+
+Digests in the status replace memory. Until the cloud shows a change, it is repeated only after one to five minutes.
+"""
 
 from collections.abc import Mapping
 from datetime import timedelta

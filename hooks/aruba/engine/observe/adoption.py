@@ -1,6 +1,8 @@
 """Finds existing resources that the object may adopt (protocol §10).
 
 The operator adopts nothing on its own: an annotation names the ID, or a policy allows adoption by name.
+
+The mirror of a peering is ignored, unless it has the object's own tag or ID.
 """
 
 from collections.abc import Sequence

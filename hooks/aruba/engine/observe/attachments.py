@@ -2,6 +2,9 @@
 
 The attached resources are checked first: they may link to the server, and the state of a volume or an address shows
 whether it is in use. Anything still unknown is assumed from the requests that the operator sent.
+
+The annotation `attachments` records those requests. Without it, the status counts, or else the first spec. Nothing is
+then sent, and the message says so.
 """
 
 from collections.abc import Iterable

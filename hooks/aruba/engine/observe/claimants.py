@@ -1,4 +1,11 @@
-"""Finds other objects that claim a resource whose object is being deleted, as after a rename (protocol §9.4)."""
+"""Finds other objects that claim a resource whose object is being deleted, as after a rename (protocol §9.4).
+
+A cached listing counts only if it was read after the deletion's delay.
+
+An object claims a resource if it is not being deleted and has handed that resource over. Without a resource of its own,
+it claims by `moved-from`, by `resource-id`, or by the cloud name below the same parent. An object in another Namespace
+counts only if it may adopt there.
+"""
 
 from __future__ import annotations
 

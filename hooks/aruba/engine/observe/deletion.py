@@ -1,4 +1,11 @@
-"""Collects the facts for a deletion: first from Kubernetes (`deletion_tree`), and then from the cloud."""
+"""Collects the facts for a deletion: first from Kubernetes (`deletion_tree`), and then from the cloud.
+
+The owners, with their policies and those of their Namespaces, are always read. The objects that may ask for the
+resource, or for that of an owner that is being deleted, are read until an owner has begun to delete its children.
+
+The descendants, their users, the objects that ask for their data, and the cloud resources without an object are read
+before the first child is deleted. Databases and keys without an object are read again before the DELETE.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

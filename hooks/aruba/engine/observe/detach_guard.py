@@ -1,4 +1,7 @@
-"""Keeps a protected volume or address attached when an edit of the server's spec drops it (protocol §9.1)."""
+"""Keeps a protected volume or address attached when an edit of the server's spec drops it (protocol §9.1).
+
+The annotation `deletion-protection` is read live before each detachment.
+"""
 
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations

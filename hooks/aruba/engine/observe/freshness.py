@@ -1,6 +1,9 @@
 """Decides when the next lookup is due, and how recent a reading must be for it (protocol §7.1, §8).
 
 The times are derived from the object. The replica's `JobDurationEstimator` only skips the first lookups of a slow job.
+
+When a referenced resource is lost, older readings are discarded. A cached listing would still show the children of a
+lost parent, and they would look Ready, or as if their spec named another parent.
 """
 
 from datetime import datetime, timedelta

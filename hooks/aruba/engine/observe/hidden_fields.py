@@ -2,7 +2,7 @@
 
 Most members that a response lacks are read as None, and are never compared. Tags, a description and a list of ranges
 are read as empty instead, because a person may have removed them. `status.hiddenFields` records that such a field was
-empty even after the operator had sent a value.
+empty even after the operator had sent a value: after the create, or a minute after a PUT.
 """
 
 from hooks.aruba.engine.observe.values import Values, actual_values, desired_values

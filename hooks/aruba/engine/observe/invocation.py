@@ -2,6 +2,9 @@
 
 The object's own records take the place of the resource: an ID means that the cloud has accepted the request. The work
 counts as running while a referenced resource is not ready.
+
+The copy's source in the cloud must be the object that has consented. The request has no target, so it would otherwise
+overwrite another database.
 """
 
 from collections.abc import Iterator

@@ -1,4 +1,9 @@
-"""Finds what the cloud made because of this object's create, and has not deleted with the resource (protocol §9.6)."""
+"""Finds what the cloud made because of this object's create, and has not deleted with the resource (protocol §9.6).
+
+The proof of ownership is in the cloud. A part has the owner tag as its name, and a mirror names the deleted resource as
+its original. A preset counts only after a refused DELETE: it is the default, has a preset's name and no tags, and
+everything in it was created within `PRESET_WINDOW` of the project.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The checks before a request that addresses a resource by its name alone (protocol §17)."""
+"""The checks before a request that addresses a resource by its name alone (protocol §17).
+
+Before the fence, the pass lists the kind: an object that has sent its request goes first, then the older one. Otherwise
+the younger object could get the name. Before the fence, and before a DELETE or PUT, a new GET shows what has the name.
+Otherwise the request could reach a resource that a person has just made.
+"""
 
 from hooks.aruba.engine.observe.ownership import list_others
 from hooks.aruba.engine.read.context import Context

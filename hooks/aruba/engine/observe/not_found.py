@@ -1,6 +1,16 @@
 """Decides whether a 404 or an empty list proves that a resource does not exist (protocol §7.3).
 
 A misconfigured gateway or a wrong API key returns 404 for everything. So the project must be visible too.
+
+Absence is accepted if the project exists or, for a Project, if others are listed. If the project is missing while
+others are listed, it is accepted once the Project object has a new ID, and in a deletion after two windows. If no
+project is visible, only a deletion accepts it, after two windows.
+
+A missing Project that was the only one, and had shown no content for 15 minutes, counts as gone. A deletion accepts
+that at once if a DELETE was sent or no ID is known, and otherwise after two windows.
+
+The check is skipped after an accepted DELETE, unless the API key has changed or the kind is `precious`. The cloud may
+drop the accepted DELETE of a KMS or a registry (api §14).
 """
 
 from datetime import datetime

@@ -1,4 +1,12 @@
-"""Decides whether a create may overwrite the data of another resource: with consent, and once (protocol §18)."""
+"""Decides whether a create may overwrite the data of another resource: with consent, and once (protocol §18).
+
+After the fence, the pass reads the consent live and adds the object to the target's `overwritten-by`, fenced by that
+version. Otherwise a deleted object could come back from Git, and run again.
+
+A name counts as consent only on a target whose own create mark is intact, and not with `moved-from`, because a backup
+from before the restore has the consent, but not its use. Neither the end of the window nor a lost record in the cloud
+allows another request.
+"""
 
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
 from hooks.aruba.engine.observe.other_policies import as_parent, is_kept, policies_of, read_namespace_annotations

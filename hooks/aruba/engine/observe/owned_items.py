@@ -3,6 +3,8 @@
 The annotation `items-requested` announces a key before the request, so that neither a crash nor a lost reply loses it.
 After the next reading, the status records the item's creation date, or that it was never created. An item that a person
 creates later under the same key therefore does not count as the operator's.
+
+A PUT of a cluster has all its node pools, so it starts from a new reading, and waits while that hides any.
 """
 
 import json

@@ -1,6 +1,9 @@
 """Finds reasons why the cloud would refuse a request, before the request is sent.
 
-The API refuses it too, but often without saying which resource is in the way.
+The API refuses it too, but often without saying which resource is in the way, as for overlapping subnets or a path that
+leads to no resource.
+
+The readings may be as old as `MaxAge` allows. If two requests compete, the cloud decides.
 """
 
 from collections.abc import Iterable, Sequence

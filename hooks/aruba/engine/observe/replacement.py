@@ -1,4 +1,9 @@
-"""Decides whether an edit of immutable fields replaces the resource (protocol §16)."""
+"""Decides whether an edit of immutable fields replaces the resource (protocol §16).
+
+The fence records a digest of the sent values in the annotation `requested`. Only other values replace the resource, so
+a cloud that shows something else than it was sent causes no loop. If the spec has followed a change in the cloud, a
+return to the sent value replaces the resource too.
+"""
 
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.values import actual_values, desired_values, differs, digest

@@ -1,4 +1,8 @@
-"""Decides whether the value of a Secret must be sent to the cloud: when it is new, or when a person confirms it."""
+"""Decides whether the value of a Secret must be sent to the cloud: when it is new, or when a person confirms it.
+
+If the status lacks the hash of the value, none is sent at first. If the Secret has changed meanwhile, its value is sent
+for a resource that the operator created, and only after a confirmation for an adopted one.
+"""
 
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.values import digest

@@ -6,6 +6,11 @@ annotation, so that an admission policy can refuse its deletion.
 
 The claim and the intent first try a JSON patch. Its `test` operations compare the whole object with the call, which
 saves the live read. If it is refused, the pass reads the object and uses the fenced merge patch.
+
+The claim is restored if somebody removes it, and replaced if the owner is a new object. A new object does not claim an
+owner that is being deleted.
+
+Labels record what an object uses, because selectors cannot read annotations.
 """
 
 from typing import NamedTuple

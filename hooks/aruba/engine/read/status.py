@@ -1,6 +1,12 @@
 """Reads the recorded status, and derives the little that the engine relies on (protocol §11).
 
 A status can be older than the last reply, restored from a backup or edited by a person.
+
+It is trusted only for the ID and whether a read has shown it, the recorded intent, a rejection of this generation, a
+reported `Deleted`, and its times and digests.
+
+A restored status is dropped. It is recognized by records under another UID together with times before the object's
+creation. The object then adopts its resource as it does without a status.
 """
 
 from collections.abc import Mapping

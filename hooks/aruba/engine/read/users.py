@@ -1,4 +1,7 @@
-"""Finds the objects that use another one, such as the CloudServer that a volume is attached to (protocol §9.1)."""
+"""Finds the objects that use another one, such as the CloudServer that a volume is attached to (protocol §9.1).
+
+For volumes and elastic IPs, `customize` always selects their servers, to keep the annotation `used-by` current.
+"""
 
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relatives import RelativeFilter, is_attached

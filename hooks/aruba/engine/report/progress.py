@@ -1,4 +1,8 @@
-"""The report of a pass before it becomes a status: phase, reason, message and the time of the next pass."""
+"""The report of a pass before it becomes a status: phase, reason, message and the time of the next pass.
+
+For a kind with `patience`, a reading that shows the cloud at work counts as progress. The status records that once in
+each `HEARTBEAT_INTERVAL`.
+"""
 
 from datetime import datetime, timedelta
 from math import ceil

@@ -1,4 +1,8 @@
-"""Blocks pruning and overwriting when a valid render may be incomplete, or may have used another random seed."""
+"""Blocks pruning and overwriting when a valid render may be incomplete, or may have used another random seed.
+
+Without a fingerprint, a second render with another seed shows which fields are generated, and these must agree with the
+live objects.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,8 @@
 
 Values alone cannot tell: the API server and its webhooks change them too. But the operator loses a field in
 `managedFields` exactly when somebody else changes or removes it.
+
+Dry runs could tell too, but would cost a request for each object and pass.
 """
 
 import json

@@ -1,7 +1,8 @@
 """Prunes dropped objects before the waves are ready, if they could keep the waves from becoming ready.
 
 Usually a renamed workload serves until its successor is ready. But the successor may need its volume, its host port or
-its share of a quota. Helm never waits in that case, because it always prunes first.
+its share of a quota. Helm never waits in that case, because it always prunes first. That would make every rename an
+outage.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

@@ -2,6 +2,8 @@
 
 Many fields of Kubernetes exclude each other. Server-side apply leaves the old one in place if it is a default of the
 API server, or if another manager has it too, and then refuses the result.
+
+The fields are in a table. Guessing them from a refusal could remove a field that a controller needs.
 """
 
 import json

@@ -5,6 +5,8 @@ A Helm hook runs once, and its drift is not corrected. Three rules guarantee tha
 - The ID of a run is stored before its object is written, and the object has this ID.
 - A Job or Pod has a finalizer until its result is stored.
 - A result is noted only in a plan that ends the pass, so every result that a plan begins with is stored.
+
+Hooks are steps, not desired objects. Their records stay in the inventory, in a form that SAP's operator accepts.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Decides whether the last operation continues, or a new install or upgrade begins."""
+"""Decides whether the last operation continues, or a new install or upgrade begins.
+
+An upgrade follows from a digest of the values and files in use, which the render computes. `status.revision` counts
+more changes than that, because dependencies and timeouts need it to.
+"""
 
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 

@@ -1,4 +1,8 @@
-"""Updates the records of the inventory to match the manifests."""
+"""Updates the records of the inventory to match the manifests.
+
+The annotation `reconcile-at` marks each record as due. So the request outlasts a wait for a wave, and depends on no
+clock.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

@@ -1,4 +1,9 @@
-"""Reads which kinds the API server serves, and their descriptions if a Component's objects can depend on them."""
+"""Reads which kinds the API server serves, and their descriptions if a Component's objects can depend on them.
+
+If the cached list of served kinds lacks the kind of a recorded object, the pass reads the list again before it believes
+that the object does not exist. It does the same before it deletes a CRD, because objects of its kind would be deleted
+with it.
+"""
 
 from collections.abc import Mapping
 

@@ -1,4 +1,10 @@
-"""Reads the live dependents with few requests: it lists by the owner label, for each kind and Namespace."""
+"""Reads the live dependents with few requests: it lists by the owner label, for each kind and Namespace.
+
+A Component reads each new object before it writes any, so that a conflict stops it untouched. If the same replica has
+the next pass, that one lists nothing: a create fails anyway if the object exists by then.
+
+The lists are optional, so that an account that may only get its objects works.
+"""
 
 from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import NamedTuple

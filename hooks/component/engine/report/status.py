@@ -1,6 +1,10 @@
 """Turns the outcome of a pass into the status of the Component and the time of the next pass.
 
 If there is nothing new, the status is unchanged, so that no write triggers other controllers.
+
+A Component that waits for objects is polled at least every `MAX_POLL_DELAY` seconds, since not all kinds are watched.
+After an error, the pause is as long as the error has lasted, from 1 s to 5 minutes. The requeue interval gets a jitter
+of 1 to 5 %, so that Components do not stay due at the same time.
 """
 
 from datetime import datetime, timedelta
