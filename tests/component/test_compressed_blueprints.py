@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 import yaml
 
-from hooks.cli.deploy.apply import apply_bundle
+from hooks.cli.deploy.apply import apply_bundle, read_live
 from hooks.cli.deploy.bundle import PackedFiles, build_bundle
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.shared.cluster import ApiClient
@@ -37,7 +37,7 @@ def bundle(text, more=LARGE, secret_paths=()):
 
 async def deploy(user, made):
     cluster = ApiClient(user.client, user.clock)
-    sent = await apply_bundle(made, "default", cluster, False, print)
+    sent = await apply_bundle(made, await read_live(made, "default", cluster, False, print), cluster, print)
     assert (await wait_for_component(sent, cluster, timedelta(seconds=30)))[0] == 0
     return (await user.live("ConfigMap", "a"))["data"]["text"]
 

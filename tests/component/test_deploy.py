@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.cli.deploy.apply import apply_bundle
+from hooks.cli.deploy.apply import apply_bundle, read_live
 from hooks.cli.deploy.bundle import PackedFiles, build_bundle
 from hooks.cli.deploy.verdict import default_timeout, has_failed
 from hooks.cli.deploy.waiting import wait_for_component
@@ -26,7 +26,7 @@ async def deploy(user, *manifests, values=None, literal=False, chosen=False, tim
     files = {f"file-{number}.yaml": text.encode() for number, text in enumerate(manifests)}
     made = build_bundle("app", PackedFiles("files", files, literal=literal), values or {}, more)
     cluster = ApiClient(user.client, user.clock)
-    sent = await apply_bundle(made, "default", cluster, chosen, print)
+    sent = await apply_bundle(made, await read_live(made, "default", cluster, chosen, print), cluster, print)
     code, message = await wait_for_component(sent, cluster, timeout or default_timeout(sent))
     return code, str(message)
 
@@ -60,7 +60,7 @@ async def test_a_second_run_removes_files_and_values_of_anybody_and_keeps_the_ot
         assert (spec["values"], spec["timeout"]) == ({"new": "x", "none": None}, "1h")
         assert (await text(user, "b"), await user.get("ConfigMap", "old")) == ("x", None)
         said = " ".join(capsys.readouterr().out.split())
-        assert "not in this run: old wave 1 Ready ConfigMap default/b wave 2 Ready ConfigMap default/a" in said
+        assert "wave 1 Ready ConfigMap default/b wave 2 Ready ConfigMap default/a" in said
         assert said.endswith("Removed ConfigMap default/old")
 
 

@@ -141,6 +141,23 @@ async def test_each_kind_of_address_works_or_says_why_not(shell: Shell) -> None:
         await check(f"{url}/huge.tgz", "larger than 32 MiB when it is unpacked")
 
 
+async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registry(shell: Shell) -> None:
+    async with published(shell), listening() as repository:
+        oci, entries = f"oci://{shell.registry}/charts", []
+        for version in ("1.2.0", "1.10.0+b1", "2.0.0-rc.1"):
+            (shell.folder / "web.tgz").write_bytes(chart(version))
+            await shell.helm(f"push web.tgz {oci} --plain-http")
+            entries.append({"name": "web", "version": version, "urls": [f"{oci}/web:{version.replace('+', '_')}"]})
+        repository.put("/index.yaml", json.dumps({"apiVersion": "v1", "entries": {"web": entries}}).encode())
+        await shell.helm(f"repo add mixed {repository.url} --username other --password-stdin", WRONG)
+        for words, version in (("--version 1.2.x", "1.2.0"), ("", "1.10.0+b1"), ("--devel", "2.0.0-rc.1")):
+            await shell.helm(f"pull {oci}/web --plain-http {words}")
+            assert (shell.folder / f"web-{version}.tgz").exists()
+            assert f"version: {version}}}" in await shell.hooks(f"deploy web mixed/web --plain-http {words} -o yaml")
+        await shell.helm(f"registry logout {shell.registry}")
+        assert "helm registry login" in await shell.hooks("deploy web mixed/web --plain-http -o yaml", 2)
+
+
 async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: Shell) -> None:
     logins = []
 
@@ -153,5 +170,5 @@ async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: Shell) -> 
         entry = {"name": "web", "version": "1.0.0", "urls": [f"{other.url}/web.tgz"]}
         repository.put("/index.yaml", json.dumps({"apiVersion": "v1", "entries": {"web": [entry]}}).encode())
         await shell.helm(f"repo add ours {repository.url} --username {USER} --password-stdin", PASSWORD)
-        await shell.hooks("deploy web ours/web -o yaml")
+        await shell.hooks("deploy web ours/web --version 1.x -o yaml")
     assert logins == [None]

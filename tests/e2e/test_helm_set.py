@@ -8,17 +8,19 @@ import subprocess
 import yaml
 
 from tests.e2e.programs import binary
-from tests.support.helm_set import READ, REFUSED, VALUES
+from tests.support.helm_set import OTHER_OPTIONS, READ, REFUSED, VALUES
 
 
 def test_helm_agrees(tmp_path):
     (tmp_path / "templates").mkdir()
     (tmp_path / "templates/values.yaml").write_text("{{ toJson .Values }}")
     (tmp_path / "Chart.yaml").write_text("{apiVersion: v2, name: values, version: 1.0.0}")
-    for line in (*READ, *REFUSED):
-        words = [binary("helm"), "template", tmp_path, "--values=-", "--set", line]
-        done = subprocess.run(words, input=VALUES, capture_output=True, encoding="utf-8", check=False)
-        if line in REFUSED:
-            assert "failed parsing --set" in done.stderr, line
-        else:
-            assert json.loads(done.stdout.strip().splitlines()[-1]) == yaml.safe_load(VALUES) | READ[line]
+
+    def template(*options):
+        words = [binary("helm"), "template", tmp_path, "--values=-", *options]
+        return subprocess.run(words, input=VALUES, capture_output=True, encoding="utf-8", check=False)
+
+    for line in REFUSED:
+        assert "failed parsing --set" in template("--set", line).stderr, line
+    for options, values in ({("--set", line): values for line, values in READ.items()} | OTHER_OPTIONS).items():
+        assert json.loads(template(*options).stdout.strip().splitlines()[-1]) == yaml.safe_load(VALUES) | values

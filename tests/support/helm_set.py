@@ -14,6 +14,14 @@ READ = {
     },
     "map=1,list[0].a=b,a=1,a=2": {"map": 1, "list": [{"a": "b"}, {"a": 2}], "a": 2},
 }  # fmt: skip
+OTHER_OPTIONS = {
+    ('--set-json=a={"b": [1, null]} ,map={"c":1.5},list[1].a="x,y",d=,e=',): {
+        "a": {"b": [1, None]}, "map": {"c": 1.5}, "list": [1, {"a": "x,y"}], "d": None, "e": None,
+    },
+    ('--set-json= {"map": {"b": 2}, "list": []}',): {"map": {"a": 1, "b": 2}, "list": []},
+    (r"--set-literal=a,b\.c[1]={x},y=\z",): {"a,b\\": {"c": [None, r"{x},y=\z"]}},
+    ("--set-literal=a=1", "--set-string=a=2,b=2", "--set=b=3,c=3", "--set-json=c=4"): {"a": "1", "b": "2", "c": 3},
+}  # fmt: skip
 REFUSED = {
     "a": "KEY=VALUE at character 1",
     "a=one,two": "KEY=VALUE at character 7",

@@ -1,7 +1,7 @@
 """`deploy`: turns a chart, a kustomization or plain files into a source and a Component, and applies them.
 
-The steps are `remote` (download a chart), `packing` (select the files), `bundle` or `git` (build the objects), `apply`,
-and the wait for the result.
+The steps are `remote` (download a chart), `packing` (select the files), `bundle` or `git` (build the objects),
+`earlier_values` and `data_guard` (compare with the last run), `apply`, and the wait for the result.
 """
 
 import json
@@ -16,18 +16,28 @@ from pathlib import Path
 from typing import NamedTuple
 
 from hooks.cli.deploy import history
-from hooks.cli.deploy.apply import apply_bundle, has_secret_files, preview_bundle
-from hooks.cli.deploy.bundle import Bundle, build_bundle
+from hooks.cli.deploy.apply import (
+    LiveDeployment,
+    apply_bundle,
+    create_namespace,
+    has_secret_files,
+    preview_bundle,
+    read_live,
+)
+from hooks.cli.deploy.bundle import Bundle, PackedFiles, build_bundle
 from hooks.cli.deploy.charts import describe_chart, has_tests
+from hooks.cli.deploy.earlier_values import add_reuse_options, find_dropped, reuses_values, with_earlier_values
 from hooks.cli.deploy.git import add_git_options, build_git_bundle, is_git, read_fetched
+from hooks.cli.deploy.helm_options import add_helm_options
 from hooks.cli.deploy.remote import add_remote_options, find_remote_chart, pull_chart
 from hooks.cli.deploy.secret_scan import find_secrets, has_private_key
-from hooks.cli.deploy.values import add_value_options, merge_values, note_large_numbers
+from hooks.cli.deploy.values import add_more_value_options, add_value_options, merge_values, note_large_numbers
 from hooks.cli.deploy.verdict import default_timeout
 from hooks.cli.deploy.waiting import wait_for_component
-from hooks.cli.deploy.writes import DeployError
+from hooks.cli.deploy.writes import DeployError, get_named
 from hooks.cli.render import as_yaml
-from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, with_cluster
+from hooks.cli.shared.abbreviations import keep_abbreviations
+from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.formatting import print_message, print_stderr
@@ -38,14 +48,19 @@ from hooks.cli.shared.views import component_key
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.text import list_first
 from hooks.common.times import format_duration, parse_duration
 from hooks.component.model.names import OBJECT_NAME
+from hooks.component.model.resources import COMPONENT
 from hooks.component.render.fault import BadInput
+from hooks.component.render.pool import Worker
+from hooks.component.render.process import WorkerProcess
 from hooks.component.sources.secret_files import secret_name
 
 EXAMPLES = """
 %(prog)s web ./chart --values production.yaml --set image.tag=1.4
 %(prog)s web ./chart --values production.yaml --diff    # preview the changes
+%(prog)s web ./chart --reuse-values --set image.tag=1.5
 %(prog)s web oci://registry.example.com/charts/web --version 1.4.0
 %(prog)s web web --repo https://charts.example.com --version 1.x
 %(prog)s web example/web                                # after `helm repo add example URL`
@@ -92,10 +107,16 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--timeout", type=parse_duration, help=help_text)
     add_remote_options(parser)
     add_git_options(parser)
+    keep_abbreviations(parser)
+    add_more_value_options(parser)
+    parser.add_argument("--devel", action="store_true", help="without --version, also consider a chart's pre-releases")
+    parser.add_argument("--create-namespace", action="store_true", help="create the namespace if it does not exist")
+    add_reuse_options(parser)
+    add_helm_options(parser)
 
 
 def uses_cluster(args: Namespace) -> bool:
-    return not args.output
+    return not args.output or reuses_values(args)
 
 
 def run(args: Namespace) -> int:
@@ -114,7 +135,7 @@ def run(args: Namespace) -> int:
     except KeyboardInterrupt:
         _print_stderr("interrupted. Nothing was applied")
         return 130
-    if args.output:
+    if not uses_cluster(args):
         _print_manifests(inputs, args.namespace)
         return 0
     try:
@@ -128,7 +149,15 @@ def _read_inputs(args: Namespace) -> DeployInputs:
     """Reads or downloads the files. Raises `BadInput`, `InvalidFileError` or `CommandError`."""
     from hooks.cli.deploy.packing import pack_chart_archive, pack_files  # noqa: PLC0415 - it needs the extra
 
-    values, fields = merge_values(args.values, args.set, args.set_string, args.set_file), _spec_fields(args)
+    values = merge_values(
+        args.values,
+        args.set,
+        args.set_string,
+        args.set_file,
+        set_json_args=args.set_json,
+        set_literal_args=args.set_literal,
+    )
+    fields = _spec_fields(args)
     _print_stderr(*(f"note: {note}" for note in note_large_numbers(args.set)))
     if has_private_key(json.dumps(values, default=str)):
         _print_stderr(
@@ -142,9 +171,20 @@ def _read_inputs(args: Namespace) -> DeployInputs:
     else:
         source = pack_files(Path(args.source), args.templates, [Path(name) for name in args.values])
     _print_stderr(*(f"note: {note}" for note in source.notes))
+    _warn_of_other_namespaces(source, args.namespace)
     secrets = find_secrets(source.files, templates=not source.literal)
     build = partial(build_bundle, args.name, source, values, fields)
     return DeployInputs(build(secrets if args.secret_files else ()), secrets, partial(build, secrets))
+
+
+def _warn_of_other_namespaces(source: PackedFiles, namespace: str | None) -> None:
+    """kubectl would refuse such objects, so its users expect -n to apply to all of them."""
+    named = {str(name) for obj in source.objects if (name := dig(obj, "metadata", "namespace"))}
+    if namespace and (others := sorted(named - {namespace})):
+        _print_stderr(
+            f"warning: the manifests put objects into the namespace {list_first(others)}. -n {namespace} applies only "
+            "to the Component and to objects without a namespace"
+        )
 
 
 def _print_manifests(inputs: DeployInputs, namespace: str | None) -> None:
@@ -158,19 +198,26 @@ def _print_manifests(inputs: DeployInputs, namespace: str | None) -> None:
     sys.stdout.buffer.write(as_yaml([*filter(None, [secret]), *objects]).encode())
 
 
-async def deploy_inputs(inputs: DeployInputs, args: Namespace, cluster: ApiClient) -> int:
-    """Applies the bundle and waits for the Component, or only prints the plan."""
+async def deploy_inputs(
+    inputs: DeployInputs, args: Namespace, cluster: ApiClient, new_worker: Callable[[], Worker] = WorkerProcess
+) -> int:
+    """Applies the bundle and waits for the Component, or only prints the plan or the manifests."""
     bundle, namespace = inputs.bundle, args.namespace or cluster.namespace
-    print_message(f"Component {namespace}/{bundle.name} at {cluster.server}: {bundle.summary}")
     try:
+        if args.output:
+            bundle = with_earlier_values(bundle, await get_named(cluster, COMPONENT, namespace, bundle.name))
+            _print_manifests(inputs._replace(bundle=bundle), args.namespace)
+            return 0
+        print_message(f"Component {namespace}/{bundle.name} at {cluster.server}: {bundle.summary}")
         may_remember = inputs.secrets and args.secret_files is None
         if may_remember and inputs.with_secret_files and await has_secret_files(bundle.name, namespace, cluster):
             bundle = inputs.with_secret_files()
         _report_secrets(inputs.secrets, bundle)
+        live = await read_live(bundle, namespace, cluster, args.templates is not None, _print_stderr)
+        bundle = _choose_values(bundle, live.component, args)
         if args.diff:
-            objects = await preview_bundle(bundle, namespace, cluster, args.templates is not None, _print_stderr)
-            return await _print_plan(objects, args)
-        component = await apply_bundle(bundle, namespace, cluster, args.templates is not None, _print_stderr)
+            return await _print_plan(preview_bundle(bundle, live), args)
+        component = await _apply(bundle, live, args, cluster, new_worker)
     except DeployError as error:
         _print_stderr(for_cluster(error.message, args))
         return 1
@@ -178,6 +225,36 @@ async def deploy_inputs(inputs: DeployInputs, args: Namespace, cluster: ApiClien
         _print_stderr(*error.args)
         return 2
     return 0 if args.timeout == timedelta(0) else await _follow(bundle, component, args, cluster)
+
+
+def _choose_values(bundle: Bundle, live: Raw | None, args: Namespace) -> Bundle:
+    if reuses_values(args):
+        return with_earlier_values(bundle, live)
+    if dropped := find_dropped(bundle, live):
+        _print_stderr(f"note: these values were set in the last run, but not in this run: {list_first(dropped)}")
+    if args.reset_values and dig(live, "spec", "valuesFrom"):
+        _print_stderr("note: the values in the Component's spec.valuesFrom still apply")
+    return bundle
+
+
+async def _apply(
+    bundle: Bundle, live: LiveDeployment, args: Namespace, cluster: ApiClient, new_worker: Callable[[], Worker]
+) -> Raw:
+    """--reuse-values is checked too: Helm would also keep the defaults of the earlier chart, and so their objects."""
+    reuses, is_safe = reuses_values(args), True
+    if live.component and not args.delete_data and (reuses or find_dropped(bundle, live.component)):
+        from hooks.cli.deploy.data_guard import check_data  # noqa: PLC0415 - slow to import
+
+        is_safe = await check_data(bundle, live, cluster, new_worker, drops_values=not reuses)
+    if args.create_namespace and not (live.component or live.source):
+        await create_namespace(live.namespace, cluster)
+    component = await apply_bundle(bundle, live, cluster, _print_stderr, confirm_data=not is_safe)
+    if not is_safe:
+        _print_stderr(
+            "note: it is unknown whether these values delete data, so the Component now has the annotation "
+            "prune: confirm-data. From now on, the operator prunes data only after your confirmation"
+        )
+    return component
 
 
 async def _print_plan(objects: list[Raw], args: Namespace) -> int:

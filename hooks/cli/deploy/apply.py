@@ -1,6 +1,8 @@
 """Creates or updates the Component and its source: a Blueprint with its Secret, or a GitRepository."""
 
 from collections.abc import Callable
+from contextlib import suppress
+from typing import NamedTuple
 
 from hooks.cli.deploy import history
 from hooks.cli.deploy.bundle import MANAGED_FIELDS, Bundle
@@ -18,9 +20,9 @@ from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.deployed import GIT_REPOSITORY, note_appliers
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import list_first
 from hooks.common.times import format_precise
-from hooks.component.model.names import API_VERSION
+from hooks.component.model.names import API_VERSION, PRUNE
+from hooks.component.model.policies import PrunePolicy, to_kebab
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.sources import secret_files
 from hooks.kube.transport import path_of
@@ -32,47 +34,24 @@ _BLUEPRINT_FIELDS = ("files", "binaryFiles", "secretFilesDigest", "archive")
 Notify = Callable[[str], None]
 
 
+class LiveDeployment(NamedTuple):
+    namespace: str
+    source: Raw | None
+    component: Raw | None
+
+
 async def has_secret_files(name: str, namespace: str, cluster: ApiClient) -> bool:
     """Whether the last run has kept files in a Secret. Raises `DeployError`."""
     return bool(dig(await get_named(cluster, BLUEPRINT, namespace, name), "spec", "secretFilesDigest"))
 
 
-async def preview_bundle(
+async def read_live(
     bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool, notify: Notify
-) -> list[Raw]:
-    """Returns the objects as `apply_bundle` would store them, and writes nothing. Raises `DeployError`."""
-    _, component = await _read_live(bundle, namespace, cluster, templates_chosen, notify)
-    objects = [bundle.secret(namespace), bundle.objects(namespace)[0], _desired_component(bundle, namespace, component)]
-    return [item for item in objects if item]
-
-
-async def apply_bundle(
-    bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool, notify: Notify
-) -> Raw:
-    """Writes the objects and returns the stored Component. Raises `DeployError`.
+) -> LiveDeployment:
+    """Returns what the last run has left, if the bundle may replace it. Raises `DeployError`.
 
     `templates_chosen` is true if the user has passed --templates or --no-templates.
     """
-    source, component = await _read_live(bundle, namespace, cluster, templates_chosen, notify)
-    desired = _desired_component(bundle, namespace, component)
-    write = build_write(collection_path(COMPONENT, namespace), desired, component, (*MANAGED_FIELDS, "rollback"))
-    if "rollback" in bundle.component:
-        write = write.with_metadata(component, "labels", history.DEFAULT_LABEL, None)
-    if bundle.git:
-        stored = await _write_with_repository(bundle, namespace, cluster, source, write)
-    else:
-        stored = await _write_with_blueprint(bundle, namespace, cluster, source, component, write, notify)
-    old_values = dig(component, "spec", "values")
-    old_keys = set(old_values if isinstance(old_values, dict) else ())
-    if removed := sorted(old_keys - set(bundle.component.get("values", ()))):
-        notify(f"note: these values were set in the last run, but not in this run: {list_first(removed)}")
-    return stored
-
-
-async def _read_live(
-    bundle: Bundle, namespace: str, cluster: ApiClient, templates_chosen: bool, notify: Notify
-) -> tuple[Raw | None, Raw | None]:
-    """Returns the live source and the live Component, if the bundle may replace them."""
     component = await get_named(cluster, COMPONENT, namespace, bundle.name)
     source = await get_named(cluster, bundle.source_kind, namespace, bundle.name)
     await check_ownership(bundle, namespace, cluster, source, component)
@@ -82,7 +61,40 @@ async def _read_live(
         )
     for note in note_appliers("can undo this deployment", component, source):
         notify(note)
-    return source, component
+    return LiveDeployment(namespace, source, component)
+
+
+def preview_bundle(bundle: Bundle, live: LiveDeployment) -> list[Raw]:
+    """Returns the objects as `apply_bundle` would store them."""
+    namespace, _, component = live
+    objects = [bundle.secret(namespace), bundle.objects(namespace)[0], _desired_component(bundle, namespace, component)]
+    return [item for item in objects if item]
+
+
+async def apply_bundle(
+    bundle: Bundle, live: LiveDeployment, cluster: ApiClient, notify: Notify, *, confirm_data: bool = False
+) -> Raw:
+    """Writes the objects, unless they have changed since `live`. Returns the stored Component. Raises `DeployError`.
+
+    With `confirm_data`, the same write tells the operator to prune data only after a confirmation.
+    """
+    namespace, source, component = live
+    desired = _desired_component(bundle, namespace, component)
+    write = build_write(collection_path(COMPONENT, namespace), desired, component, (*MANAGED_FIELDS, "rollback"))
+    if "rollback" in bundle.component:
+        write = write.with_metadata(component, "labels", history.DEFAULT_LABEL, None)
+    if confirm_data:
+        write = write.with_metadata(component, "annotations", PRUNE, to_kebab(PrunePolicy.CONFIRM_DATA))
+    if bundle.git:
+        return await _write_with_repository(bundle, namespace, cluster, source, write)
+    return await _write_with_blueprint(bundle, namespace, cluster, source, component, write, notify)
+
+
+async def create_namespace(namespace: str, cluster: ApiClient) -> None:
+    """Ignores a refusal: the Namespace may exist, and the next write says so if it does not."""
+    content = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}
+    with suppress(DeployError):
+        await send_write(cluster, WriteRequest("Namespace", "/api/v1/namespaces", content))
 
 
 def _desired_component(bundle: Bundle, namespace: str, live: Raw | None) -> Raw:

@@ -38,6 +38,8 @@ class PackedFiles(NamedTuple):
     path: str = ""
     literal: bool = False
     """Whether the files are used as they are, and not as templates."""
+    objects: Sequence[Raw] = ()
+    """The objects in such files."""
 
 
 class Bundle(NamedTuple):

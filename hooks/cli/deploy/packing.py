@@ -9,6 +9,7 @@ from pathlib import Path
 
 from hooks.cli.deploy.bundle import PackedFiles
 from hooks.cli.deploy.folder import FolderReader
+from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.files import read_file
 from hooks.common.text import list_first
 from hooks.component.archive import CHART_FILE, Budget
@@ -121,7 +122,7 @@ def _pack_manifests(location: Path, files: Mapping[str, bytes]) -> PackedFiles:
     if not objects:
         missing = f"no {CHART_FILE}, no {KUSTOMIZATION_FILES[0]} and no Kubernetes objects"
         raise BadInput(f"{location} has {missing}: specify another folder")
-    return PackedFiles("plain manifests", selected, literal=True)
+    return PackedFiles("plain manifests", selected, literal=True, objects=objects)
 
 
 def _read_templates(reader: FolderReader, names: Sequence[str], sources: Sequence[str]) -> dict[str, bytes]:
@@ -142,8 +143,9 @@ def _pack_with_bases(folder: Path, names: Sequence[str], templates: Mapping[str,
         reader, path = FolderReader(root), resolve_path("", as_text(os.fsencode(folder.relative_to(root)))) or ""
         try:
             if templates is None:
-                kustomization = _read_kustomization(reader, path, names, {})
-                return PackedFiles("a kustomization", kustomization, path=path, literal=True)
+                files: dict[str, bytes] = {}
+                objects = _read_kustomization(reader, path, names, files)
+                return PackedFiles("a kustomization", files, path=path, literal=True, objects=objects)
             return PackedFiles("templates", _add_includes(reader, path, names, templates), path=path)
         except OutsideSourceError as error:
             errors.append(error)
@@ -153,8 +155,8 @@ def _pack_with_bases(folder: Path, names: Sequence[str], templates: Mapping[str,
 
 def _read_kustomization(
     reader: FolderReader, path: str, own_names: Sequence[str], files: dict[str, bytes]
-) -> dict[str, bytes]:
-    """Builds the kustomization, and adds what that has read to `files`."""
+) -> list[Raw]:
+    """Returns the objects of the kustomization, and adds the files that it needs to `files`."""
     own_paths = {posixpath.join(path, name) for name in own_names}
 
     def load(names: Sequence[str]) -> dict[str, bytes]:
@@ -166,8 +168,7 @@ def _read_kustomization(
         manifests = files_below(reader.read(_manifest_candidates(own_paths)), path)
         entries = [posixpath.join(path, name) for name in find_resources(manifests)]
         load([*entries, *(posixpath.join(entry, name) for entry in entries for name in KUSTOMIZATION_FILES)])
-    kustomize.build(dict(files), path, load, False)
-    return files
+    return kustomize.build(dict(files), path, load, False)
 
 
 def _add_includes(

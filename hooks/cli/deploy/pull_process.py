@@ -5,44 +5,72 @@ A call into Helm's library has no time limit and ignores Ctrl-C, so `remote.py` 
 
 import json
 import os
+import re
 import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 from urllib.parse import urljoin, urlsplit
 
-from helm_python import HelmError, RegistryClient, repo_index
+from helm_python import Chart, HelmError, HelmRenderError, RegistryClient, repo_index
+
+_NO_LOGIN = {"username": None, "password": None}
+_TAGGED = re.compile(r"(oci://[^/]+/[^:@]+)(?::([^@]+))?")
+_FIRST_MATCH = "{{ range .Values.versions }}{{ if semverCompare $.Values.range . }}{{ . }}{{ break }}{{ end }}{{ end }}"
 
 
 def main() -> None:
     options = json.load(sys.stdin)
     credentials = os.environ.get("HELM_REGISTRY_CONFIG") or None  # Helm's command reads it, but its library does not
+    shares_login = options.pop("pass_credentials_all", False)
     try:
-        if not options.pop("pass_credentials_all", False) and options["repo_url"] and options.get("password"):
-            options = _keep_login_on_server(options)
+        if options["repo_url"]:
+            options |= _find_in_index(options, shares_login)
         with RegistryClient(plain_http=options["plain_http"], credentials_file=credentials) as client:
             client.pull(**options)
     except HelmError as error:
-        print(error)
+        print(json.dumps({"error": str(error), "address": options["chart_ref"]}))
         sys.exit(1)
 
 
-def _keep_login_on_server(options: dict[str, Any]) -> dict[str, Any]:
-    """Removes the login if the index has the archive on another server. The library would send it there too."""
-    repository, wanted = options["repo_url"], options["version"]
-    access = {name: options[name] for name in ("username", "password", "insecure_skip_tls_verify")}
-    entries = (repo_index(repository, **access).get("entries") or {}).get(options["chart_ref"]) or ()
-    urls = {entry["version"]: urljoin(f"{repository}/", entry["urls"][0]) for entry in entries if entry.get("urls")}
-    foreign = {url for url in urls.values() if urlsplit(url)[:2] != urlsplit(repository)[:2]}
-    if not foreign:
-        return options
-    # The index has the newest version first. A hyphen marks a pre-release.
-    version = wanted or next((version for version in urls if "-" not in version.partition("+")[0]), "")
-    if (url := urls.get(version) or urls.get(f"v{version}")) is None:
-        raise HelmError(
-            "this repository has a login and keeps its archives on another server, so --version must be an exact "
-            "version, which was not found"
-        )
-    chosen = options | {"chart_ref": url, "repo_url": None, "version": None}
-    return chosen | {"username": None, "password": None} if url in foreign else chosen
+def _find_in_index(options: dict[str, Any], shares_login: bool) -> dict[str, Any]:
+    """Returns the options for the archive that Helm chooses for REPO/CHART.
+
+    The library would pass a range on to a registry, and send the repository's login to any server that the index names.
+    """
+    repository, name = urlsplit(options["repo_url"]), options["chart_ref"]
+    access = {key: options[key] for key in ("username", "password", "insecure_skip_tls_verify")}
+    entries = (repo_index(options["repo_url"], **access).get("entries") or {}).get(name) or ()
+    urls = {entry["version"]: entry.get("urls") for entry in entries}
+    version = options["version"] if options["version"] in urls else _first_match(list(urls), options["version"] or "*")
+    if not version:
+        hint = ", which has only pre-releases (they need --devel)" * bool(urls and not options["version"])
+        raise HelmError(f"{'a matching version' if urls else 'the chart'} was not found in the index{hint}")
+    if not urls[version]:
+        raise HelmError(f"the index has no URL for the version {version}")
+    url = urls[version][0]
+    if url.startswith("oci://"):
+        tagged = _TAGGED.fullmatch(url)  # a tag has _ for the + in a version
+        url, tag = (tagged[1], (tagged[2] or version).replace("_", "+")) if tagged else (url, None)
+        return {"chart_ref": url, "repo_url": None, "version": tag, **_NO_LOGIN}
+    if not urlsplit(url).scheme:
+        folder = repository._replace(path=f"{repository.path.rstrip('/')}/").geturl()
+        url = urlsplit(urljoin(folder, url))._replace(query=repository.query).geturl()
+    keeps_login = shares_login or urlsplit(url)[:2] == repository[:2]
+    return {"chart_ref": url, "repo_url": None, "version": None, **({} if keeps_login else _NO_LOGIN)}
+
+
+def _first_match(versions: list[str], wanted: str) -> str:
+    """The index has the newest version first. The library offers Helm's ranges only as a function for templates."""
+    with TemporaryDirectory() as folder:
+        Path(folder, "Chart.yaml").write_text("{apiVersion: v2, name: range, version: 1.0.0}", encoding="utf-8")
+        Path(folder, "templates").mkdir()
+        Path(folder, "templates/match").write_text(_FIRST_MATCH, encoding="utf-8")
+        try:
+            with Chart.load(folder) as chart:
+                return "".join(chart.render({"versions": versions, "range": wanted}).values())
+        except HelmRenderError:
+            raise HelmError("--version is neither a version nor a range, so a matching version was not found") from None
 
 
 if __name__ == "__main__":

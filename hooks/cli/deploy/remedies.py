@@ -20,3 +20,14 @@ LOG_IN_TO_REPOSITORY = Remedy(
 PULL_CHART = Remedy(
     "pull-chart", "`deploy` cannot download a chart.", "To get a file that you can deploy", "helm pull {chart}"
 )
+REUSE_VALUES = Remedy(
+    "reuse-values",
+    "`deploy` would delete data without the earlier values.",
+    "To keep the earlier values, run the command again with --reuse-values",
+)
+DEPLOY_WITHOUT_DATA = Remedy(
+    "deploy-without-data",
+    "`deploy` would delete data.",
+    "To delete this data, run the command again with --delete-data",
+    destroys_data=True,
+)

@@ -21,6 +21,8 @@ from hooks.component.render.fault import BadInput
 
 PULL_TIMEOUT = 120
 """Seconds, as in Helm."""
+_ANY_VERSION = ">0.0.0-0"
+"""Helm's range for --devel."""
 _URL = re.compile(r"(?i)(https?|oci)://")
 _REPOSITORY_AND_CHART = re.compile(r"[\w-][\w.@+-]*/[\w-][\w.+-]*")
 _FILE_SUFFIXES = (".yaml", ".yml", ".json", ".tgz", ".gz")
@@ -87,13 +89,16 @@ def find_remote_chart(args: Namespace) -> RemoteChart | None:
         raise BadInput("--repo needs a URL that begins with https://, http:// or oci://, and a chart's name as SOURCE")
     if repo and repo.startswith("oci://"):
         source, repo = f"{repo.rstrip('/')}/{source}", None
-    if args.version and source.lower().startswith(("http://", "https://")):
+    is_archive = source.lower().startswith(("http://", "https://"))
+    if args.version and is_archive:
         raise BadInput("--version does not apply to the URL of an archive. For a Helm repository, use CHART --repo URL")
     is_named = _REPOSITORY_AND_CHART.fullmatch(source) and not os.path.lexists(source)
     # Without --version, a missing file, or a path in an existing folder, is more likely a typing error than a chart.
     is_like_path = source.lower().endswith(_FILE_SUFFIXES) or os.path.lexists(source.partition("/")[0])
     if repo or _URL.match(source) or (is_named and (args.version or not is_like_path)):
-        return RemoteChart(source, repo, args.version, args.plain_http)
+        return RemoteChart(
+            source, repo, args.version or (_ANY_VERSION if args.devel and not is_archive else None), args.plain_http
+        )
     if args.version or args.plain_http:
         raise BadInput(
             f"--version and --plain-http do not apply to the local path {source}: remove them, or add --repo"
@@ -119,10 +124,21 @@ def pull_chart(chart: RemoteChart) -> bytes:
             raise CommandError(f"cannot download {chart} within {PULL_TIMEOUT} s", pull) from None
         archive = next(Path(folder).iterdir(), None)
         if done.returncode or archive is None:
-            cause = done.stdout.strip() or done.stderr.strip().rpartition("\n")[2] or f"exit code {done.returncode}"
+            failure = _read_failure(done.stdout)
+            cause = failure.get("error") or done.stderr.strip().rpartition("\n")[2] or f"exit code {done.returncode}"
+            if chart.repo_url and failure.get("address", "").startswith("oci://"):  # the index points to a registry
+                chart = chart._replace(chart_ref=failure["address"], repo_url=None)
             raise CommandError(_explain(chart, repository, one_line(_without_secrets(cause), 600)))
         with archive.open("rb") as file:
             return file.read(MAX_PACKED_BYTES + 1)
+
+
+def _read_failure(output: str) -> dict[str, str]:
+    """Returns what the process reports in its last line. If it has crashed, there is no such line."""
+    try:
+        return dict(json.loads(output.strip().rpartition("\n")[2]))
+    except (ValueError, TypeError):
+        return {}
 
 
 def _find_repository(chart: RemoteChart) -> tuple[RemoteChart, HelmRepository]:

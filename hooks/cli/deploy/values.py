@@ -1,13 +1,24 @@
-"""Reads `--values`, `--set`, `--set-string` and `--set-file` as Helm does."""
+"""Reads `--values`, `--set` and its variants as Helm does."""
 
 import os
 from argparse import ArgumentParser
 from collections.abc import Iterator, Sequence
+from functools import partial
 from pathlib import Path
+from typing import Any
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.parsing.assignments import assign, format_path, parse_assignments, parse_scalar
-from hooks.common.parsing.documents import read_values
+from hooks.common.parsing import documents
+from hooks.common.parsing.assignments import (
+    KeyPath,
+    assign,
+    format_path,
+    parse_assignments,
+    parse_json_assignments,
+    parse_literal_assignment,
+    parse_scalar,
+    split_json,
+)
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file, read_files
 from hooks.common.parsing.text import decode_text, find_bad_encoding
@@ -23,24 +34,52 @@ def add_value_options(parser: ArgumentParser) -> None:
         parser.add_argument(*flags, action="append", default=[], metavar=metavar, help=f"{text}; repeatable")
 
 
+def add_more_value_options(parser: ArgumentParser) -> None:
+    for flag, metavar, text in (
+        ("--set-json", "KEY=JSON", "like --set, but each value is JSON; also takes a whole JSON object"),
+        ("--set-literal", "KEY=VALUE", "set one string, in which commas and backslashes have no meaning"),
+    ):
+        parser.add_argument(flag, action="append", default=[], metavar=metavar, help=f"{text}; repeatable")
+
+
 def merge_values(
-    files: Sequence[str], set_args: Sequence[str], set_string_args: Sequence[str], set_file_args: Sequence[str]
+    files: Sequence[str],
+    set_args: Sequence[str],
+    set_string_args: Sequence[str],
+    set_file_args: Sequence[str],
+    *,
+    set_json_args: Sequence[str] = (),
+    set_literal_args: Sequence[str] = (),
 ) -> Raw:
-    """Merges the values in Helm's order: files, --set, --set-string, --set-file. Raises `InvalidFileError`."""
+    """Merges the files and then the options, in Helm's order. Raises `InvalidFileError`."""
     names = [part for name in files for part in ([name] if Path(name).exists() else name.split(","))]
-    values = read_values(read_files(names))
-    for flag, lines, convert in (
-        ("--set", set_args, parse_scalar),
-        ("--set-string", set_string_args, str),
-        ("--set-file", set_file_args, _read_text_file),
+    values = documents.read_values(read_files(names))
+    for flag, lines, parse in (
+        ("--set-json", set_json_args, partial(_parse_json, values)),
+        ("--set", set_args, partial(parse_assignments, convert=parse_scalar)),
+        ("--set-string", set_string_args, partial(parse_assignments, convert=str)),
+        ("--set-file", set_file_args, partial(parse_assignments, convert=_read_text_file)),
+        ("--set-literal", set_literal_args, parse_literal_assignment),
     ):
         for line in lines:
             try:
-                for steps, value in parse_assignments(_decode_argument(line), convert):
+                for steps, value in parse(_decode_argument(line)):
                     assign(values, steps, value)
             except ValueError as error:
                 raise InvalidFileError(f"{flag}: {error}") from None
     return values
+
+
+def _parse_json(values: Raw, line: str) -> Iterator[tuple[KeyPath, Any]]:
+    """A whole object is merged into `values` like a file, while an assignment replaces the value of its key."""
+    if not line.lstrip().startswith("{"):
+        yield from parse_json_assignments(line)
+        return
+    given, rest = split_json(line.strip(), "the object")
+    if rest:
+        raise ValueError("the object is followed by other text: repeat the option instead")
+    for key, value in documents.merge_values(values, given).items():
+        yield [key], value
 
 
 def note_large_numbers(lines: Sequence[str]) -> Iterator[str]:

@@ -3,10 +3,11 @@
 import os
 from argparse import Namespace
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import aclosing
+from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
+from contextlib import aclosing, asynccontextmanager
 from functools import partial
 from itertools import groupby
+from pathlib import Path
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import MOVED_FROM
@@ -37,7 +38,7 @@ from hooks.component.planning.offline import read_manifests
 from hooks.component.planning.planner import ComponentPlan, ComponentPlanner
 from hooks.component.planning.ports import NoPlanError
 from hooks.component.render.fault import BadInput
-from hooks.component.render.pool import WorkerPool
+from hooks.component.render.pool import Worker, WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.settings import Settings
 from hooks.kube.config import untrusted_client
@@ -49,26 +50,37 @@ async def plan_components(
     documents: Sequence[tuple[str, Raw]], warnings: Sequence[str], args: Namespace
 ) -> tuple[PlanReport, RenderedObjects]:
     """Returns the plan for objects with the names of their files, and its cloud objects. Raises `CannotPlan`."""
-    clock, files = SystemClock(), SourceFolder(args.files) if args.files else None
+    files = SourceFolder(args.files) if args.files else None
     kube, namespace = open_client(args, SAP_OPERATOR_NAME, lean=True)
-    async with kube, clients.outbound_client() as http, aclosing(WorkerPool([WorkerProcess()])) as workers:
-        variables, notes = await read_installed_settings(ApiClient(kube, clock))
-        settings = SettingsWatcher(Settings, args.config_dir, args.secret_dir, {**variables, **os.environ})
+    cluster = ApiClient(kube, SystemClock())
+    async with kube, open_planner(cluster, WorkerProcess(), args.config_dir, args.secret_dir) as planner:
+        if files is not None and files.skipped:
+            skipped = list_first(files.skipped)
+            planner.notes.append(f"a source can contain only regular files, so these are left out: {skipped}")
+        with (progress := ProgressLine()).display():
+            plans = await planner.plan(read_manifests(documents), args.namespace or namespace, files, progress.count)
+            edits = await find_planned_edits(cluster, plans)
+    return build_report(plans, [*warnings, *planner.notes], planner.redactor, edits), find_rendered(plans)
+
+
+@asynccontextmanager
+async def open_planner(
+    cluster: ApiClient, worker: Worker, config_dir: Path | None = None, secret_dir: Path | None = None
+) -> AsyncIterator[ComponentPlanner]:
+    """Yields a planner with the settings of the installed operator. Turns its errors into `CannotPlan`."""
+    async with clients.outbound_client() as http, aclosing(WorkerPool([worker])) as workers:
+        variables, notes = await read_installed_settings(cluster)
+        settings = SettingsWatcher(Settings, config_dir, secret_dir, {**variables, **os.environ})
         if settings.current is None:
             raise CannotPlan(*settings.faults)
-        if files is not None and files.skipped:
-            notes.append(f"a source can contain only regular files, so these are left out: {list_first(files.skipped)}")
         connect = partial(untrusted_client, user_agent=SAP_OPERATOR_NAME)
-        planner = ComponentPlanner(settings.current, kube, http, connect, workers, clock)
+        planner = ComponentPlanner(settings.current, cluster.client, http, connect, workers, cluster.clock)
+        planner.notes[:0] = notes
         async with aclosing(planner):
             try:
-                with (progress := ProgressLine()).display():
-                    manifests = read_manifests(documents)
-                    plans = await planner.plan(manifests, args.namespace or namespace, files, progress.count)
-                    edits = await find_planned_edits(ApiClient(kube, clock), plans)
+                yield planner
             except (BadInput, NoPlanError) as error:
                 raise CannotPlan(planner.redactor.redact_message(str(error))) from None
-    return build_report(plans, [*warnings, *notes, *planner.notes], planner.redactor, edits), find_rendered(plans)
 
 
 def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from hooks.cli.plan.cloud import plan_writes, print_cloud_plan
 from hooks.cli.remove import remedies
-from hooks.cli.remove.forecast import Deletion, Forecast, forecast_deletion
+from hooks.cli.remove.forecast import Deletion, Forecast, describe_loss, forecast_deletion
 from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
 from hooks.cli.shared.arguments import add_timeout, run_with_objects
 from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, path_name
@@ -20,16 +20,16 @@ from hooks.cli.shared.formatting import ProgressMessages, print_line, print_mess
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.views import component_key, message_of, parse_component
-from hooks.common.advice import Message, Subject, Tool
+from hooks.common.advice import Message, Tool
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import MAX_LISTED, list_first, one_line
+from hooks.common.text import list_first, one_line
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.engine.decide.dependencies import dependency_names
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import OBJECT_NAME
-from hooks.component.model.remedies import DELETE_OBJECT, ORPHAN
+from hooks.component.model.remedies import DELETE_OBJECT
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason
 from hooks.kube.responses import to_failure
@@ -145,12 +145,12 @@ def _print_forecasts(forecasts: Sequence[Forecast]) -> None:
 
 def _refuse_data_loss(component: Component, forecasts: Sequence[Forecast]) -> None:
     if keys := [entry.key for entry in forecasts if entry.loses_data]:
-        cluster = "the target cluster" if dig(component.raw, "spec", "kubeConfig") else ""
         obj = parse_component(component.raw)
         is_applied = obj.subject.applier.tool is not Tool.HAND
+        loss = describe_loss(component, keys)
         raise CommandError(
-            f"nothing was deleted, because data would be lost with {list_first(list(map(str, keys)))}",
-            *(ORPHAN.advise(Subject(key.object_name, cluster=cluster)) for key in keys[:MAX_LISTED]),
+            f"nothing was deleted, because {loss.cause}",
+            *loss.advice,
             remedies.REMOVE_AT_SOURCE.advise(obj.subject) if is_applied else obj.key.advise(remedies.REMOVE_WITH_DATA),
         )
 

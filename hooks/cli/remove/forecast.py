@@ -5,11 +5,12 @@ from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.object_client import CommandError
-from hooks.common.advice import Advice, Message
+from hooks.common.advice import Advice, Message, Subject
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
@@ -29,6 +30,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import CRD, STATEFUL_SET
 from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.remedies import ORPHAN
 from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import DynamicClient
 
@@ -101,6 +103,13 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
         raise CommandError(f"cannot check what depends on the objects, so nothing was deleted: {related.text}")
     forecasts = list(_keep_containers(list(_with_relations(forecasts, related)), inventory))
     return Deletion(forecasts, related.obstacles, related.deleted_objects)
+
+
+def describe_loss(component: Component, keys: Sequence[Key]) -> Message:
+    """Names the objects whose data a command would delete, and says how to keep each."""
+    cluster = "the target cluster" if dig(component.raw, "spec", "kubeConfig") else ""
+    advice = (ORPHAN.advise(Subject(key.object_name, cluster=cluster)) for key in keys[:MAX_LISTED])
+    return Message(f"data would be lost with {list_first(list(map(str, keys)))}", tuple(advice))
 
 
 def _with_relations(forecasts: Iterable[Forecast], related: RemovalForecast) -> Iterator[Forecast]:

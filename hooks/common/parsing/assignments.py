@@ -1,5 +1,6 @@
 """Reads the syntax of Helm's `--set`, such as `a.b=1,c[0]=x,d={y,z}`."""
 
+import json
 import re
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -98,3 +99,32 @@ def parse_scalar(text: str) -> Any:
     if re.fullmatch(r"[-+][0-9]+|[1-9][0-9]*", text) and len(text) < 100 and -(2**63) <= int(text) < 2**63:
         return int(text)
     return dict(_LITERALS).get(text.lower(), text)
+
+
+def parse_json_assignments(line: str) -> Iterator[tuple[KeyPath, Any]]:
+    """Yields the assignments of `--set-json`, such as `a={"b":1},c=[2]`. An empty value is null. Raises ValueError."""
+    position = 0
+    while position < len(line):
+        steps, position = _parse_key(line, position)
+        rest, value = line[position:].lstrip(), None
+        if rest and not rest.startswith(","):
+            value, rest = split_json(rest, f"the value of {format_path(steps)}")
+        yield steps, value
+        position = len(line) - len(rest.lstrip().removeprefix(","))
+
+
+def split_json(text: str, subject: str) -> tuple[Any, str]:
+    """Returns the JSON value at the start of a text, and the rest. Raises ValueError, which quotes no value."""
+    try:
+        value, end = json.JSONDecoder().raw_decode(text)
+        json.dumps(value, allow_nan=False, ensure_ascii=False).encode()  # Python also reads NaN and half a character
+    except (ValueError, RecursionError):
+        raise ValueError(f"{subject} is not valid JSON: check its quotes and brackets") from None
+    return value, text[end:]
+
+
+def parse_literal_assignment(line: str) -> Iterator[tuple[KeyPath, str]]:
+    """Yields the assignment of `--set-literal`, in which commas and backslashes have no meaning. Raises ValueError."""
+    key, equals, value = line.partition("=")
+    if line:
+        yield _parse_key(re.sub(r"[\\,]", r"\\\g<0>", key) + equals, 0)[0], value

@@ -11,7 +11,7 @@ from hooks.component.engine.decide.protection import loses_data
 from hooks.component.engine.read.described import find_switch, former_key, has_handed_over
 from hooks.component.engine.report.diff import comparable_content
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.kinds import CRD
+from hooks.component.model.kinds import CRD, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key
 from hooks.component.planning.shadow import ShadowWrite
@@ -24,6 +24,16 @@ class ChangeVerb(StrEnum):
     ADOPT = "adopt"
     DELETE = "delete"
     ORPHAN = "orphan"
+
+
+class _DataEffect(StrEnum):
+    """What a change does to an object's data. Each value is the remark in the plan."""
+
+    NONE = ""
+    KEPT = "its resource is kept"
+    EXPANDED = "keeps its Pods and PersistentVolumeClaims, and the volumes are expanded"
+    DELETED = "WITH ITS DATA"
+    SCALED_AWAY = "the removed replicas are deleted WITH THEIR DATA"
 
 
 class Wave(NamedTuple):
@@ -44,6 +54,7 @@ class ObjectChange(NamedTuple):
     before: Raw | None = None
     after: Raw | None = None
     remarks: tuple[str, ...] = ()
+    loses_data: bool = False
 
     @property
     def differs(self) -> bool:
@@ -72,26 +83,32 @@ def summarize_writes(
             remarks.append("fields with default values may appear as removed")
         if verb is ChangeVerb.ADOPT and before and (owner := _owner_value(before, "annotations")):
             remarks.append(f"is taken from Component {owner.partition('/')[2]}")
+        effect = _DataEffect.NONE
         if any(entry.orphans for entry in history):
-            remarks.append("keeps its Pods and PersistentVolumeClaims, and the volumes are expanded")
-        elif before and verb in (ChangeVerb.DELETE, ChangeVerb.RECREATE) and key not in renamed:
-            remarks += _describe_loss(before, kinds)
+            effect = _DataEffect.EXPANDED
+        elif before and key not in renamed:
+            effect = _effect_on_data(verb, before, after, kinds)
+        remarks += filter(None, [effect.value])
         if after and history[-1].after is None:
             verb = verb or ChangeVerb.DELETE
             remarks.append("is deleted after it completes")
         if verb:
-            yield ObjectChange(Wave.of(item), verb, key, before, after, tuple(remarks))
+            is_lost = effect in (_DataEffect.DELETED, _DataEffect.SCALED_AWAY)
+            yield ObjectChange(Wave.of(item), verb, key, before, after, tuple(remarks), is_lost)
 
 
-def _describe_loss(live: Raw, kinds: Kinds) -> list[str]:
-    key = Key.of(live)
-    if find_switch(kinds[key[:2]].orphanedBy, live):
-        return ["its resource is kept"]
-    return (
-        ["WITH ITS DATA"]
-        if key[:2] != CRD and loses_data(live, kinds) and not has_handed_over(key, live, kinds)
-        else []
-    )
+def _effect_on_data(verb: ChangeVerb | None, before: Raw, after: Raw | None, kinds: Kinds) -> _DataEffect:
+    key = Key.of(before)
+    if verb not in (ChangeVerb.DELETE, ChangeVerb.RECREATE):
+        return _DataEffect.SCALED_AWAY if after and _scales_away_pvcs(before, after) else _DataEffect.NONE
+    if find_switch(kinds[key[:2]].orphanedBy, before):
+        return _DataEffect.KEPT
+    is_lost = key[:2] != CRD and loses_data(before, kinds) and not has_handed_over(key, before, kinds)
+    return _DataEffect.DELETED if is_lost else _DataEffect.NONE
+
+
+def _scales_away_pvcs(before: Raw, after: Raw) -> bool:
+    return deletes_pvcs(after, "whenScaled") and after["spec"].get("replicas", 1) < before["spec"].get("replicas", 1)
 
 
 def _classify(before: Raw | None, after: Raw | None, created: bool) -> ChangeVerb | None:

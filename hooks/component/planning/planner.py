@@ -89,6 +89,11 @@ class ComponentPlan:
     unchanged: dict[Key, Raw] | None = None
     """The manifests that are applied already, and that the plan does not write. None unless it applies all others."""
 
+    @property
+    def is_complete(self) -> bool:
+        """Whether the plan has reached the end of the operation, so that it has all deletions."""
+        return self.unchanged is not None
+
 
 class _NoDependencies(DependencyChecker):
     async def read(

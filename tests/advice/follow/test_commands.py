@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from hooks.aruba.model import remedies as cloud_operator
-from hooks.cli.deploy.remedies import RESUME_SOURCE
+from hooks.cli.deploy.remedies import DEPLOY_WITHOUT_DATA, RESUME_SOURCE, REUSE_VALUES
 from hooks.cli.plan.remedies import MARK_RENAME
 from hooks.cli.remove import remedies as remove
 from hooks.cli.shared import remedies as shared
@@ -34,6 +34,7 @@ from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import Scripted, read_printed
 from tests.advice.shell import run_line
 from tests.component.test_deploy_git import URL, with_flux
+from tests.component.test_deploy_values import chart
 from tests.component.test_environment import both
 from tests.component.test_incidents import add_pod
 from tests.support import kinds, shop
@@ -562,6 +563,26 @@ async def suspended_repository(_tool: Tool) -> AsyncIterator[Scripted]:
 
 
 @asynccontextmanager
+async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[Scripted]:
+    async with running_components() as cluster:
+        user = cluster.user()
+        run = partial(deploying.deploy, user, chart())
+        assert await run("--set", "disk.enabled=true") == 0
+        printed = [await output_of(run())]
+
+        async def message() -> Message:
+            return read_printed(printed[0], [REUSE_VALUES, DEPLOY_WITHOUT_DATA])
+
+        async def repeat(advice: Advice) -> None:
+            printed[0] = await output_of(run(advice.action.split()[-1]))
+
+        async def is_deployed() -> bool:
+            return "Ready: " in printed[0] and bool(await user.get(PVC, "data")) != remedy.destroys_data
+
+        yield Scripted(message, take_other_steps=repeat, check=is_deployed)
+
+
+@asynccontextmanager
 async def chart_with_tests(_tool: Tool) -> AsyncIterator[Scripted]:
     async with running_components() as cluster:
         user, test = cluster.user(), hook_job("check", "test")
@@ -588,6 +609,7 @@ CASES = [
     Case(ADOPT_AGAIN, "orphaned", orphaned_volume),
     Case(MARK_RENAME, "volume", renamed_volume),
     Case(RESUME_SOURCE, "deploy", suspended_repository),
+    *(Case(remedy, "deploy", partial(dropped_values, remedy)) for remedy in (REUSE_VALUES, DEPLOY_WITHOUT_DATA)),
     Case(shared.RUN_TESTS, "deploy", chart_with_tests),
 ]
 

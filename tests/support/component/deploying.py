@@ -8,8 +8,10 @@ from functools import partial
 from hooks.cli import deploy as command
 from hooks.cli.deploy.bundle import PackedFiles, build_bundle
 from hooks.cli.deploy.secret_scan import find_secrets
+from hooks.cli.deploy.values import merge_values
 from hooks.cli.shared.cluster import ApiClient
 from tests.support.component.user import User
+from tests.support.rendering import InProcess
 
 
 def manifests(*texts: str) -> PackedFiles:
@@ -19,9 +21,9 @@ def manifests(*texts: str) -> PackedFiles:
 async def deploy(user: User, packed: PackedFiles, *words: str) -> int:
     args = _parse(".", *words)
     found = find_secrets(packed.files, True)
-    build = partial(build_bundle, "app", packed, {}, command._spec_fields(args))
+    build = partial(build_bundle, "app", packed, merge_values([], args.set, [], []), command._spec_fields(args))
     inputs = command.DeployInputs(build(found if args.secret_files else ()), found, partial(build, found))
-    return await command.deploy_inputs(inputs, args, ApiClient(user.client, user.clock))
+    return await command.deploy_inputs(inputs, args, ApiClient(user.client, user.clock), InProcess)
 
 
 async def deploy_git(user: User, url: str, *words: str) -> int:
@@ -33,4 +35,4 @@ def _parse(*words: str) -> Namespace:
     parser = ArgumentParser()
     command.add_arguments(parser)
     parser.set_defaults(program="kubectl component")
-    return parser.parse_args(["app", *words, "-n", "default"])
+    return parser.parse_args(["app", "-n", "default", *words])

@@ -16,7 +16,7 @@ from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
 from hooks.common.parsing.errors import InvalidFileError
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map
-from tests.support.helm_set import READ, REFUSED, VALUES
+from tests.support.helm_set import OTHER_OPTIONS, READ, REFUSED, VALUES
 
 CHART = {"app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "app/templates/a.yaml": config_map("a")}
 LARGE_SUBCHARTS = dict.fromkeys(["app/charts/a.tgz", "app/charts/b.tgz"], pack(CHART | {"app/big": bytes(17 << 20)}))
@@ -64,6 +64,41 @@ def test_values_are_merged_in_the_order_of_helm(deploy):
     words = "--set-string c=1 --set c=2,a=null --set-file d=key -f 1.yaml,2.yaml".split()
     _, component, _ = deploy(CHART | files, *words)
     assert component["values"] == {"a": None, "m": {"x": 1, "z": 2}, "b": "è", "c": "1", "d": "one\ntwo\n"}
+
+
+@pytest.mark.parametrize("options", OTHER_OPTIONS, ids=lambda options: options[0][:20])
+def test_json_and_literals_are_read_as_helm_does(options, deploy):
+    _, component, _ = deploy(CHART | {"v.yaml": VALUES}, "-f", "v.yaml", *options)
+    assert component["values"] == yaml.safe_load(VALUES) | OTHER_OPTIONS[options]
+
+
+@pytest.mark.parametrize("line", ["a=example", "a=NaN", "a=1e999", r'a="\ud800"', '{"a": "example"},b=1'])
+def test_what_is_not_json_is_refused_and_not_quoted(line, deploy):
+    said = deploy(CHART, "--set-json", line, code=2)
+    assert ("--set-json: " in said, "example" in said) == (True, False)
+
+
+def test_an_option_of_helm_is_accepted_or_names_its_equivalent(deploy, capsys):
+    assert deploy(CHART, "-i", "--wait", "--wait=legacy", "--devel", "--create-namespace") == deploy(CHART)
+    for words, equivalent in (("--atomic", "--auto-rollback"), ("--password example-word", "store the login")):
+        with pytest.raises(SystemExit, match="2"):
+            deploy(CHART, *words.split())
+        said = capsys.readouterr().err
+        assert (equivalent in said, "example-word" in said) == (True, False)
+
+
+def test_abbreviations_keep_their_meaning_beside_the_options_of_helm(deploy, capsys):
+    _, component, _ = deploy(CHART, "--hist", "2", "--a", "--ser", "me", "--kube", "file")
+    assert (component["rollback"], component["serviceAccountName"]) == ({"history": 2, "automatic": True}, "me")
+    with pytest.raises(SystemExit):
+        deploy(CHART, "--d")
+    assert "--diff: not allowed with" in capsys.readouterr().err
+
+
+def test_objects_for_another_namespace_get_a_warning(deploy):
+    files = {"app/kustomization.yaml": "{namespace: b, resources: [a.yaml]}", "app/a.yaml": config_map("a")}
+    assert "into the namespace b. -n a applies only" in deploy(files, "-n", "a")[2]
+    assert deploy(files, "-n", "b")[2] == deploy(files)[2] == ""
 
 
 def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):

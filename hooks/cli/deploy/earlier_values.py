@@ -1,0 +1,56 @@
+"""Compares the values of a run with those of the last run, and reuses those on request. No I/O."""
+
+from argparse import ArgumentParser, Namespace
+from collections.abc import Iterator
+
+from hooks.cli.deploy.bundle import Bundle
+from hooks.cli.shared.cluster import dig
+from hooks.common.kube_types.objects import Raw
+
+
+def add_reuse_options(parser: ArgumentParser) -> None:
+    group = parser.add_argument_group("values of the last run (by default, each run replaces them)")
+    help_text = "keep them, and merge in the values of this run; the defaults are those of the new chart"
+    group.add_argument("--reuse-values", "--reset-then-reuse-values", action="store_true", help=help_text)
+    group.add_argument("--reset-values", action="store_true", help="replace them, even with --reuse-values")
+    help_text = "continue even if objects with data, such as PersistentVolumeClaims, are deleted as a result"
+    group.add_argument("--delete-data", action="store_true", help=help_text)
+
+
+def reuses_values(args: Namespace) -> bool:
+    return bool(args.reuse_values and not args.reset_values)
+
+
+def with_earlier_values(bundle: Bundle, live: Raw | None) -> Bundle:
+    spec = {name: value for name, value in bundle.component.items() if name != "values"}
+    values = _coalesce(_values_of(live), bundle.component.get("values", {}))
+    return bundle._replace(component=spec | {"values": values} if values else spec)
+
+
+def find_dropped(bundle: Bundle, live: Raw | None) -> list[str]:
+    """Returns the keys that the last run has set and this run does not. A list counts as one value."""
+    return sorted(_missing_keys(_values_of(live), bundle.component.get("values", {})))
+
+
+def _values_of(component: Raw | None) -> Raw:
+    values = dig(component, "spec", "values")
+    return values if isinstance(values, dict) else {}
+
+
+def _coalesce(earlier: Raw, given: Raw) -> Raw:
+    """Merges as Helm does: null removes an earlier value, so that the chart's default applies again."""
+    merged = earlier | given
+    for key in earlier.keys() & given.keys():
+        if given[key] is None and earlier[key] is not None:
+            del merged[key]
+        elif isinstance(earlier[key], dict) and isinstance(given[key], dict):
+            merged[key] = _coalesce(earlier[key], given[key])
+    return merged
+
+
+def _missing_keys(earlier: Raw, given: Raw) -> Iterator[str]:
+    for key, value in earlier.items():
+        if key not in given:
+            yield key
+        elif isinstance(value, dict) and isinstance(given[key], dict):
+            yield from (f"{key}.{inner}" for inner in _missing_keys(value, given[key]))
