@@ -43,7 +43,7 @@ COMMAND_GROUPS = MappingProxyType(
         "before you apply": {
             "plan": "preview what applying manifests would change in Aruba Cloud or in a Component's objects",
             "render": "print the objects that a Component would apply, without a cluster",
-            "import": "write manifests that adopt the resources of an existing cloud project",
+            "import": "write manifests that take over from Flux or Helm, or adopt the resources of a cloud project",
         },
         "try it on this machine": {
             "demo": "run an example on this machine, from apply to deletion",
@@ -70,7 +70,7 @@ COMMAND_GROUPS = MappingProxyType(
 )
 """Commands with their help. The module has underscores for hyphens, and a trailing one if the name is a keyword."""
 COMMANDS = MappingProxyType({name: text for group in COMMAND_GROUPS.values() for name, text in group.items()})
-_NOT_FOR_COMPONENTS = ("download", "import", "simulator", "probe", "release", "completion", "generate", "new-kind")
+_NOT_FOR_COMPONENTS = ("download", "simulator", "probe", "release", "completion", "generate", "new-kind")
 """The commands that `kubectl component` lacks."""
 _PLUGIN_NAME = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
 """Matches the names under which kubectl calls a plugin or its completion. pyproject.toml lists our plugins."""

@@ -6,7 +6,7 @@ import asyncio
 import re
 import sys
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import aclosing
 from difflib import get_close_matches
 from pathlib import Path
@@ -127,6 +127,9 @@ class SourceFolder(Mapping[str, bytes]):
                 yield from self._walk(path, f"{prefix}{path.name}/")
             else:
                 yield prefix + path.name, path
+
+    def keep_only(self, names: Iterable[str]) -> None:
+        self._paths = {name: self._paths[name] for name in names}
 
     def __getitem__(self, name: str) -> bytes:
         return self._paths[name].read_bytes()

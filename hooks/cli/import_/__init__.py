@@ -1,62 +1,50 @@
-"""`import`: writes manifests that adopt the resources of an existing cloud project.
+"""`import`: writes the manifests that take over what exists already. It writes nothing to the cluster or the cloud.
 
-It only reads the cloud and the cluster. Resources that cannot be adopted unchanged are left out, with the reason. The
-logic is in `hooks.aruba.importing`; this package does the I/O.
+`cloud` adopts the resources of a project, and `flux` replaces Kustomizations and HelmReleases.
 """
 
 from __future__ import annotations
 
-import os
-import sys
-from argparse import ArgumentParser, Namespace
+from argparse import SUPPRESS, ArgumentParser, Namespace
 from pathlib import Path
 
-import uvloop
-
-from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, ProjectContents, build_import, read_project
 from hooks.aruba.importing.names import NAMESPACE
-from hooks.aruba.importing.scope import find_matching, objects_by_resource
-from hooks.aruba.kinds import discover
-from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.groups import GROUPS
-from hooks.aruba.model.wire import Listing, Reading
-from hooks.aruba.settings import Settings
-from hooks.cli.import_.existing import read_existing, read_namespaces
-from hooks.cli.import_.next_steps import format_commands, needed_grants, secret_notes
-from hooks.cli.import_.output import OutputError, format_stream, write_files
-from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import add_kubeconfig, dig, path_name
-from hooks.cli.shared.formatting import print_line, print_stderr
-from hooks.cli.shared.progress import ProgressLine
-from hooks.common.clock import SystemClock
-from hooks.common.http import InvalidURL, clients
-from hooks.common.kube_types.objects import Raw
-from hooks.common.settings import SettingsWatcher
-from hooks.common.text import list_first, one_line
-from hooks.kube import KubeconfigError
-
-STDOUT = "-"
-SUGGESTED_FILE = "imported.yaml"
+from hooks.cli.import_.cloud import import_project
+from hooks.cli.import_.writing import STDOUT, OutputError
+from hooks.cli.shared.cluster import add_kubeconfig
+from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.operators import check_installed
 
 EXAMPLES = """
+%(prog)s --flux --all-namespaces --output components/
+%(prog)s --flux -f clusters/production
 %(prog)s --list
 %(prog)s --project 66a10244f62b99c686572a9f -n shop --output shop/
 %(prog)s --project 66a10244f62b99c686572a9f --resource elasticip/spare-ip
 """
+_OF_CLOUD = ("tenant", "no_cluster", "take_over", "config_dir", "secret_dir")
+_OF_FLUX = ("filename", "files", "all_namespaces")
 
 
 def add_arguments(parser: ArgumentParser) -> None:
     mode = parser.add_mutually_exclusive_group(required=True)
-    mode.add_argument("--list", action="store_true", help="list the projects with their IDs")
+    mode.add_argument("--flux", action="store_true", help="write Components for Kustomizations and HelmReleases")
+    mode.add_argument("--list", action="store_true", help="list the projects in the cloud with their IDs")
     mode.add_argument("--project", metavar="ID", help="ID of the project in the cloud")
-    help_text = "import only this resource (an ID, a name or KIND/NAME) and the resources that it refers to; repeatable"
+    help_text = (
+        "import only this object (NAME or KIND/NAME), or this cloud resource (also by ID) and the resources that it "
+        "refers to; repeatable"
+    )
     parser.add_argument("--resource", action="append", default=[], help=help_text)
     help_text = "namespace of the objects (default: that of the existing Project, or else of the context)"
     parser.add_argument("-n", "--namespace", help=help_text)
-    parser.add_argument(
-        "--tenant", default="", help="spec.tenant of the objects (default: that of the existing Project)"
-    )
+    parser.add_argument("-A", "--all-namespaces", action="store_true", help="import from all namespaces")
+    help_text = "read Flux's objects from this file, or from the folder of one cluster, in all namespaces; repeatable"
+    parser.add_argument("-f", "--filename", action="append", default=[], metavar="PATH", help=help_text)
+    help_text = "repository with the folders of these Kustomizations (default: the Git checkout of -f, or else .)"
+    parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
+    help_text = "spec.tenant of the objects (default: that of the existing Project)"
+    parser.add_argument("--tenant", default="", help=help_text)
     add_kubeconfig(parser)
     parser.add_argument("--no-cluster", action="store_true", help="do not check the cluster for existing objects")
     help_text = "also adopt resources created by objects of a deleted cluster"
@@ -64,169 +52,37 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "write one file per object to this directory (default: print to stdout)"
     parser.add_argument("--output", default=STDOUT, metavar="DIR", help=help_text)
     parser.add_argument("--force", action="store_true", help="overwrite existing files")
+    parser.add_argument("--f", dest="force", action="store_true", help=SUPPRESS)  # a released abbreviation
     parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
     parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
 
 
+def uses_cluster(args: Namespace) -> bool:
+    return not args.filename
+
+
 def run(args: Namespace) -> int:
-    """Returns 0; 1 if resources were left out; 2, with one line on stderr, if reading or writing failed."""
-    if args.namespace and not NAMESPACE.fullmatch(args.namespace):
-        return _fail(f"--namespace {args.namespace!r} is not valid: use lowercase letters, digits and hyphens")
-    settings = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
-    if settings.current is None or settings.faults:
-        for line in settings.faults:
-            print_line(line, sys.stderr)
+    """Returns 0; 1 if something cannot be taken over; 2, with one line on stderr, if reading or writing failed."""
+    if problem := _check_options(args) or (args.flux and check_installed("component")):
+        print_stderr("import", problem)
         return 2
-    for line in settings.warnings:
-        _log(line)
     try:
-        return uvloop.run(_read_cluster_and_import(discover(), settings.current, args))
+        if args.flux:
+            from hooks.cli.import_.flux import import_from_flux  # noqa: PLC0415 - it needs the extra `component`
+
+            return import_from_flux(args)
+        return import_project(args)
     except OutputError as error:
-        return _fail(str(error))
+        print_stderr("import", str(error))
+        return 2
 
 
-async def _read_cluster_and_import(catalog: Catalog, settings: Settings, args: Namespace) -> int:
-    try:
-        catalog, objects, namespace = await read_existing(catalog, args)
-    except (KubeconfigError, InvalidURL) as error:
-        # The cluster may be the lost one that is to be rebuilt. The exit code keeps a script from applying duplicates.
-        if not args.force:
-            await _read_cloud_and_import(catalog, settings, args, [], "default")
-        result = "no file was overwritten" if args.force else "the output may duplicate some of them"
-        advice = "If the cluster has no such objects, pass --no-cluster"
-        return _fail(f"cannot read the objects in the cluster, so {result}: {error}. {advice}")
-    return await _read_cloud_and_import(catalog, settings, args, objects, namespace)
-
-
-async def _read_cloud_and_import(
-    catalog: Catalog, settings: Settings, args: Namespace, objects: list[Raw], namespace: str
-) -> int:
-    project = objects_by_resource(objects).get(("Project", (args.project or "").lower()))
-    namespace = args.namespace or dig(project, "metadata", "namespace") or namespace
-    target = ImportTarget(namespace, args.tenant or dig(project, "spec", "tenant") or "", args.take_over)
-    async with (
-        clients.outbound_client() as http,
-        RetryingCloud(settings, http, SystemClock(), target.tenant, _log) as cloud,
-    ):
-        if args.list:
-            return _print_projects(await cloud.list_resources(catalog["Project"].collection.path), objects)
-        with (progress := ProgressLine()).display():
-            found = await _read_project(catalog, cloud, args.project, progress)
-    if isinstance(found, str):
-        return _fail(found)
-    return await _write_manifests(catalog, settings, found, objects, target, args)
-
-
-def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
-    if isinstance(projects, Failure):
-        return _fail(projects.text)
-    managed, rows = objects_by_resource(objects), [("ID", "NAME", "OBJECT")]
-    for project in sorted(projects.rows, key=lambda project: project.name):
-        obj = managed.get(("Project", project.id.lower()), {})
-        rows.append((one_line(project.id), one_line(project.name), path_name(obj)))
-    width = max(len(name) for _, name, _ in rows)
-    _write_stdout("".join(f"{key:<24}   {name:<{width}}   {item or '<none>'}\n" for key, name, item in rows))
-    if not projects.complete:
-        _log("the list may be incomplete: run the command again")
-    return int(not projects.complete)
-
-
-async def _write_manifests(
-    catalog: Catalog,
-    settings: Settings,
-    contents: ProjectContents,
-    objects: list[Raw],
-    target: ImportTarget,
-    args: Namespace,
-) -> int:
-    selected = []
-    for selector in args.resource:
-        matches = find_matching(contents.found, selector)
-        if len(matches) != 1:
-            described = list_first([str(resource) for resource in matches]) if matches else "nothing in this project"
-            return _fail(f"--resource {selector} matches {described}: pass the ID of one resource")
-        selected += matches
-    with ProgressLine(f"Resources to check: {len(selected or contents.found):,}").display():
-        result = build_import(catalog, contents.found, target, objects, selected)
-    _write_output(result, contents, args)
-    if count := len(objects_by_resource(objects).keys() & {resource.key for resource in selected or contents.found}):
-        _log(f"resources skipped because they already have an object in the cluster: {count}")
-    if args.output != STDOUT or not sys.stdout.isatty():  # otherwise the terminal shows them as comments
-        for line in [*contents.warnings, *contents.refused, *map(str, result.skipped)]:
-            print_line(line, sys.stderr)
-    await _print_steps(catalog, settings, result, target.namespace, args)
-    return 1 if result.skipped or contents.warnings else 0
-
-
-async def _print_steps(
-    catalog: Catalog, settings: Settings, result: ImportResult, namespace: str, args: Namespace
-) -> None:
-    """Prints the next steps to stderr. For manifests on stdout, it does so only if applying them is not enough."""
-    to_files = args.output != STDOUT
-    if disabled := [group for group in GROUPS if group not in catalog.groups]:
-        _log(f"skipped the resources of groups of kinds that are disabled in the cluster: {', '.join(disabled)}")
-    if not result.imported:
-        _log("no manifests were generated, so there is nothing to apply")
-        return
-    grants, notes = needed_grants(result, args.project, settings), list(secret_notes(result))
-    if not (to_files or grants or notes):
-        return
-    namespaces = await read_namespaces({namespace, *(grant.namespace for grant in grants)}, args)
-    count = len(result.imported)
-    intro = f"{count} manifests are in {args.output}" if to_files else f"Save the manifests as {SUGGESTED_FILE}"
-    lines = format_commands(result, namespace, grants, namespaces, args.output if to_files else SUGGESTED_FILE)
-    print(f"{intro}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
-
-
-def _fail(text: str) -> int:
-    print_stderr("import", text)
-    return 2
-
-
-def _write_output(result: ImportResult, contents: ProjectContents, args: Namespace) -> None:
-    progress = ProgressLine(f"Manifests to write: {len(result.imported):,}")
-    if args.output == STDOUT:
-        with progress.display():
-            text = format_stream(result, contents, args.project)
-        _write_stdout(text)
-        return
-    with progress.display():
-        write_files(result, contents, args.project, Path(args.output), force=args.force)
-
-
-def _write_stdout(text: str) -> None:
-    """Writes to stdout. Raises OutputError if the reader, such as `head`, has closed the pipe."""
-    try:
-        sys.stdout.write(text)
-        sys.stdout.flush()
-    except BrokenPipeError as error:
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python would write the rest again at exit
-        raise OutputError("the output pipe was closed before everything was written") from error
-
-
-async def _read_project(
-    catalog: Catalog, cloud: RetryingCloud, project: str, progress: ProgressLine
-) -> ProjectContents | str:
-    """Returns everything in the project, or the reason why it is not readable."""
-    kind = catalog["Project"]
-    reading = await cloud.get_resource(kind.collection.path, project)
-    if not isinstance(reading, Reading):
-        return f"project {project}: {reading.text}"
-    if reading.live is None:
-        return (
-            f"project {project} was not found: it does not exist, or this API key has no access to it. "
-            "--project takes the ID, not the name. To see both, use --list"
-        )
-
-    async def list_and_count(path: str) -> Listing | Failure:
-        listed = await cloud.list_resources(path)
-        progress.count("Resources read", 0 if isinstance(listed, Failure) else len(listed.rows))
-        return listed
-
-    root = FoundResource(kind, kind.collection.path, reading.live)
-    found = await read_project(catalog, root, list_and_count, cloud.get_resource)
-    return found.text if isinstance(found, Failure) else found
-
-
-def _log(text: str) -> None:
-    print_stderr("import", text)
+def _check_options(args: Namespace) -> str | None:
+    if args.namespace and not NAMESPACE.fullmatch(args.namespace):
+        return f"--namespace {args.namespace!r} is not valid: use lowercase letters, digits and hyphens"
+    for name in _OF_CLOUD if args.flux else _OF_FLUX:
+        if getattr(args, name):
+            return f"--{name.replace('_', '-')} works only with {'--project' if args.flux else '--flux'}: remove it"
+    if args.files and not args.filename:
+        return "--files needs -f: add the folder of one cluster, such as -f clusters/production"
+    return None

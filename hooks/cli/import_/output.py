@@ -1,4 +1,4 @@
-"""Writes an import as YAML: as one stream, or as one file per object."""
+"""Formats the import of a cloud project as YAML: as one stream, or as one file per object."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -6,14 +6,9 @@ from pathlib import Path
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.importing import ImportedResource, ImportResult, ProjectContents
 from hooks.aruba.model.groups import missing_group_hint
+from hooks.cli.import_.writing import LEFT_OUT_FILE, write_folder
 from hooks.common.text import one_line
 from hooks.manifests.yaml_writer import to_yaml
-
-LEFT_OUT_FILE = "left-out.txt"
-
-
-class OutputError(Exception):
-    """The directory is not writable, or holds files that would be overwritten."""
 
 
 def format_stream(result: ImportResult, contents: ProjectContents, project: str) -> str:
@@ -31,18 +26,7 @@ def write_files(result: ImportResult, contents: ProjectContents, project: str, f
     left_out = [*_left_out_lines(result, contents)]
     if left_out:
         texts[LEFT_OUT_FILE] = "".join(f"{line}\n" for line in [*_header_lines(result, project), *left_out])
-    try:
-        existing = sorted(name for name in texts if (folder / name).exists())
-        if existing and not force:
-            more = f" and {len(existing) - 1} more files exist" if existing[1:] else " exists"
-            raise OutputError(f"{folder / existing[0]}{more}: nothing was written. Pass --force to overwrite")
-        folder.mkdir(parents=True, exist_ok=True)
-        for name, text in texts.items():
-            (folder / name).write_text(text, encoding="utf-8")
-        if not left_out:
-            (folder / LEFT_OUT_FILE).unlink(missing_ok=True)
-    except OSError as error:
-        raise OutputError(f"--output {folder}: {error.strerror or error}") from error
+    write_folder(folder, texts, force=force)
 
 
 def _file_stem(resource: ImportedResource) -> str:

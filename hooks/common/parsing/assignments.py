@@ -34,6 +34,23 @@ def parse_assignments(line: str, convert: Callable[[str], Any]) -> Iterator[tupl
             position = match.end()
 
 
+def assign_one(values: dict[str, Any], path: str, text: str) -> None:
+    """Sets one value as Flux does for a `targetPath`: like `--set`, and as a string if it is in quotes.
+
+    If `--set` would refuse the text or read further keys from it, the whole text is the value. Raises ValueError.
+    """
+    steps, end = _parse_key(f"{path}=", 0)
+    if end <= len(path):
+        raise ValueError("a key contains =. Escape it as \\=")
+    is_quoted = text[:1] in ("'", '"') and text.endswith(text[0])
+    text = text.strip("'\"") if is_quoted else text
+    try:
+        ((_, value),) = parse_assignments(f"value={text}", str if is_quoted else parse_scalar)
+    except ValueError:
+        value = text
+    assign(values, steps, value)
+
+
 def _parse_key(line: str, offset: int) -> tuple[KeyPath, int]:
     steps: KeyPath = []
     while match := _KEY.match(line, offset):

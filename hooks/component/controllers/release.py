@@ -13,6 +13,7 @@ from hooks.component.controllers.chart_tests import handle_test_request
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.check import check_takeover
+from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled
 from hooks.component.engine.decide.steps import Plan
@@ -52,7 +53,7 @@ async def roll_out(
     rollout = Rollout(target.client, ports.kube, deadline, attempt_id, listener, readiness, evaluate_readiness)
     rollout = rollout._replace(absent_cache=ports.absent_cache.setdefault(component.uid, set()))
     rollout = rollout._replace(sees_other_namespaces=ports.options().cross_namespace_dependencies)
-    admitted = await _admit_new_objects(component, desired, rollout)
+    admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports, deadline))
     if isinstance(admitted, Outcome | KubeFailure):
         return admitted
     component, desired = admitted
@@ -65,7 +66,7 @@ async def roll_out(
 
 
 async def _admit_new_objects(
-    component: Component, desired: Desired, rollout: Rollout
+    component: Component, desired: Desired, rollout: Rollout, replaced: ReplacedReader
 ) -> tuple[Component, Desired] | Result:
     """Checks the objects that are new to the inventory against those that exist, before anything is written."""
     recorded = {item.key for item in component.status.inventory if item.is_needed}
@@ -80,7 +81,11 @@ async def _admit_new_objects(
         foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
         given_up = {key: new[key]._replace(given_up=True) for key in foreign if not new[key].is_chart_crd}
         desired = desired._replace(objects=desired.objects | given_up)
-    checked = await check_takeover(component, desired.operation, desired.rendered, existing, rollout)
+    is_new, is_chart = not component.status.inventory, desired.rendered.crds is not None
+    losses = await replaced.find_losses(desired.objects, existing.live, is_chart) if is_new else []
+    if isinstance(losses, KubeFailure):
+        return losses
+    checked = await check_takeover(component, desired.operation, desired.rendered, existing, rollout, losses)
     return (checked, desired) if isinstance(checked, Component) else checked
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.model.flux import APPLIED_KINDS
 from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import KEY_SECRET
 from hooks.component.sources import flux
@@ -52,6 +53,8 @@ def narrow_rules(names: OperatorNames) -> dict[str, list[Raw]]:
             # It writes only those with hooks and revisions.
             rule("", ["secrets"], ["get", "create", "update", "delete"]),
             rule("", ["configmaps"], ["get"]),
+            # A takeover compares the Component with the Kustomization or HelmRelease that it replaces.
+            *(rule(kind.group, [kind.plural], ["get", "list"]) for kind in APPLIED_KINDS.values()),
             # For the finalizer of a hook, when the deletion of the Namespace has removed the account's permissions.
             rule("batch", ["jobs"], ["get", "patch"]),
             rule("", ["pods"], ["get", "patch"]),

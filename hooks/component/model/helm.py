@@ -1,5 +1,6 @@
-"""The events and delete policies of Helm hooks, and helpers that read annotations."""
+"""The events and delete policies of Helm hooks, and helpers that read annotations and chart versions."""
 
+import re
 from typing import Any
 
 EVENTS = frozenset(f"{moment}-{action}" for moment in ("pre", "post") for action in ("install", "upgrade", "delete"))
@@ -20,3 +21,10 @@ def annotations_of(obj: dict[str, Any]) -> dict[str, Any]:
 def annotation_values(obj: dict[str, Any], annotation: str) -> frozenset[str]:
     """Returns the lower-case entries of a comma-separated annotation."""
     return frozenset(word.strip().lower() for word in str(annotations_of(obj).get(annotation) or "").split(",")) - {""}
+
+
+def plain_version(version: object) -> str:
+    """Returns a chart version as Flux writes it before it appends a digest: `v1.2+build` becomes `1.2.0`."""
+    text = str(version).partition("+")[0]
+    found = re.fullmatch(r"v?(\d+)(\.\d+)?(\.\d+)?(-.*)?", text)
+    return f"{found[1]}{found[2] or '.0'}{found[3] or '.0'}{found[4] or ''}" if found else text

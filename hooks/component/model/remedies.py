@@ -54,6 +54,12 @@ MATCH_RELEASE = Remedy(
     "A takeover would change objects",
     "To change nothing, correct {inputs}. `aruba-hooks plan` shows the differences",
 )
+IMPORT_FLUX = Remedy(
+    "import-flux",
+    "A takeover would lose an object or a setting of Flux",
+    "To print a matching Component, and the steps of the switch",
+    "aruba-hooks import --flux -n {replaced.namespace} --resource {replaced.kind}/{replaced.name}",
+)
 INSTALL_CRD = Remedy(
     "install-crd", "A kind is unknown", "Correct apiVersion and kind, or install the CRD, which can be in the source"
 )

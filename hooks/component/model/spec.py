@@ -56,6 +56,8 @@ class DataKeyRef(DataRef):
 
     key: NonEmptyStr | None = None
     """Key in the Secret or ConfigMap."""
+    targetPath: Annotated[str, Field(min_length=1, max_length=250)] | None = None
+    """Sets this one value, such as db.password, to the key's content, as Helm's --set does. It overrides all other values."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
 class HttpRepository(ApiModel):
@@ -150,6 +152,15 @@ class Image(ApiModel):
     """New digest, which replaces the tag."""
 
 
+class CommonMetadata(ApiModel):
+    """Labels and annotations for all objects. Pod templates and selectors do not get them."""
+
+    labels: StringMap = None
+    """Labels, which replace those of the same name."""
+    annotations: StringMap = None
+    """Annotations, which replace those of the same name."""
+
+
 class PostBuild(ApiModel):
     """Changes to the rendered objects."""
 
@@ -161,8 +172,20 @@ class PostBuild(ApiModel):
     """Patches, applied after substitution, or before it if syntax is Flux."""
     images: tuple[Image, ...] | None = None
     """Container image overrides."""
+    components: Annotated[tuple[NonEmptyStr, ...], Field(max_length=100)] | None = None
+    """Folders with kustomize components, relative to path. Needs syntax Flux."""
+    targetNamespace: Annotated[str, Field(min_length=1, max_length=63)] | None = None
+    """Namespace of all objects, also of those that specify another. Needs syntax Flux."""
+    commonMetadata: CommonMetadata | None = None
+    """Labels and annotations that all objects get at the end."""
     syntax: Literal["SAP", "Flux"] | None = None
     """With Flux, building, patching and substitution work as in Flux's kustomize-controller. Default: SAP."""
+
+    @property
+    def changes(self) -> dict[str, Any]:
+        """The fields that are set and not empty, except the variables and the syntax."""
+        found = self.model_dump(mode="json", exclude={"substitute", "substituteFrom", "syntax"}, exclude_none=True)
+        return {name: value for name, value in found.items() if value}
 
 
 class KubeConfig(ApiModel):

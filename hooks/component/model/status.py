@@ -304,6 +304,8 @@ class Takeover(ApiModel):
     """Passwords that Helm generated."""
     otherChart: bool = False
     """The chart's files differ from the release's, so the takeover is an upgrade and needs no confirmation."""
+    chartVersion: str | None = None
+    """The release's chart version, if Flux has appended a digest to it."""
 
 
 class Revision(ApiModel):

@@ -42,13 +42,13 @@ class RenderJob(NamedTuple):
     """When the operation began. Templates see it as `now`."""
     now: float
     values_from: tuple[tuple[str, bytes], ...]
-    """The origin and the YAML text of each entry of `spec.valuesFrom`."""
+    """The origin and the YAML text of each entry of `spec.valuesFrom` without a `targetPath`."""
     values: Any
     keys: dict[str, bytes] | None
     """The keys for encrypted files; None without `spec.decryption`."""
     variables: dict[str, str]
     changes: dict[str, Any]
-    """`patches` and `images` of `spec.postBuild`, if they are set."""
+    """See `PostBuild.changes`."""
     answers: dict[Query, Answer]
     trace: bool = False
     """Templates write where they are to `TRACE_FILE` in the scratch folder. That is slow."""
@@ -80,6 +80,12 @@ class RenderJob(NamedTuple):
     """Unless it is 0, the random values that force a restart or a new run follow from this number."""
     renewed: frozenset[str] = frozenset()
     """The calls of random functions that give such values. The worker finds them."""
+    single_values: tuple[tuple[str, str, bytes], ...] = ()
+    """The origin, the `targetPath` and the content of the entries of `spec.valuesFrom` that have such a path."""
+    chart_version: str = ""
+    """Replaces the version of the chart, as long as only its build metadata differs."""
+    chart_digest: str = ""
+    """Replaces the build metadata of every version."""
 
 
 def health_check_job(checks: Checks, tenant: str) -> RenderJob:

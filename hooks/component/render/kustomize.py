@@ -8,7 +8,7 @@ import os
 import posixpath
 import re
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -24,6 +24,8 @@ from hooks.component.render.sandbox import kubectl_path
 _NULL_PROXY = "127.0.0.1:1"
 _OFFLINE_ENV = {"PATH": "", "HTTP_PROXY": _NULL_PROXY, "HTTPS_PROXY": _NULL_PROXY, "KUBERC": "off", "GOMAXPROCS": "2"}
 """Without git, and with a proxy that does not exist: another barrier if the kernel has no Landlock."""
+BUILD_FIELDS = ("components", "targetNamespace")
+"""The fields of `spec.postBuild` that need the files of a folder."""
 BATCH_SIZE = 400
 """Names of objects for one run with patches. Kustomize compares each object with all others."""
 
@@ -50,28 +52,33 @@ def build_as_flux(
     tree: Mapping[str, bytes], folder: str, load: LoadFiles, changes: dict[str, Any], trace: bool
 ) -> list[dict[str, Any]]:
     """Returns the objects of a folder as Flux builds it: always with kustomize, and with `changes` in that run."""
-    generated = kustomization_in(tree, folder) is None
-    if generated and not find_resources(files_below(tree, folder), flux=True):
+    generated, components = kustomization_in(tree, folder) is None, changes.get("components", ())
+    if generated and not components and not find_resources(files_below(tree, folder), flux=True):
         return []
-    file, collected = _collect_files(with_kustomization(dict(tree), folder, flux=True), folder, load)
+    file, collected = _collect_files(with_kustomization(dict(tree), folder, flux=True), folder, load, components)
     collected[file] = _to_yaml(_add_post_build(read_map(file, collected[file]), changes))
     _write_trace(trace)
     return _build_objects(collected, folder, f'the folder "{folder or "."}"' if generated else file)
 
 
-def _collect_files(tree: Mapping[str, bytes], folder: str, load: LoadFiles) -> tuple[str, dict[str, bytes]]:
+def _collect_files(
+    tree: Mapping[str, bytes], folder: str, load: LoadFiles, components: Sequence[str] = ()
+) -> tuple[str, dict[str, bytes]]:
     """Returns the path of the folder's kustomization, and the tree with all files that it needs."""
     file = kustomization_in(tree, folder)
     assert file is not None, "the caller has found or generated it"
     collector = FileCollector(dict(tree), load, _run_kustomize)
     collector.collect(file)
+    collector.collect_added(file, "spec.postBuild.components", components)
     return file, collector.tree
 
 
 def _add_post_build(kustomization: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
-    """Adds `patches` and `images` to a kustomization, as Flux adds those of its Kustomization."""
-    patches, images = kustomization.get("patches") or [], kustomization.get("images") or []
-    if not (isinstance(patches, list) and isinstance(images, list) and all(isinstance(item, dict) for item in images)):
+    """Adds the changes to a kustomization, as Flux adds those of its Kustomization."""
+    lists = patches, images, components = [
+        kustomization.get(name) or [] for name in ("patches", "images", "components")
+    ]
+    if not (all(isinstance(items, list) for items in lists) and all(isinstance(item, dict) for item in images)):
         return kustomization  # kustomize reports the mistake
     # Flux converts a tag that is written as a number, where kustomize alone refuses it.
     images = [{key: str(value) for key, value in image.items() if value is not None} for image in images]
@@ -83,6 +90,9 @@ def _add_post_build(kustomization: dict[str, Any], changes: dict[str, Any]) -> d
             image |= {"newTag": "", "digest": ""}
         image |= {key: value for key, value in change.items() if value}
     extended = kustomization | {"patches": [*patches, *changes.get("patches", ())], "images": images}
+    extended["components"] = [*components, *changes.get("components", ())]
+    if "targetNamespace" in changes:
+        extended["namespace"] = changes["targetNamespace"]
     # Flux sets this so that kustomize accepts an empty kustomization. Generated objects get an annotation from it.
     return extended if kustomization.get("resources") else extended | {"buildMetadata": ["originAnnotations"]}
 
@@ -98,11 +108,20 @@ def with_kustomization(tree: dict[str, bytes], folder: str, flux: bool = False) 
 
 def apply_post_build(objects: list[dict[str, Any]], changes: dict[str, Any], trace: bool) -> list[dict[str, Any]]:
     """Applies `patches` and `images` of `spec.postBuild`."""
+    changes = {name: changes[name] for name in ("patches", "images") if name in changes}
     if not changes or not objects:
         return objects
     _write_trace(trace)
     result = _patch_in_batches(objects, changes) if len(objects) > 2 * BATCH_SIZE else None
     return _patch_objects(objects, changes) if result is None else result
+
+
+def add_common_metadata(objects: list[dict[str, Any]], common: Mapping[str, Mapping[str, str]]) -> None:
+    """Sets labels and annotations. A patch cannot do that: it also merges ports with one number, and drops nulls."""
+    for meta in (obj["metadata"] for obj in objects if isinstance(obj.get("metadata"), dict)):
+        for part, values in common.items():
+            if isinstance(own := meta.get(part) or {}, dict):
+                meta[part] = own | dict(values)
 
 
 def _patch_in_batches(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]] | None:

@@ -79,6 +79,12 @@ class FileCollector(NamedTuple):
                 if base and base not in files:
                     files.append(base)
 
+    def collect_added(self, file: str, field: str, entries: Sequence[str]) -> None:
+        """Follows the folders that a field of the spec adds to a kustomization."""
+        for entry in entries:
+            if base := kustomization_in(self.tree, self._load_entry(file, field, entry)):
+                self.collect(base)
+
     def _collect_files(self, file: str, content: Any, fields: tuple[str, ...]) -> None:
         for field, entry in _field_entries(content, fields):
             # Kustomize takes a patch that it cannot read for a path.

@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from hashlib import sha256
 from typing import Any
 
+from hooks.common.parsing.assignments import assign_one
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.errors import REQUIRED
 from hooks.component.archive import CHART_FILE
@@ -98,6 +99,18 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
     if final_job.renewal:
         results = dict(context.random_results)
         objects = renew_triggers(objects, results, lambda calls: render(final_job._replace(renewed=calls)))
+    objects = _apply_post_build(objects, job, is_chart, context)
+    check_objects_decrypted(objects, decrypts=job.keys is not None)
+    check_values_decrypted(values, objects)
+    return objects
+
+
+def _apply_post_build(
+    objects: list[dict[str, Any]], job: RenderJob, is_chart: bool, context: RenderContext
+) -> list[dict[str, Any]]:
+    if (is_chart or not job.flux_syntax) and (field := next(filter(job.changes.get, kustomize.BUILD_FIELDS), None)):
+        advice = "a chart cannot use it: remove it" if is_chart else "that needs spec.postBuild.syntax: set it to Flux"
+        raise BadInput(f"spec.postBuild.{field} is set, but {advice}")
     try:
         if job.flux_syntax:  # the build of a folder has applied the changes already
             changed = kustomize.apply_post_build(objects, job.changes, job.trace) if is_chart else objects
@@ -108,8 +121,7 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
         fields = (obj.get(field) for obj in objects if obj.get("kind") == "Secret" for field in ("data", "stringData"))
         context.secrets += [str(value) for data in fields if isinstance(data, dict) for value in data.values()]
         raise
-    check_objects_decrypted(objects, decrypts=job.keys is not None)
-    check_values_decrypted(values, objects)
+    kustomize.add_common_metadata(objects, job.changes.get("commonMetadata", {}))
     return objects
 
 
@@ -155,11 +167,22 @@ def _inputs_digest(job: RenderJob, values: dict[str, Any], files: Mapping[str, b
 
 
 def combine_values(job: RenderJob, files: Sequence[tuple[str, bytes]]) -> dict[str, Any]:
-    """Merges the decrypted `spec.valuesFiles`, the entries of `spec.valuesFrom` and `spec.values`, in this order."""
+    """Merges the decrypted `spec.valuesFiles`, the entries of `spec.valuesFrom` and `spec.values`, in this order.
+
+    As in Flux, entries with a `targetPath` come last, so that they can complete an item of a list.
+    """
     if not isinstance(job.values, dict | None):
         raise BadInput("spec.values must be an object with names and values")
     by_origin: dict[str, bytes] = {}
     for origin, content in (*files, *job.values_from):
         by_origin.pop(origin, None)  # what is named twice counts at its last place
         by_origin[origin] = content
-    return merge_values(read_values(by_origin), job.values or {})
+    values = merge_values(read_values(by_origin), job.values or {})
+    for origin, path, content in job.single_values:
+        try:
+            assign_one(values, path, content.decode())
+        except UnicodeDecodeError:
+            raise BadInput(f"{origin} is not valid UTF-8 text: encode it, for example with base64") from None
+        except ValueError as error:
+            raise BadInput(f'spec.valuesFrom has the targetPath "{path}", which cannot be set: {error}') from None
+    return values

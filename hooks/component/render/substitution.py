@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from hooks.common.advice import Remedy
 from hooks.common.parsing.errors import ParseFault
-from hooks.component.model.names import DISABLE_SUBSTITUTION
+from hooks.component.model.names import DISABLE_SUBSTITUTION, FLUX_SUBSTITUTE
 from hooks.component.render import remedies
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
@@ -21,9 +21,6 @@ if TYPE_CHECKING:
     from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 ObjectPath = tuple[str | int, ...]
-
-FLUX_SUBSTITUTE = "kustomize.toolkit.fluxcd.io/substitute"
-"""An object is not substituted if this label or annotation has the value `disabled`."""
 
 _STRING_FIELDS = frozenset({"name", "namespace", "image"})
 _STRING_MAPS = frozenset({"labels", "annotations", "selector", "matchLabels", "nodeSelector"})

@@ -247,10 +247,11 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
     meta, status, spec = component["metadata"], component["status"], ComponentSpec.model_validate(component["spec"])
     folder, post_build = entry_folder(files, spec.path or ""), spec.postBuild or PostBuild()
     created = creation_time(component) or now
-    changes = post_build.model_dump(mode="json", include={"patches", "images"}, exclude_none=True)
     parsed = _status_without_inventory(status)
     last, upcoming = last_operation(parsed), next_operation(parsed)
     takeover, started = upcoming.takeover, (last and last.startedAt) or created
+    values_from = list(zip(spec.valuesFrom or (), secrets.values, strict=True))
+    chart_version = (takeover and takeover.chartVersion) or ""
     return RenderJob(
         folder=folder,
         files=select_path(files, folder),
@@ -262,11 +263,12 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         revised=(upcoming.startedAt or created).timestamp(),
         now=now.timestamp(),
         values_files=read_values_files(files, folder, spec.valuesFiles or ()),
-        values_from=secrets.values,
+        values_from=tuple(found for ref, found in values_from if not ref.targetPath),
+        single_values=tuple((origin, ref.targetPath, text) for ref, (origin, text) in values_from if ref.targetPath),
         values=spec.values,
         keys=secrets.keys if spec.decryption else None,
         variables=secrets.variables | (post_build.substitute or {}),
-        changes={name: entries for name, entries in changes.items() if entries},
+        changes=post_build.changes,
         answers={},
         flux_syntax=post_build.syntax == "Flux",
         skip_templates=bool(spec.skipTemplates),
@@ -283,7 +285,15 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         else None,
         renewal=_renewal(upcoming),
         test_hooks=wants_tests(component),
+        chart_version=chart_version,
+        chart_digest=_short_digest(status) if chart_version and spec.sourceRef.fluxOciRepository else "",
     )
+
+
+def _short_digest(status: Raw) -> str:
+    """Returns what Flux appends to the version of a chart: the beginning of the digest in the source's revision."""
+    found = re.search(r":([0-9a-f]{12})[0-9a-f]*\Z", status.get("lastAttemptedRevision") or "")
+    return found[1] if found else ""
 
 
 def _renewal(operation: Operation) -> int:

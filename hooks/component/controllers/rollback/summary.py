@@ -34,7 +34,10 @@ def digest_values(spec: ComponentSpec, inputs: Inputs) -> dict[str, str]:
     variables = inputs.secrets.variables | ((spec.postBuild and spec.postBuild.substitute) or {})
     values = {
         **dict(_flatten(spec.values if isinstance(spec.values, dict) else {})),
-        **{f"from {origin.partition(',')[0]}": content.hex() for origin, content in inputs.secrets.values},
+        **{
+            ref.targetPath or f"from {origin.partition(',')[0]}": content.hex()
+            for ref, (origin, content) in zip(spec.valuesFrom or (), inputs.secrets.values, strict=True)
+        },
         **{f"${{{name}}}": value for name, value in variables.items()},
     }
     return {name: digest(value)[:16] for name, value in values.items()}

@@ -1,4 +1,5 @@
 """Takes over an application that Helm or Flux has installed, without changing it or running its install hooks.
 
-Start with `helm_release`, which `desired` calls to find the release. `release` then calls `check` before it writes.
+Start with `helm_release`, which `desired` calls to find the release. Before `release` writes, it calls
+`replaced` for the settings of Flux, and `check` for the objects.
 """

@@ -16,10 +16,14 @@ from typing import Any
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
+from hooks.component.archive import CHART_FILE
+from hooks.component.model.helm import plain_version
 from hooks.component.render.helm.ignore import apply_helmignore
 
 _TEMPLATE = re.compile(r"templates/(?!\.)")
+_WITH_DIGEST = re.compile(r"[\w.-]{1,100}\+[0-9a-f]{12}", re.ASCII)
 _MAX_PARSED_BYTES = 2**20
+_UNREADABLE = (KeyError, TypeError, ValueError, AttributeError, RecursionError, InvalidFileError)
 
 
 def is_same_chart(recorded: Any, source: Mapping[str, str | bytes]) -> bool | None:
@@ -27,7 +31,17 @@ def is_same_chart(recorded: Any, source: Mapping[str, str | bytes]) -> bool | No
     files = {name: _without_bom(content) for name, content in source.items()}
     try:
         return all(check(recorded, files) for check in (_has_same_files, _has_same_metadata, _has_same_defaults))
-    except (KeyError, TypeError, ValueError, AttributeError, RecursionError, InvalidFileError):
+    except _UNREADABLE:
+        return None
+
+
+def version_with_digest(recorded: Any, source: Mapping[str, str | bytes]) -> str | None:
+    """Returns the recorded version if Flux has appended the digest of an OCI artifact to it."""
+    try:
+        version = recorded["metadata"]["version"]
+        own = _parse_yaml({CHART_FILE: _without_bom(source[CHART_FILE])}, CHART_FILE)["version"]
+        return str(version) if _WITH_DIGEST.fullmatch(version) and version != own else None
+    except _UNREADABLE:
         return None
 
 
@@ -49,10 +63,10 @@ def _has_same_files(recorded: Raw, files: Mapping[str, bytes]) -> bool:
 
 def _has_same_metadata(recorded: Raw, files: Mapping[str, bytes]) -> bool:
     """Compares `Chart.yaml`, ignoring the build metadata that Flux appends and the line breaks that Helm replaces."""
-    in_source, in_release = _parse_yaml(files, "Chart.yaml"), recorded["metadata"]
+    in_source, in_release = _parse_yaml(files, CHART_FILE), recorded["metadata"]
 
     def normalize(name: str, value: object) -> list[str]:
-        return (str(value).partition("+")[0] if name == "version" else str(value)).split()
+        return (plain_version(value) if name == "version" else str(value)).split()
 
     compared = (name for name, value in in_source.items() if isinstance(value, str) and name in in_release)
     return all(normalize(name, in_source[name]) == normalize(name, in_release[name]) for name in compared)

@@ -6,8 +6,9 @@ computes each update in a dry run, because only it knows the defaults and the ad
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 
+from hooks.component.controllers.takeover.replaced import Loss
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE, HELM_RELEASE
@@ -40,31 +41,40 @@ _MAX_ERROR_LENGTH = 300
 
 
 async def check_takeover(
-    component: Component, operation: Operation, rendered: RenderResult, existing: NewDependents, rollout: Rollout
+    component: Component,
+    operation: Operation,
+    rendered: RenderResult,
+    existing: NewDependents,
+    rollout: Rollout,
+    losses: list[Loss],
 ) -> Component | Result:
-    """Returns the Component with which the pass continues, or the result that ends the pass."""
+    """Returns the Component with which the pass continues, or the result that ends the pass.
+
+    `losses` need a confirmation too, but they change no object.
+    """
     first_apply = not component.status.inventory
     tool_managed = {key: live for key, live in existing.live.items() if is_managed_by_other_tool(live)}
-    if not tool_managed or (first_apply and operation.takeover and operation.takeover.otherChart):
-        return component
+    is_upgrade = first_apply and operation.takeover is not None and operation.takeover.otherChart
+    compares = bool(tool_managed) and not is_upgrade
     # In the first operation, all objects belong to the takeover. Helm does not mark those in `crds`, for example.
-    compared = existing.live if first_apply else tool_managed
+    compared = (existing.live if first_apply else tool_managed) if compares else {}
     # A release that has failed to install, or was uninstalled, has left only some objects.
-    expects_all = first_apply and (operation.takeover is not None or rendered.crds is None)
+    expects_all = compares and first_apply and (operation.takeover is not None or rendered.crds is None)
     missing = [dependent for key, dependent in existing.new.items() if expects_all and key not in existing.live]
     updates = (_diff_update(existing.new[key], live, existing, rollout) for key, live in compared.items())
     differences = await gather_or_fail(updates)
     if isinstance(differences, KubeFailure):
         return differences
     differences += [f"create {dependent.key}" for dependent in missing if not dependent.tracks_result]
+    if losses or any(differences):
+        confirmation = Confirmation("takeover", [rendered.inputs, _confirmation_facts(compared), *losses])
+        if not confirmation.is_given(component):
+            return _blocked_outcome(component, losses, differences, confirmation, is_chart=rendered.crds is not None)
     if not any(differences):
-        return _with_finished_jobs(component, missing) if _is_unchanged(operation) else component
-    confirmation = Confirmation("takeover", [rendered.inputs, _confirmation_facts(compared)])
-    if not confirmation.is_given(component):
-        return _blocked_outcome(component, filter(None, differences), confirmation, is_chart=rendered.crds is not None)
+        return _with_finished_jobs(component, missing) if compares and _is_unchanged(operation) else component
     if operation.takeover and first_apply and operation.stage is OperationStage.DONE:
         # The release changes after all, so its upgrade hooks must run. The next pass renders for that upgrade.
-        takeover = Takeover(offset=operation.takeover.offset + 1)
+        takeover = Takeover(offset=operation.takeover.offset + 1, chartVersion=operation.takeover.chartVersion)
         upgrade = {"stage": OperationStage.PRE_HOOKS, "startedAt": None, "takeover": takeover}
         return MUST_STORE._replace(operation=operation.model_copy(update=upgrade))
     return component
@@ -130,12 +140,16 @@ def _with_finished_jobs(component: Component, missing: list[Dependent]) -> Compo
 
 
 def _blocked_outcome(
-    component: Component, differences: Iterable[str], confirmation: Confirmation, is_chart: bool
+    component: Component, losses: list[Loss], differences: list[str], confirmation: Confirmation, is_chart: bool
 ) -> Outcome:
     inputs = "the source, the values or spec.postBuild" + ("" if is_chart else " (its syntax Flux builds as Flux does)")
+    changes = join_messages(filter(None, (*(loss.effect for loss in losses), *differences)))
+    advice = component.advisor.for_component(remedies.MATCH_RELEASE, inputs=inputs)
+    if losses:
+        advice = component.advisor.for_component(remedies.IMPORT_FLUX, replaced=losses[0].replaced)
     message = explain(
-        f"Nothing was written, because the takeover from Helm or Flux would {join_messages(differences)}",
-        component.advisor.for_component(remedies.MATCH_RELEASE, inputs=inputs),
+        f"Nothing was written, because the takeover from Helm or Flux would {changes}",
+        advice,
         confirmation.advise(component, remedies.CONFIRM_TAKEOVER),
     )
     return Outcome(State.ERROR, Reason.TAKEOVER_BLOCKED, message, takeover_token=confirmation.token)

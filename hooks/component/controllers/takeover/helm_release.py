@@ -15,13 +15,15 @@ from typing import NamedTuple
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.parsing.documents import find_objects
 from hooks.common.times import parse_time
-from hooks.component.controllers.takeover.chart_comparison import is_same_chart
+from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
 from hooks.component.engine.decide.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, owner_of
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
@@ -49,12 +51,50 @@ class HelmRelease(NamedTuple):
     deployed: datetime | None = None
     other_chart: bool = False
     """The record proves that the chart of the Component differs from that of this revision."""
+    chart_version: str | None = None
+    """See `Takeover.chartVersion`."""
+
+
+class _LastRecord(NamedTuple):
+    states: dict[int, str | None]
+    """The status of each revision."""
+    content: Raw
 
 
 async def find_release(
     name: str, namespaces: tuple[str, str], files: Mapping[str, str | bytes], client: DynamicClient, deadline: Deadline
 ) -> HelmRelease | KubeFailure | None:
     """Reads the release's last record. `namespaces` are the release's and the Component's, where Flux may store it."""
+    found = await _read_last_record(name, namespaces, client, deadline)
+    if not isinstance(found, _LastRecord):
+        return found
+    (states, record), revision = found, max(found.states)
+    installed = states[revision] != "uninstalled" and any(state in _SUCCEEDED for state in states.values())
+    version = await asyncio.to_thread(version_with_digest, record.get("chart"), files)
+    release = HelmRelease(revision, installed, chart_version=version)
+    same_chart = await asyncio.to_thread(is_same_chart, record.get("chart"), files)
+    if states[revision] != "deployed" or not same_chart:
+        return release._replace(other_chart=same_chart is False)
+    deployed = parse_time((record.get("info") or {}).get("last_deployed"))
+    return release._replace(values=values_digest(record.get("config") or {}), deployed=deployed)
+
+
+async def read_release_objects(
+    name: str, namespaces: tuple[str, str], client: DynamicClient, deadline: Deadline
+) -> list[Key] | KubeFailure:
+    """Returns the objects in the release's last record. Those that name no Namespace get that of the release."""
+    found = await _read_last_record(name, namespaces, client, deadline)
+    if not isinstance(found, _LastRecord):
+        return found or []
+    text = str(found.content.get("manifest") or "").encode(errors="replace")
+    objects, _ = await asyncio.to_thread(find_objects, {name: text})
+    manifests = (obj for _, raw in objects if isinstance(obj := read_manifest(raw, 0), Manifest))
+    return [Key(obj.group, obj.kind, obj.namespace or namespaces[0], obj.name) for obj in manifests]
+
+
+async def _read_last_record(
+    name: str, namespaces: tuple[str, str], client: DynamicClient, deadline: Deadline
+) -> _LastRecord | KubeFailure | None:
     for namespace in dict.fromkeys(namespaces):
         selector = f"owner=helm,name={name}"
         found = await client.list(SECRET, deadline, selector=selector, namespace=namespace, metadata_only=True)
@@ -63,20 +103,12 @@ async def find_release(
         records = {} if isinstance(found, KubeFailure) else _by_revision(found)
         if not records:
             continue
-        revision, states = max(records), {number: meta["labels"].get("status") for number, meta in records.items()}
-        secret = await client.get(SECRET, namespace, records[revision]["name"], deadline)
+        secret = await client.get(SECRET, namespace, records[max(records)]["name"], deadline)
         if isinstance(secret, KubeFailure) and not secret.permanent:
             return secret
         record = await asyncio.to_thread(_unpack_record, secret) if isinstance(secret, dict) else {}
-        if record.get("namespace", namespace) != namespaces[0]:
-            continue
-        installed = states[revision] != "uninstalled" and any(state in _SUCCEEDED for state in states.values())
-        release = HelmRelease(revision, installed)
-        same_chart = await asyncio.to_thread(is_same_chart, record.get("chart"), files)
-        if states[revision] != "deployed" or not same_chart:
-            return release._replace(other_chart=same_chart is False)
-        deployed = parse_time((record.get("info") or {}).get("last_deployed"))
-        return release._replace(values=values_digest(record.get("config") or {}), deployed=deployed)
+        if record.get("namespace", namespace) == namespaces[0]:
+            return _LastRecord({number: meta["labels"].get("status") for number, meta in records.items()}, record)
     return None
 
 
@@ -97,13 +129,14 @@ def _unpack_record(secret: Raw) -> Raw:
 
 def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bool) -> Operation:
     """Returns the first operation. If nothing changes, it continues the Helm release, and no Helm hook runs."""
-    last = release.revision if release else 1
+    last = release or HelmRelease(revision=1, installed=True)
+    offset = last.revision + (not unchanged) - revision
     return Operation(
         type=OperationType.UPGRADE,
         stage=OperationStage.DONE if unchanged else OperationStage.PRE_HOOKS,
         revision=revision,
-        startedAt=release.deployed if release and unchanged else None,
-        takeover=Takeover(offset=last + (not unchanged) - revision, otherChart=bool(release and release.other_chart)),
+        startedAt=last.deployed if unchanged else None,
+        takeover=Takeover(offset=offset, otherChart=last.other_chart, chartVersion=last.chart_version),
     )
 
 

@@ -13,7 +13,7 @@ from hooks.common.parsing.text import as_utf8, decode_text, normalize_bytes, nor
 from hooks.component.archive import CHART_FILE
 from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
 from hooks.component.model import names
-from hooks.component.model.helm import EVENTS, ROLLBACK_EVENTS, TEST_EVENTS, annotation_values
+from hooks.component.model.helm import EVENTS, ROLLBACK_EVENTS, TEST_EVENTS, annotation_values, plain_version
 from hooks.component.render import remedies
 from hooks.component.render.documents import is_blank, read_map, read_objects
 from hooks.component.render.fault import BadInput
@@ -72,6 +72,8 @@ def render_chart(
         raise BadInput(posixpath.join(job.folder, unpacked))
     dialect = Dialect(job, context)
     files = _prepare_chart(unpacked, job.folder, (), dialect)
+    if job.chart_version:
+        files[CHART_FILE] = _with_version_of_flux(files, job)
     context.blank = all(is_blank(decode_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
     if job.service:
         files[_FIRST_TEMPLATE_PATH] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
@@ -87,6 +89,18 @@ def render_chart(
         unique_crds.setdefault((crd["kind"], str(meta.get("name") if isinstance(meta, dict) else None)), crd)
     context.crds = [name for kind, name in unique_crds if kind == "CustomResourceDefinition"]
     return translate_annotations([*unique_crds.values(), *read_objects(manifests)], job.rollback_hooks, job.test_hooks)
+
+
+def _with_version_of_flux(files: Mapping[str, bytes], job: RenderJob) -> bytes:
+    """Returns Chart.yaml with the digest that Flux appends. Charts put their version into the labels of Pods."""
+    own = str(_read_yaml(files, job.folder, CHART_FILE).get("version"))
+    if job.chart_digest:
+        version = f"{plain_version(own)}+{job.chart_digest}"
+    elif "+" not in own and plain_version(own) == plain_version(job.chart_version):
+        version = job.chart_version
+    else:
+        return files[CHART_FILE]
+    return re.sub(rb"(?m)^version:.*", lambda _: f"version: {json.dumps(version)}".encode(), files[CHART_FILE])
 
 
 def _trim_documents(text: str) -> str:

@@ -1,0 +1,80 @@
+"""`import --flux`: writes Components for Kustomizations and HelmReleases, with `hooks.component.importing`."""
+
+from __future__ import annotations
+
+import json
+from argparse import Namespace
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+
+from hooks.cli.import_.components import Command, SwitchStep, apply_step, commands_for, select, write_components
+from hooks.cli.import_.flux_cluster import read_cluster
+from hooks.cli.shared.cluster import ApiClient, with_cluster
+from hooks.cli.shared.formatting import print_stderr
+from hooks.common.kube_types.tool_keys import FLUX_KEPT_MANAGER
+from hooks.component.importing.flux_setup import FluxSetup
+from hooks.component.importing.result import ImportedComponent
+from hooks.component.importing.switch import import_flux, switch_order
+from hooks.component.model.flux import HELM_RELEASE, FluxObject
+
+_SUSPEND = "--type=merge", f"--field-manager={FLUX_KEPT_MANAGER}", "-p", json.dumps({"spec": {"suspend": True}})
+"""Neither a Kustomization nor a Component that applies the object removes a field of this manager."""
+
+
+def import_from_flux(args: Namespace) -> int:
+    async def from_cluster(cluster: ApiClient) -> int:
+        namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
+        return _import(await read_cluster(cluster, namespace), namespace, args)
+
+    if args.filename:
+        from hooks.cli.import_.flux_files import read_repository  # noqa: PLC0415 - it loads Helm's library
+
+        return _import(read_repository(args.filename, args.files, args.namespace), args.namespace or "", args)
+    return with_cluster("import", args, from_cluster)
+
+
+def _import(setup: FluxSetup | str, namespace: str, args: Namespace) -> int:
+    if isinstance(setup, str):
+        return _fail(setup)
+    selected = select((key for key in setup.applied if namespace in ("", key.namespace)), args.resource)
+    if isinstance(selected, str):
+        return _fail(selected)
+    if not selected:
+        place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "to import"
+        return _fail(f"there is no Kustomization and no HelmRelease {place}")
+    results = import_flux(setup, selected)
+    return write_components(results, list(_steps(setup, results, args)), args)
+
+
+def _fail(text: str) -> int:
+    print_stderr("import", text)
+    return 2
+
+
+def _steps(setup: FluxSetup, results: Sequence[ImportedComponent], args: Namespace) -> Iterator[SwitchStep]:
+    groups = switch_order(setup, {result.origin for result in results if result.takes_over})
+
+    def in_order(verb: str, *options: str) -> list[Command]:
+        return [command for group in groups for command in commands_for(group, verb, *options)]
+
+    text = (
+        "Suspend Flux's objects, dependents first. If one is deleted while it is not suspended, Flux deletes its data"
+    )
+    yield SwitchStep(text, in_order("patch", *_SUSPEND))
+    yield apply_step(results, args)
+    yield SwitchStep(
+        "In Git, or wherever else they are defined, replace the manifests of these Kustomizations and HelmReleases "
+        "with those of their Components. If another cluster reads the same files, do steps 1 and 2 there first"
+    )
+    yield SwitchStep("When that change is applied, delete those that remain", in_order("delete", "--ignore-not-found"))
+    releases = [setup.applied[key] for group in groups for key in group if key.kind == HELM_RELEASE.kind]
+    if commands := list(_delete_records(flux for flux in releases if not flux.get("kubeConfig"))):
+        yield SwitchStep("When you are sure that you will not return to Flux, delete Helm's records", commands)
+
+
+def _delete_records(releases: Iterator[FluxObject]) -> Iterator[Command]:
+    names = defaultdict(list)
+    for flux in releases:
+        names[flux.storage_namespace].append(flux.release_name)
+    for namespace, group in names.items():
+        yield "kubectl", "-n", namespace, "delete", "secrets", f"--selector=owner=helm,name in ({','.join(group)})"

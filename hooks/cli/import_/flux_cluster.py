@@ -1,0 +1,63 @@
+"""Reads Flux's objects from a cluster, with all that their translation needs."""
+
+from __future__ import annotations
+
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.formatting import print_stderr
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.importing.conversions import optional_references
+from hooks.component.importing.flux_setup import ARTIFACT_GENERATOR, FluxSetup
+from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION, FluxObject
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key
+from hooks.component.sources import flux as sources
+from hooks.component.sources.secrets import KINDS
+from hooks.kube.transport import path_of
+
+_DEPLOYMENT = "apps", "Deployment"
+_CONTROLLERS = f"app.kubernetes.io/component in ({','.join(kind.controller for kind in APPLIED_KINDS.values())})"
+_NEEDED = (*APPLIED_KINDS, (COMPONENT.group, COMPONENT.kind))
+_HELPFUL = (_DEPLOYMENT, ARTIFACT_GENERATOR, (sources.GROUP, "OCIRepository"), (sources.GROUP, "HelmChart"))
+_AT_RISK = {
+    _DEPLOYMENT: "the Components lack the --default-service-account of Flux's controllers",
+    **dict.fromkeys(APPLIED_KINDS, "objects in other namespaces may depend on those that you switch"),
+}
+"""What a user must check who cannot list a kind in all Namespaces."""
+
+
+async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
+    """Returns the setup, or why it cannot be read. Objects outside `namespace` matter as dependents and parents."""
+    resources = await cluster.discover_resources()
+    if isinstance(resources, KubeFailure):
+        return f"cannot read the cluster: {resources.text}"
+    objects: dict[Key, Raw] = {}
+    for kind in (*_NEEDED, *_HELPFUL):
+        resource = resources.find(*kind)
+        if resource is None and kind[0] in resources.unavailable:
+            return f"the API group {kind[0]} is down: repair it, and run the command again"
+        listed = await _list(cluster, resource, "") if resource else []
+        if resource and namespace and isinstance(listed, KubeFailure) and listed.code == 403:
+            if kind in _AT_RISK:
+                print_stderr("import", f"warning: you may not list all {resource.plural}, so {_AT_RISK[kind]}")
+            listed = await _list(cluster, resource, namespace)
+        if isinstance(listed, KubeFailure) and (kind in _NEEDED or not namespace or listed.code != 403):
+            return f"cannot list the objects of the kind {kind[1]}: {listed.text}"
+        objects |= {} if isinstance(listed, KubeFailure) else {Key.of(raw): raw for raw in listed}
+    applied = {key: raw for key, raw in objects.items() if key[:2] in APPLIED_KINDS}
+    parents = {key: parent for key, raw in applied.items() if (parent := KUSTOMIZATION.applier_of(raw))}
+    optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
+    absent = [key for key in optional if namespace in ("", key.namespace) and await _is_absent(cluster, key)]
+    return FluxSetup(objects, parents, frozenset(absent))
+
+
+async def _list(cluster: ApiClient, resource: ApiResource, namespace: str) -> list[Raw] | KubeFailure:
+    selector = _CONTROLLERS if (resource.group, resource.kind) == _DEPLOYMENT else ""
+    found = await cluster.list_items(path_of(f"/apis/{resource.api_version}", resource.plural, namespace), selector)
+    head = {"apiVersion": resource.api_version, "kind": resource.kind}
+    return found if isinstance(found, KubeFailure) else [head | raw for raw in found or ()]
+
+
+async def _is_absent(cluster: ApiClient, key: Key) -> bool:
+    return await cluster.get(path_of("/api/v1", KINDS[key.kind].plural, key.namespace, key.name)) is None

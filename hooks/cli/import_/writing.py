@@ -1,0 +1,40 @@
+"""Writes the result of an import to stdout or to a folder."""
+
+import os
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+
+STDOUT = "-"
+SUGGESTED_FILE = "imported.yaml"
+LEFT_OUT_FILE = "left-out.txt"
+
+
+class OutputError(Exception):
+    """The directory is not writable, or holds files that would be overwritten."""
+
+
+def write_stdout(text: str) -> None:
+    """Writes to stdout. Raises OutputError if the reader, such as `head`, has closed the pipe."""
+    try:
+        sys.stdout.write(text)
+        sys.stdout.flush()
+    except BrokenPipeError as error:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python would write the rest again at exit
+        raise OutputError("the output pipe was closed before everything was written") from error
+
+
+def write_folder(folder: Path, texts: Mapping[str, str], *, force: bool) -> None:
+    """Writes files by their name. Raises OutputError, before the first write if a file already exists."""
+    try:
+        existing = sorted(name for name in texts if (folder / name).exists())
+        if existing and not force:
+            more = f" and {len(existing) - 1} more files exist" if existing[1:] else " exists"
+            raise OutputError(f"{folder / existing[0]}{more}: nothing was written. Pass --force to overwrite")
+        folder.mkdir(parents=True, exist_ok=True)
+        for name, text in texts.items():
+            (folder / name).write_text(text, encoding="utf-8")
+        if LEFT_OUT_FILE not in texts:
+            (folder / LEFT_OUT_FILE).unlink(missing_ok=True)
+    except OSError as error:
+        raise OutputError(f"--output {folder}: {error.strerror or error}") from error

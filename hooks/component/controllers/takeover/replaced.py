@@ -1,0 +1,130 @@
+"""Finds the Kustomizations and HelmReleases that a new Component replaces, and what it would lose of them.
+
+Equal objects do not prove that a takeover changes nothing. The settings of Flux decide what a later commit may do, and
+an object that the Component does not render would be left without an owner.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Collection, Iterator, Mapping
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first, one_line
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.takeover.helm_release import read_release_objects
+from hooks.component.engine.read.component import Component
+from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATION, AppliedKind, FluxObject
+from hooks.component.model.policies import ComponentDeletePolicy
+from hooks.component.model.spec import ComponentSpec, PostBuild
+from hooks.component.model.status import Key
+from hooks.component.sources.flux import source_of
+
+
+class Loss(NamedTuple):
+    replaced: Key
+    effect: str
+    """What the takeover would do, such as `leave out ConfigMap shop/settings of Kustomization flux-system/shop`."""
+
+
+class ReplacedReader:
+    """Reads in the Component's Namespace as the operator, and in others only what the Component may read."""
+
+    def __init__(self, component: Component, target: TargetCluster, ports: Ports, deadline: Deadline) -> None:
+        assert component.spec is not None, "the caller has checked the spec"
+        self._component, self._spec = component, component.spec
+        self._target, self._ports, self._deadline = target, ports, deadline
+
+    async def find_losses(
+        self, rendered: Collection[Key], live: Mapping[Key, Raw], is_chart: bool
+    ) -> list[Loss] | KubeFailure:
+        """`live` are those of the rendered objects that exist."""
+        marks = (kind.applier_of(obj) for obj in live.values() for kind in APPLIED_KINDS.values())
+        losses: list[Loss] = []
+        replaced: list[FluxObject] = []
+        for key in sorted(set(filter(None, marks))):
+            found = await self._get(key)
+            if isinstance(found, KubeFailure):
+                if not found.permanent:
+                    return found
+                losses.append(Loss(key, f"replace {key} without comparing it ({one_line(found.text)})"))
+            replaced += [FluxObject(found)] if isinstance(found, dict) else []
+        similar = replaced or await self._find_similar(HELM_RELEASE if is_chart else KUSTOMIZATION)
+        if isinstance(similar, KubeFailure):
+            return similar
+        account = self._spec.serviceAccountName or self._ports.options().default_service_account
+        for flux in similar:
+            applied = await self._read_objects(flux, rendered)
+            if isinstance(applied, KubeFailure):
+                return applied
+            effects = list(_lost_settings(flux, self._component, self._spec, account, is_chart))
+            if lacking := sorted(applied.difference(rendered)):
+                effects.append(f"leave out {list_first(list(map(str, lacking)))} of {flux.key}")
+            losses += (Loss(flux.key, effect) for effect in effects)
+        return losses
+
+    async def _get(self, key: Key) -> Raw | KubeFailure | None:
+        client = self._ports.client if key.namespace == self._component.namespace else self._target.local_client
+        resources = await client.resources(self._deadline)
+        if isinstance(resources, KubeFailure):
+            return resources
+        resource = resources.find(key.group, key.kind)
+        return resource and await client.get(resource, key.namespace, key.name, self._deadline)
+
+    async def _find_similar(self, kind: AppliedKind) -> list[FluxObject] | KubeFailure:
+        """Finds the replaced object if no label names it, as when all objects are rendered into another Namespace."""
+        client = self._ports.client
+        resources = await client.resources(self._deadline)
+        if isinstance(resources, KubeFailure):
+            return resources
+        resource = resources.find(kind.group, kind.kind)
+        listed = await client.list(resource, self._deadline, namespace=self._component.namespace) if resource else []
+        if isinstance(listed, KubeFailure):
+            return [] if listed.permanent else listed
+        installed = [flux for flux in map(FluxObject, listed) if flux.inventory or flux.get("history", "status")]
+        same_name = [flux for flux in installed if flux.key.name == self._component.name]
+        return same_name or [flux for flux in installed if flux.get("suspend") and self._has_same_folder(flux)]
+
+    def _has_same_folder(self, flux: FluxObject) -> bool:
+        namespace = flux.get("sourceRef.namespace") or flux.key.namespace
+        source = namespace, flux.get("sourceRef.name"), flux.get("sourceRef.kind")
+        folders = {posixpath.normpath((path or "").strip("/")) for path in (flux.get("path"), self._spec.path)}
+        return source == source_of(self._component.namespace, self._spec.sourceRef) and len(folders) == 1
+
+    async def _read_objects(self, flux: FluxObject, rendered: Collection[Key]) -> frozenset[Key] | KubeFailure:
+        if (inventory := flux.inventory) is not None or flux.kind is KUSTOMIZATION:
+            return inventory or frozenset()
+        namespaces = flux.target_namespace, flux.storage_namespace
+        found = await read_release_objects(flux.release_name, namespaces, self._target.client, self._deadline)
+        if isinstance(found, KubeFailure):
+            return found
+        # A manifest does not show whether its kind has a Namespace.
+        return frozenset(key for key in found if key._replace(namespace="") not in rendered)
+
+
+def _lost_settings(
+    flux: FluxObject, component: Component, spec: ComponentSpec, account: str, is_chart: bool
+) -> Iterator[str]:
+    """Yields a phrase for each protecting setting that has no counterpart, with the field that provides one."""
+    key, same_namespace = flux.key, flux.key.namespace == component.namespace
+    if not flux.get("suspend"):
+        yield f"compete with {key}, which is not suspended"
+    if not (flux.prunes and flux.deletes) and spec.deletePolicy is not ComponentDeletePolicy.ORPHAN:
+        yield f"later delete objects that {key} keeps (set spec.deletePolicy to Orphan)"
+    if (wanted := flux.get("serviceAccountName")) and not (same_namespace and account == wanted):
+        yield f"not act as the ServiceAccount {key.namespace}/{wanted} as {key} does (set spec.serviceAccountName)"
+    if flux.get("decryption") and not spec.decryption:
+        yield f"not decrypt files as {key} does (set spec.decryption)"
+    secret = spec.kubeConfig and spec.kubeConfig.secretRef.name
+    if flux.get("kubeConfig") and not (secret and same_namespace and secret == flux.get("kubeConfig.secretRef.name")):
+        yield f"not use the kubeconfig of {key} (set spec.kubeConfig)"
+    namespace = (spec.postBuild or PostBuild()).targetNamespace or spec.namespace or component.namespace
+    if (flux.kind is HELM_RELEASE or flux.get("targetNamespace")) and namespace != flux.target_namespace:
+        field = "spec.namespace" if is_chart else "spec.postBuild.targetNamespace"
+        yield f"use the Namespace {namespace}, but {key} uses {flux.target_namespace} (set {field})"
+    if flux.kind is HELM_RELEASE and is_chart and (spec.name or component.name) != flux.release_name:
+        yield f"install another release than {flux.release_name} of {key} (set spec.name)"

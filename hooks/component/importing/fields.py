@@ -1,0 +1,164 @@
+"""What each field in the spec of a Kustomization or a HelmRelease becomes.
+
+The translation and the reference both follow this table, and a test compares it with Flux's CRDs.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from hooks.component.importing import conversions as to
+from hooks.component.importing.conversions import Conversion
+from hooks.component.model.flux import HELM_RELEASE, KUSTOMIZATION
+
+_TARGET = "target.{group,version,kind,name,namespace,labelSelector,annotationSelector}"
+_PATCHES = f"patches.{{patch,{_TARGET}}}"
+_IMAGES = "images.{name,newName,newTag,digest}"
+_REFERENCE = "{apiVersion,kind,name,namespace}"
+_INNERMOST_BRACES = re.compile(r"\{([^{}]*)\}")
+
+
+class FluxField(NamedTuple):
+    """One row. Without `convert`, the fields have no equivalent, and `remark` is the note for them."""
+
+    fields: str
+    """Their paths, with braces as in a shell. The reference leaves out the braces at the end of a path."""
+    becomes: str = ""
+    """The fields of the Component, for the reference."""
+    convert: Conversion | None = None
+    remark: str = ""
+    same: tuple[object, ...] = (False,)
+    """The values with which a Component behaves the same, so that no note is needed."""
+    blocks: bool = False
+    """Without these fields, the Component would have other objects, or would put them elsewhere."""
+
+    @property
+    def paths(self) -> set[str]:
+        return {path for pattern in self.fields.split() for path in _expand(pattern)}
+
+
+def _expand(pattern: str) -> Iterator[str]:
+    if found := _INNERMOST_BRACES.search(pattern):
+        for choice in found[1].split(","):
+            yield from _expand(pattern[: found.start()] + choice + pattern[found.end() :])
+    else:
+        yield pattern
+
+
+def _copied(fields: str, *targets: str, remark: str = "") -> FluxField:
+    return FluxField(fields, " ".join(targets), to.copy(fields.partition(".{")[0], *targets), remark)
+
+
+def _lacking(fields: str, remark: str, *same: object, blocks: bool = False) -> FluxField:
+    return FluxField(fields, remark=remark, same=same or (False,), blocks=blocks)
+
+
+OF_BOTH = (
+    FluxField("suspend", "suspend", to.suspension, "Only if it is set in the manifest"),
+    FluxField("serviceAccountName", "serviceAccountName", to.service_account, "Also the controller's default"),
+    _copied("kubeConfig.secretRef.{name,key}", "kubeConfig.secretRef"),
+    _lacking("kubeConfig.configMapRef.{name}", "Use a kubeconfig in a Secret", blocks=True),
+    FluxField("dependsOn.{name,namespace}", "dependencies", to.dependencies),
+    _lacking("dependsOn.readyExpr", "A dependency must be Ready"),
+    _copied("commonMetadata.{labels,annotations}", "postBuild.commonMetadata"),
+    _copied("healthCheckExprs.{apiVersion,kind,current,inProgress,failed}", "healthCheckExprs"),
+)
+
+OF_KUSTOMIZATION = (
+    FluxField(f"sourceRef.{_REFERENCE} path", "sourceRef path", to.folder, "An ExternalArtifact becomes its source"),
+    _copied("interval", "requeueInterval", "reapplyInterval"),
+    _copied("retryInterval", "retryInterval"),
+    _copied("timeout", "timeout"),
+    FluxField("prune deletionPolicy", "deletePolicy", to.pruning, "`Orphan` if either keeps objects"),
+    _copied("targetNamespace", "postBuild.targetNamespace"),
+    _copied("components", "postBuild.components"),
+    _copied(_PATCHES, "postBuild.patches"),
+    _copied(_IMAGES, "postBuild.images"),
+    _copied("postBuild.substitute", "postBuild.substitute"),
+    FluxField("postBuild.substituteStrategy", "postBuild.substitute", to.substitution_strategy),
+    FluxField(
+        "postBuild.substituteFrom.{kind,name,optional}",
+        "postBuild.substituteFrom",
+        to.data_references("postBuild.substituteFrom"),
+        "No entry is optional",
+    ),
+    FluxField("decryption.{provider,secretRef.name}", "decryption", to.decryption),
+    FluxField(f"ignore.{{paths,{_TARGET}}}", "ignoreFields", to.ignored_fields("ignore")),
+    _lacking("decryption.serviceAccountName", "Use age or PGP keys", blocks=True),
+    _lacking("namePrefix nameSuffix buildMetadata", "Move it into kustomization.yaml", blocks=True),
+    _lacking("ignoreMissingComponents", "A missing component is an error"),
+    _lacking("wait", "A Component always waits for its objects", True),
+    _lacking(f"healthChecks.{_REFERENCE}", "A Component waits for all its own objects, and for no others"),
+    _lacking("force", "A change of an immutable field stops the Component"),
+)
+
+OF_HELM_RELEASE = (
+    FluxField(
+        "chart.{metadata.{labels,annotations},spec.{chart,version,interval,reconcileStrategy,valuesFiles,"
+        f"ignoreMissingValuesFiles,verify.{{provider,secretRef.name}},sourceRef.{_REFERENCE}}}}}",
+        "sourceRef path",
+        to.chart_template,
+        "The HelmChart is written too",
+    ),
+    FluxField(f"chartRef.{_REFERENCE}", "sourceRef path", to.chart_reference),
+    FluxField("releaseName targetNamespace storageNamespace", "name namespace", to.release),
+    _copied("interval", "requeueInterval"),
+    FluxField("timeout upgrade.timeout", "timeout", to.release_timeout),
+    _copied("values", "values"),
+    FluxField(
+        "valuesFrom.{kind,name,valuesKey,targetPath,optional}",
+        "valuesFrom",
+        to.data_references("valuesFrom"),
+        "No entry is optional",
+    ),
+    FluxField(f"postRenderers.{{kustomize.{{{_PATCHES},{_IMAGES}}}}}", "postBuild", to.post_renderers),
+    FluxField("driftDetection.mode", "reapplyInterval", to.drift_mode, "Edits are always undone, by default hourly"),
+    FluxField(f"driftDetection.ignore.{{paths,{_TARGET}}}", "ignoreFields", to.ignored_fields("driftDetection.ignore")),
+    FluxField("{install,upgrade}.crds install.skipCRDs", "skipCrds", to.crds, "Otherwise CRDs are also updated"),
+    FluxField("{install,upgrade,rollback,uninstall}.disableHooks", "skipHooks", to.hooks),
+    FluxField(
+        "test.{enable,ignoreFailures,filters.{name,exclude}} {install,upgrade}.remediation.ignoreTestFailures",
+        "runTests",
+        to.tests,
+        "Only if all tests must pass",
+    ),
+    FluxField(
+        "maxHistory upgrade.strategy.name upgrade.remediation.retries upgrade.remediation.remediateLastFailure",
+        "rollback",
+        to.remediation,
+    ),
+    _lacking("valuesFrom.literal", "The value is read as with --set"),
+    _lacking("postRenderStrategy", "Patches also apply to hooks", "combined"),
+    _lacking("install.createNamespace", "Missing Namespaces are always created", True),
+    _lacking("{install,rollback,test,uninstall}.timeout", "One timeout applies to all operations"),
+    _lacking(
+        "install.strategy.name {install,upgrade}.strategy.retryInterval install.remediation.retries "
+        "install.remediation.remediateLastFailure install.replace upgrade.remediation.strategy",
+        "A failed release is never uninstalled, and the Component keeps trying",
+        *(False, "RetryOnFailure", "rollback"),
+    ),
+    _lacking(
+        "{install,upgrade,rollback,uninstall}.disableWait {install,upgrade,rollback}.disableWaitForJobs "
+        "waitStrategy.name",
+        "A Component always waits for its objects",
+        *(False, "poller"),
+    ),
+    _lacking(
+        "{install,upgrade}.disableOpenAPIValidation {install,upgrade}.disableSchemaValidation",
+        "Values and objects are always validated",
+    ),
+    _lacking("{install,upgrade}.disableTakeOwnership", "Set spec.adoptionPolicy to Never after the switch"),
+    _lacking("{install,upgrade,rollback}.serverSideApply", "Objects are applied server-side", True, "enabled", "auto"),
+    _lacking("{upgrade,rollback}.force rollback.recreate", "Use an update policy or a restart policy"),
+    _lacking("{upgrade,rollback}.cleanupOnFail", "New objects of a failed upgrade stay until they are pruned"),
+    _lacking("upgrade.preserveValues", "Only the values of the Component are used"),
+    _lacking("uninstall.deletionPropagation", "Objects are deleted in the background", "background"),
+    _lacking(
+        "uninstall.keepHistory upgrade.chartNameChangeStrategy persistentClient",
+        "A Component has no Helm client and no Helm records",
+    ),
+)
+
+FIELDS = {KUSTOMIZATION: (*OF_BOTH, *OF_KUSTOMIZATION), HELM_RELEASE: (*OF_BOTH, *OF_HELM_RELEASE)}

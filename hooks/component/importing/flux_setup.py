@@ -1,0 +1,112 @@
+"""All that is known about one installation of Flux. A translation needs more than the object itself."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+from itertools import pairwise
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.importing.result import ImportNote
+from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATION, AppliedKind, FluxObject
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key
+from hooks.component.sources import flux as sources
+
+ARTIFACT_GENERATOR = "source.extensions.fluxcd.io", "ArtifactGenerator"
+RELEASE_SUFFIX = "-release"
+_ACCOUNT_FLAG = "--default-service-account"
+
+
+@dataclass(frozen=True)
+class FluxSetup:
+    objects: Mapping[Key, Raw]
+    """Kustomizations, HelmReleases, sources, ArtifactGenerators, Flux's Deployments, and existing Components."""
+    parents: Mapping[Key, Key] = field(default_factory=dict)
+    """The Kustomization that applies an object."""
+    absent: frozenset[Key] = frozenset()
+    """The optional Secrets and ConfigMaps that are known not to exist."""
+    notes: Mapping[Key, list[ImportNote]] = field(default_factory=dict)
+    """What has been noticed while the objects were read."""
+
+    @cached_property
+    def applied(self) -> dict[Key, FluxObject]:
+        """The Kustomizations and HelmReleases."""
+        return {key: FluxObject(raw) for key, raw in sorted(self.objects.items()) if key[:2] in APPLIED_KINDS}
+
+    def parent_of(self, flux: FluxObject) -> FluxObject | None:
+        return self.applied.get(self.parents[flux.key]) if flux.key in self.parents else None
+
+    def waits_for_parent(self, dependency: Key, key: Key) -> bool:
+        """Says whether a dependency is, or depends on, a Kustomization that applies `key` directly or indirectly."""
+        ancestors, reached = [key], [dependency]
+        for known in ancestors:
+            ancestors += {self.parents.get(known, known)} - set(ancestors)
+        for known in reached:
+            reached += set(dependencies_of(self.applied[known]) if known in self.applied else ()) - set(reached)
+        return not set(reached).isdisjoint(ancestors[1:])
+
+    def component_key(self, key: Key) -> Key:
+        """Returns the Component for an object. A HelmRelease often has the name of its Kustomization."""
+        own = Key(COMPONENT.group, COMPONENT.kind, key.namespace, key.name)
+        namesake = key._replace(group=KUSTOMIZATION.group, kind=KUSTOMIZATION.kind)
+        is_taken = namesake in self.objects or self.objects.get(own, {}).get("spec", {}).get("skipTemplates")
+        return own._replace(name=key.name + RELEASE_SUFFIX) if key.kind == HELM_RELEASE.kind and is_taken else own
+
+    @cached_property
+    def default_accounts(self) -> dict[AppliedKind, str]:
+        """The ServiceAccount that each controller uses for objects that name none, as in a multi-tenant Flux."""
+        found = {}
+        for kind in APPLIED_KINDS.values():
+            deployments = (raw for key, raw in self.objects.items() if key[1::2] == ("Deployment", kind.controller))
+            words = [part for raw in deployments for word in _arguments(raw) for part in word.split("=", 1)]
+            found[kind] = dict(pairwise(words)).get(_ACCOUNT_FLAG, "")
+        return found
+
+    def folder_of(self, flux: FluxObject) -> tuple[Key, str] | None:
+        """Returns the source and the path of a Kustomization. An ExternalArtifact is traced back to its own source."""
+        source = source_key(flux.get("sourceRef"), flux.key.namespace)
+        path = posixpath.normpath((flux.get("path") or "").strip("/"))
+        if source.kind != "ExternalArtifact":
+            return source, path
+        for key, generator in self.objects.items():
+            if key[:3] == (*ARTIFACT_GENERATOR, source.namespace):
+                for artifact in generator["spec"]["artifacts"]:
+                    if artifact["name"] == source.name:
+                        return _original_folder(generator, artifact["copy"], path)
+        return None
+
+
+def source_key(ref: Raw, namespace: str) -> Key:
+    return Key(sources.GROUP, ref["kind"], ref.get("namespace") or namespace, ref["name"])
+
+
+def dependencies_of(flux: FluxObject) -> list[Key]:
+    refs = flux.get("dependsOn") or ()
+    return [flux.key._replace(namespace=ref.get("namespace") or flux.key.namespace, name=ref["name"]) for ref in refs]
+
+
+def _arguments(deployment: Raw) -> Iterator[str]:
+    for container in deployment["spec"]["template"]["spec"]["containers"]:
+        yield from map(str, container.get("args") or ())
+
+
+def _original_folder(generator: Raw, copies: list[Raw], path: str) -> tuple[Key, str] | None:
+    """Works only if the artifact has whole folders of one source, which keep their position relative to each other."""
+    origins, folders = set(), []
+    for copy in copies:
+        folder = posixpath.normpath(copy["to"].removeprefix("@artifact").strip("/"))
+        suffix = "/**" if folder == "." else f"/{folder}/**"
+        origin = copy["from"].removesuffix(suffix)
+        if copy.keys() != {"from", "to"} or origin == copy["from"] or set(origin) & set("*?[{"):
+            return None
+        origins.add(origin)
+        folders.append(folder)
+    if len(origins) != 1 or not any(folder == "." or f"{path}/".startswith(f"{folder}/") for folder in folders):
+        return None
+    alias, _, prefix = origins.pop().removeprefix("@").partition("/")
+    refs = (ref for ref in generator["spec"]["sources"] if ref["alias"] == alias)
+    namespace = generator["metadata"]["namespace"]
+    return next(((source_key(ref, namespace), posixpath.normpath(posixpath.join(prefix, path))) for ref in refs), None)

@@ -1,0 +1,32 @@
+"""What `import` makes of one Kustomization, HelmRelease or Helm release."""
+
+from typing import NamedTuple
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.model.status import Key
+
+
+class ImportNote(NamedTuple):
+    """Something that the Component does differently, or cannot do. Equal notes of many objects are printed once."""
+
+    text: str
+    blocks: bool = False
+    """The Component cannot replace the object until this is solved."""
+
+
+class ImportedComponent(NamedTuple):
+    origin: Key
+    component: Raw | None
+    """None if the object is left out. A note that blocks says why."""
+    notes: tuple[ImportNote, ...] = ()
+    inputs: tuple[Raw, ...] = ()
+    """The new objects that the Component refers to, such as its source."""
+
+    @property
+    def is_blocked(self) -> bool:
+        return any(note.blocks for note in self.notes)
+
+    @property
+    def takes_over(self) -> bool:
+        """Whether the Component replaces its origin when it is applied."""
+        return self.component is not None and not self.component["spec"].get("suspend")

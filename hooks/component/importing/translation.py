@@ -1,0 +1,118 @@
+"""Translates one Kustomization or HelmRelease with the table in `fields`."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from functools import cache
+from typing import Any
+
+from pydantic import ValidationError
+
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import TOOL_KEYS
+from hooks.common.text import one_line
+from hooks.component.importing.conversions import NewSource, Parts, Translated
+from hooks.component.importing.fields import FIELDS, FluxField
+from hooks.component.importing.result import ImportedComponent, ImportNote
+from hooks.component.model.flux import AppliedKind, FluxObject
+from hooks.component.model.names import DIGEST, FLUX_SUBSTITUTE
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.spec import ComponentSpec
+
+MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
+"""What code raises that expects the types of Flux's CRDs. No API server has validated an object from a file."""
+_GENERATED_KEYS = (*TOOL_KEYS, DIGEST, "reconcile.fluxcd.io/", "kubectl.kubernetes.io/", "config.kubernetes.io/")
+"""The beginnings of labels and annotations that tools have added."""
+
+
+def translate(item: Translated) -> ImportedComponent:
+    flux, spec = item.flux, dict[str, Any]()
+    notes, inputs = [*item.setup.notes.get(flux.key, ()), *_lacking_fields(flux)], []
+    for part in (part for row in FIELDS[flux.kind] for part in _convert(row, item)):
+        if isinstance(part, ImportNote):
+            notes.append(part)
+        elif isinstance(part, NewSource):
+            inputs.append(part.manifest)
+        else:
+            spec = _merge(spec, part)
+    try:
+        spec = ComponentSpec.model_validate(spec).model_dump(mode="json", exclude_unset=True, exclude_none=True)
+    except ValidationError as error:
+        first = error.errors()[0]
+        if "sourceRef" in spec or not any(note.blocks for note in notes):
+            field = ".".join(map(str, ("spec", *first["loc"])))
+            notes.append(ImportNote(f"{field} of the Component would not be valid: {first['msg']}", blocks=True))
+        return ImportedComponent(flux.key, None, tuple(dict.fromkeys(notes)))
+    head = {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "metadata": _metadata(item, spec)}
+    notes += _variable_notes(item)
+    return ImportedComponent(flux.key, head | {"spec": spec}, tuple(dict.fromkeys(notes)), tuple(inputs))
+
+
+def _convert(row: FluxField, item: Translated) -> Parts:
+    try:
+        yield from row.convert(item) if row.convert else ()
+    except MALFORMED:
+        field = row.fields.split()[0].partition(".{")[0]
+        yield ImportNote(f"spec.{field} or a related field is missing, or has a wrong type: correct it", blocks=True)
+
+
+def _merge(spec: Raw, part: Raw) -> Raw:
+    """Merges objects, and joins lists."""
+    merged = dict(spec)
+    for name, value in part.items():
+        if isinstance(known := spec.get(name), dict):
+            merged[name] = _merge(known, value)
+        else:
+            merged[name] = [*known, *value] if isinstance(known, list) else value
+    return merged
+
+
+@cache
+def _rows_by_path(kind: AppliedKind) -> dict[str, FluxField]:
+    return {path: row for row in FIELDS[kind] for path in row.paths}
+
+
+def _lacking_fields(flux: FluxObject) -> Iterator[ImportNote]:
+    """Yields a note for each field that is set and has no equivalent, also for one that the table does not know."""
+    rows = _rows_by_path(flux.kind)
+    for path, value in _leaves(flux.raw.get("spec"), "", rows):
+        if (row := rows.get(path)) is None:
+            text = "is unknown to this version of the command: remove it, or write the Component by hand"
+            yield ImportNote(f"spec.{one_line(path)} {text}", blocks=True)
+        elif row.convert is None and value not in row.same:
+            field = row.fields.partition(".{")[0] if ".{" in row.fields else path
+            yield ImportNote(f"spec.{field} has no equivalent. {row.remark}", row.blocks)
+
+
+def _leaves(value: Any, path: str, rows: dict[str, FluxField]) -> Iterator[tuple[str, Any]]:
+    if isinstance(value, list) and path not in rows:
+        for item in value:
+            yield from _leaves(item, path, rows)
+    elif isinstance(value, dict) and path not in rows:
+        for name, item in value.items():
+            yield from _leaves(item, f"{path}.{name}".removeprefix("."), rows)
+    elif value not in (None, "", []):
+        yield path, value
+
+
+def _metadata(item: Translated, spec: Raw) -> Raw:
+    """Keeps the user's labels and annotations, because some protect the object from the Kustomization above it."""
+    key, parent = item.setup.component_key(item.flux.key), item.setup.parent_of(item.flux)
+    parts = {part: item.flux.get(part, "metadata") or {} for part in ("labels", "annotations")}
+    kept = {
+        part: {name: values[name] for name in values if not name.startswith(_GENERATED_KEYS)}
+        for part, values in parts.items()
+    }
+    is_substituted = not any(note.blocks for note in item.setup.notes.get(item.flux.key, ()))
+    if parent and parent.get("postBuild") and is_substituted and "${" in json.dumps(spec):
+        kept["annotations"][FLUX_SUBSTITUTE] = "disabled"  # in Git, what was escaped would be substituted
+    return {"name": key.name, "namespace": key.namespace} | {part: values for part, values in kept.items() if values}
+
+
+def _variable_notes(item: Translated) -> Iterator[ImportNote]:
+    """A live object does not show where a variable was."""
+    parent = item.setup.parent_of(item.flux)
+    refs = (parent and parent.get("postBuild.substituteFrom")) or ()
+    if "uid" in item.flux.raw["metadata"] and any(ref.get("kind") == "Secret" for ref in refs):
+        yield ImportNote("it can contain values from a Secret in plain text: put the variables back before you commit")
