@@ -32,7 +32,12 @@ SHOWN = config_map("shown", text="1 false 1")
 
 
 def record(
-    revision: int, state: str, files: Object = FILES, namespace: str = "default", values: Object | None = None
+    revision: int,
+    state: str,
+    files: Object = FILES,
+    namespace: str = "default",
+    values: Object | None = None,
+    **more: str,
 ) -> Object:
     packed = [{"name": name, "data": b64encode(text.encode()).decode()} for name, text in files.items() if "/" in name]
     recorded = {
@@ -46,6 +51,7 @@ def record(
         "info": {"last_deployed": "2026-01-01T00:00:00.123456789Z"},
         "chart": recorded,
         "config": values or {"n": 1},
+        **more,
     }
     item = secret(
         f"sh.helm.release.v1.app.v{revision}", release=b64encode(gzip.compress(json.dumps(content).encode())).decode()

@@ -226,6 +226,20 @@ narrow:
       verbs:
         - get
     - apiGroups:
+        - kustomize.toolkit.fluxcd.io
+      resources:
+        - kustomizations
+      verbs:
+        - get
+        - list
+    - apiGroups:
+        - helm.toolkit.fluxcd.io
+      resources:
+        - helmreleases
+      verbs:
+        - get
+        - list
+    - apiGroups:
         - batch
       resources:
         - jobs

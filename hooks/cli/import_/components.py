@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import sys
 from argparse import Namespace
 from collections import defaultdict
@@ -11,9 +12,8 @@ from typing import NamedTuple
 
 from hooks.cli.import_.writing import LEFT_OUT_FILE, STDOUT, SUGGESTED_FILE, write_folder, write_stdout
 from hooks.cli.render import as_yaml
-from hooks.cli.shared.cluster_flags import with_cluster_flags
+from hooks.cli.shared.cluster_flags import cluster_flags
 from hooks.cli.shared.formatting import print_line, print_stderr
-from hooks.common.advice import Advice
 from hooks.common.text import list_first, one_line
 from hooks.component.importing.result import ImportedComponent, ImportNote
 from hooks.component.model.status import Key
@@ -108,4 +108,4 @@ def _print_steps(steps: Sequence[SwitchStep], args: Namespace) -> None:
         print(file=sys.stderr)
         print_line(f"{number}. {step.text}{':' if step.commands else '.'}", sys.stderr)
         for command in step.commands:
-            print(f"  {with_cluster_flags(Advice('', '', command), args).command_line}", file=sys.stderr)
+            print(f"  {shlex.join((*command, *cluster_flags(command, args)))}", file=sys.stderr)

@@ -6,11 +6,14 @@ together with those that depend on it, or after them.
 
 from __future__ import annotations
 
+import posixpath
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from graphlib import CycleError, TopologicalSorter
 
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.dependencies import qualified_source
 from hooks.component.importing.conversions import Translated
 from hooks.component.importing.flux_setup import FluxSetup, dependencies_of
 from hooks.component.importing.result import ImportedComponent, ImportNote
@@ -68,10 +71,17 @@ def _as_safe_to_apply(result: ImportedComponent, setup: FluxSetup, names: Counte
     if result.component is None:
         return result
     key, spec = Key.of(result.component), result.component["spec"]
-    existing = setup.objects.get(key, {}).get("spec")
-    is_other = existing and any(existing.get(name) != spec.get(name) for name in ("sourceRef", "path", "name"))
+    live = setup.objects.get(key, {})
+    existing = bool(live.get("status", {}).get("inventory"))  # one without objects is usually a blocked takeover
+    is_other = existing and _identity(live) != _identity(result.component)
     if names[key] > 1 or is_other or (existing and result.is_blocked):
         cause = "exists already" if existing else "would also replace another object: import one at a time"
         return result._replace(component=None, notes=(*result.notes, ImportNote(f"{key} {cause}", blocks=True)))
     suspended = result.component | {"spec": spec | {"suspend": True}}
     return result._replace(component=suspended) if result.is_blocked else result
+
+
+def _identity(component: Raw) -> tuple[object, ...]:
+    """Returns what tells an earlier import of the same object from another Component with that name."""
+    spec = component["spec"]
+    return qualified_source(component), posixpath.normpath(spec.get("path") or ""), spec.get("name")

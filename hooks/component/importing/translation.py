@@ -45,7 +45,7 @@ def translate(item: Translated) -> ImportedComponent:
             notes.append(ImportNote(f"{field} of the Component would not be valid: {first['msg']}", blocks=True))
         return ImportedComponent(flux.key, None, tuple(dict.fromkeys(notes)))
     head = {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "metadata": _metadata(item, spec)}
-    notes += _variable_notes(item)
+    notes += _notes_for_git(item)
     return ImportedComponent(flux.key, head | {"spec": spec}, tuple(dict.fromkeys(notes)), tuple(inputs))
 
 
@@ -110,9 +110,12 @@ def _metadata(item: Translated, spec: Raw) -> Raw:
     return {"name": key.name, "namespace": key.namespace} | {part: values for part, values in kept.items() if values}
 
 
-def _variable_notes(item: Translated) -> Iterator[ImportNote]:
-    """A live object does not show where a variable was."""
+def _notes_for_git(item: Translated) -> Iterator[ImportNote]:
+    """Yields what to observe when the Component takes the place of the manifest."""
     parent = item.setup.parent_of(item.flux)
+    if parent == item.flux:
+        yield ImportNote("it applies itself, which a Component cannot: keep the Component's manifest in another folder")
+    # A live object does not show where a variable was.
     refs = (parent and parent.get("postBuild.substituteFrom")) or ()
     if "uid" in item.flux.raw["metadata"] and any(ref.get("kind") == "Secret" for ref in refs):
         yield ImportNote("it can contain values from a Secret in plain text: put the variables back before you commit")

@@ -58,7 +58,7 @@ IMPORT_FLUX = Remedy(
     "import-flux",
     "A takeover would lose an object or a setting of Flux",
     "To print a matching Component, and the steps of the switch",
-    "aruba-hooks import --flux -n {replaced.namespace} --resource {replaced.kind}/{replaced.name}",
+    "aruba-hooks import --flux -n {flux_namespace} --resource {resource}",
 )
 INSTALL_CRD = Remedy(
     "install-crd", "A kind is unknown", "Correct apiVersion and kind, or install the CRD, which can be in the source"

@@ -22,10 +22,12 @@ from tests.advice.catalog import TOP
 from tests.advice.component import FAR, ComponentProblem, Row, as_cases
 from tests.advice.harness import follow, parameters
 from tests.advice.shell import run_line
+from tests.support.artifacts import Artifacts, Flux, pack
 from tests.support.component import deploying
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
 from tests.support.component.cloud_objects import cloud
 from tests.support.component.commands import Commands
+from tests.support.component.flux_objects import installed_by_flux
 from tests.support.component.runs import helm, hook_job
 from tests.support.component.scenarios_protection import namespace
 from tests.support.component.scenarios_transitions import as_flux, lose_lease, marked
@@ -390,6 +392,17 @@ async def takeover(problem: Problem) -> None:
     await problem.deploy(NEW)
 
 
+async def kustomization_that_keeps_objects(problem: Problem) -> None:
+    flux = await Flux(problem.user, Artifacts(problem.cluster.net)).install()
+    source = await flux.publish("apps", pack({"a.yaml": OLD}))
+    await installed_by_flux(problem.user, "Kustomization", OLD, prune=False)
+    await problem.edit({"spec": {"sourceRef": source | {"blueprint": None}}})
+
+
+async def apply_output(problem: Problem, line: str) -> None:
+    await run_line(f"{line} | kubectl apply --server-side --force-conflicts -f -", problem.user.client)
+
+
 # Generated values
 
 
@@ -633,6 +646,7 @@ CASES = as_cases(
         Row(remedies.ADOPT, unowned_object, solved=has_text("new")),
         Row(remedies.ADOPT, object_of_a_deleted_component, solved=has_text("new")),
         Row(remedies.MATCH_RELEASE, takeover, provides(OLD)),
+        Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),
         Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
         Row(remedies.CONFIRM_TAKEOVER, password_of_flux),
         Row(remedies.RESTORE_KEY, lost_key, restore_key, has_text("old")),

@@ -191,6 +191,12 @@ spec:
                         description: Key in the Secret or ConfigMap.
                         type: string
                         minLength: 1
+                      targetPath:
+                        description: Sets this one value, such as db.password, to the key's content, as Helm's --set does.
+                          It overrides all other values.
+                        type: string
+                        minLength: 1
+                        maxLength: 250
                     required:
                       - name
                 decryption:
@@ -298,6 +304,34 @@ spec:
                             type: string
                         required:
                           - name
+                    components:
+                      description: Folders with kustomize components, relative to path. Needs syntax Flux.
+                      type: array
+                      maxItems: 100
+                      items:
+                        type: string
+                        minLength: 1
+                    targetNamespace:
+                      description: Namespace of all objects, also of those that specify another. Needs syntax Flux.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                    commonMetadata:
+                      description: Labels and annotations that all objects get at the end.
+                      type: object
+                      properties:
+                        labels:
+                          description: Labels, which replace those of the same name.
+                          type: object
+                          nullable: true
+                          additionalProperties:
+                            type: string
+                        annotations:
+                          description: Annotations, which replace those of the same name.
+                          type: object
+                          nullable: true
+                          additionalProperties:
+                            type: string
                     syntax:
                       description: 'With Flux, building, patching and substitution work as in Flux''s kustomize-controller.
                         Default: SAP.'
@@ -623,6 +657,9 @@ spec:
                           description: The chart's files differ from the release's, so the takeover is an upgrade and needs
                             no confirmation.
                           type: boolean
+                        chartVersion:
+                          description: The release's chart version, if Flux has appended a digest to it.
+                          type: string
                       required:
                         - offset
                     retries:

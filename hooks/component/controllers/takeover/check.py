@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from hooks.component.controllers.takeover.replaced import Loss
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE, HELM_RELEASE
 from hooks.common.text import list_first, one_line
+from hooks.component.controllers.takeover.replaced import Loss
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.rollout import NewDependents, Rollout
 from hooks.component.engine.decide.drift import without_fields_of_controllers
@@ -146,7 +146,9 @@ def _blocked_outcome(
     changes = join_messages(filter(None, (*(loss.effect for loss in losses), *differences)))
     advice = component.advisor.for_component(remedies.MATCH_RELEASE, inputs=inputs)
     if losses:
-        advice = component.advisor.for_component(remedies.IMPORT_FLUX, replaced=losses[0].replaced)
+        _, kind, namespace, name = losses[0].replaced
+        values = {"flux_namespace": namespace, "resource": f"{kind.lower()}/{name}"}
+        advice = component.advisor.for_component(remedies.IMPORT_FLUX, None, **values)
     message = explain(
         f"Nothing was written, because the takeover from Helm or Flux would {changes}",
         advice,

@@ -6,9 +6,9 @@ import json
 
 import pytest
 
+from hooks.component.model.names import FLUX_SUBSTITUTE
 from hooks.component.render.fault import BadInput
 from hooks.component.render.flux_substitution import substitute_as_flux
-from hooks.component.model.names import FLUX_SUBSTITUTE
 from tests.support.rendering import chart, fault_of, job_of, objects_of, run
 
 K = "kustomization.yaml"

@@ -1,0 +1,163 @@
+"""A new Component is compared with the Kustomization or HelmRelease that it replaces."""
+
+from __future__ import annotations
+
+import pytest
+import yaml
+
+from hooks.component.model.names import OWNER_ID
+from tests.component.test_takeover import FILES, SHOWN, as_helm, record
+from tests.support.artifacts import Artifacts, Flux, pack
+from tests.support.component.app import confirm
+from tests.support.component.flux_objects import installed_by_flux
+from tests.support.component.running import running_components, running_user
+from tests.support.component.runs import counted
+from tests.support.component.scenarios_rendering import until_text
+from tests.support.component.user import component, config_map, secret
+from tests.support.rendering import chart, showing
+
+BLOCKED = "Error/TakeoverBlocked"
+ROLE = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: 'shop:view'}, rules: []}"
+KEYS = {"secretRef": {"name": "keys"}}
+
+
+def namespace(name: str) -> dict:
+    return {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
+
+
+def team_may(*groups: str) -> list[dict]:
+    """Returns all permissions in these API groups for the ServiceAccount `team`."""
+    head = {"apiVersion": "rbac.authorization.k8s.io/v1", "metadata": {"name": "team"}}
+    role = {"kind": "ClusterRole", "rules": [{"apiGroups": groups, "resources": ["*"], "verbs": ["*"]}]}
+    reference = {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "team"}
+    subjects = [{"kind": "ServiceAccount", "name": "team", "namespace": "default"}]
+    return [head | role, head | {"kind": "ClusterRoleBinding", "roleRef": reference, "subjects": subjects}]
+
+
+@pytest.mark.parametrize(
+    ("setting", "text", "counterpart"),
+    [
+        pytest.param({"prune": False}, "later delete objects", {"deletePolicy": "Orphan"}, marks=pytest.mark.quick),
+        ({"deletionPolicy": "Orphan"}, "later delete objects", {"deletePolicy": "Orphan"}),
+        ({"serviceAccountName": "team"}, "ServiceAccount default/team", {"serviceAccountName": "team"}),
+        ({"decryption": KEYS}, "not decrypt", {"decryption": KEYS}),
+        ({"targetNamespace": "shop"}, "uses shop", {"postBuild": {"syntax": "Flux", "targetNamespace": "shop"}}),
+    ],
+)
+async def test_a_protecting_setting_needs_its_counterpart(setting, text, counterpart) -> None:
+    place = setting.get("targetNamespace", "default")
+    async with running_user() as user:
+        await user.apply(namespace("shop"), secret("keys"), *team_may(""))
+        await installed_by_flux(user, "Kustomization", config_map("a", place), **setting)
+        await user.deploy(config_map("a"))
+        await user.until_shown(BLOCKED, text)
+        assert OWNER_ID not in (await user.live("ConfigMap", "a", place))["metadata"]["labels"]
+        assert place == "default" or await user.get("ConfigMap", "a") is None
+        await user.deploy(config_map("a"), **counterpart)
+        await user.until_shown("Ready")
+
+
+@pytest.mark.parametrize(
+    ("setting", "text"),
+    [
+        ({"suspend": False}, "compete with Kustomization other/apps, which is not suspended"),
+        ({"kubeConfig": KEYS}, "not use the kubeconfig"),
+        ({"serviceAccountName": "team"}, "not act as the ServiceAccount other/team"),
+        ({}, "leave out ConfigMap default/b of Kustomization other/apps"),
+    ],
+)
+async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confirmation_overrides_it(setting, text):
+    async with running_user() as user:
+        await user.apply(namespace("other"), *team_may("*"))
+        applied = config_map("a"), config_map("b"), ROLE
+        await installed_by_flux(user, "Kustomization", *applied, name="apps", namespace="other", **setting)
+        await user.deploy(config_map("a"), ROLE, serviceAccountName="team")
+        await confirm(user, await user.until_shown(BLOCKED, text))
+        await user.until_shown("Ready")
+        assert await user.get("ConfigMap", "b")
+
+
+@pytest.mark.parametrize(
+    ("path", "suspend", "state"), [("./", True, BLOCKED), ("b", True, "Ready"), ("", None, "Ready")]
+)
+async def test_without_labels_or_the_same_name_a_suspended_kustomization_of_the_same_folder_counts(
+    path, suspend, state
+):
+    async with running_components() as cluster:
+        user = cluster.user()
+        source = await (await Flux(user, Artifacts(cluster.net)).install()).publish(
+            "apps", pack({"a.yaml": config_map("a")})
+        )
+        await user.apply(namespace("shop"))
+        await installed_by_flux(user, "Kustomization", config_map("a", "shop"), name="shop", path=path, suspend=suspend)
+        await user.apply(component("app", sourceRef=source))
+        await user.until_shown(state)
+
+
+async def test_a_kustomization_in_another_namespace_is_read_only_with_the_permissions_of_the_component() -> None:
+    async with running_user() as user:
+        await user.apply(namespace("other"), *team_may(""))
+        await installed_by_flux(user, "Kustomization", config_map("a"), config_map("private"), namespace="other")
+        await user.deploy(config_map("a"), serviceAccountName="team")
+        assert "private" not in await user.until_shown(BLOCKED, "replace Kustomization other/app without comparing it")
+
+
+async def test_a_component_that_has_objects_is_not_compared_again() -> None:
+    async with running_user() as user:
+        await user.deploy(config_map("a"))
+        await user.until_ready()
+        await installed_by_flux(user, "Kustomization", config_map("b"), prune=False)
+        await user.provide(config_map("a"), config_map("b"))
+        await user.until_ready(2)
+
+
+async def test_a_helm_release_of_flux_must_be_the_same_release_and_a_confirmation_runs_no_hook() -> None:
+    async with counted() as (user, runs):
+        await installed_by_flux(user, "HelmRelease", SHOWN, config_map("extra"))
+        await as_helm(user, SHOWN, record(1, "deployed"))
+        await user.deploy_files(FILES, values={"n": 1}, name="other")
+        await user.until_shown(BLOCKED, "install another release than app of HelmRelease default/app")
+        await user.deploy_files(FILES, values={"n": 1})
+        await confirm(user, await user.until_shown(BLOCKED, "would leave out ConfigMap default/extra"))
+        await user.until_shown("Ready")
+        assert runs.taken() == []
+
+
+async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux() -> None:
+    manifest = "\n---\n".join((SHOWN, ROLE, config_map("extra")))
+    files = FILES | chart(role=ROLE)
+    async with running_user() as user:
+        await installed_by_flux(user, "HelmRelease")
+        await as_helm(user, SHOWN, ROLE, record(1, "deployed", files, manifest=manifest))
+        await user.deploy_files(files, values={"n": 1})
+        await user.until_shown(BLOCKED, "would leave out ConfigMap default/extra of HelmRelease default/app.")
+
+
+def versioned(version: str) -> dict:
+    metadata = yaml.safe_dump({"apiVersion": "v2", "name": "app", "version": version})
+    return chart(a=showing("cat .Chart.Version .Values.n")) | {"Chart.yaml": metadata}
+
+
+@pytest.mark.parametrize(("from_registry", "later"), [(True, "1.3.0+bbbbbbbbbbbb 2"), (False, "v1.3.0 2")])
+async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(from_registry, later) -> None:
+    async with running_components() as cluster:
+        user = cluster.user()
+        flux = await Flux(user, Artifacts(cluster.net)).install()
+
+        async def deploy(version: str, digest: str, n: int) -> None:
+            if not from_registry:
+                await user.deploy_files(versioned(version), values={"n": n})
+                return
+            tag = f"{version}@sha256:{digest * 64}"
+            source = await flux.publish("chart", pack(versioned(version)), tag, "OCIRepository")
+            await user.apply(component("app", sourceRef=source, values={"n": n}))
+
+        installed = "1.2.0+aaaaaaaaaaaa"
+        await as_helm(user, config_map("shown", text=f"{installed} 1"), record(1, "deployed", versioned(installed)))
+        await deploy("v1.2.0", "a", 1)
+        await user.until_ready()
+        assert not (await user.status())["operation"]["takeover"].get("otherChart")
+        await deploy("v1.2.0", "a", 2)
+        await until_text(user, f"{installed} 2")
+        await deploy("v1.3.0", "b", 2)
+        await until_text(user, later)
