@@ -21,6 +21,7 @@ from hooks.common.text import one_line
 from hooks.common.times import format_precise
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.stored_revision import StoredManifests
+from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
 
@@ -86,7 +87,7 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
 
 
 async def _print_preview(cluster: ApiClient, component: Component, target: Revision, args: Namespace) -> bool:
-    """Prints what the rollback will do. Returns false if that is unknown."""
+    """Prints what the rollback will do. Returns false if that is unknown. Raises `CommandError` if it would fail."""
     title = f"A rollback to revision {target.revision}" + (f" ({target.chart})" if target.chart else "")
     stored = await read_revision(cluster, component, target)
     if not isinstance(stored, StoredManifests):
@@ -94,7 +95,10 @@ async def _print_preview(cluster: ApiClient, component: Component, target: Revis
             f"{title} makes changes that cannot be shown, because its manifests are not readable: {stored.text}"
         )
         return False
-    effects, in_cloud = await preview_rollback(cluster, component, stored, args)
+    preview = await preview_rollback(cluster, component, stored, args)
+    if isinstance(preview, Fault):
+        raise CommandError(f"a rollback to revision {target.revision} would fail: {preview.text}", *preview.advice)
+    effects, in_cloud = preview
     print_message(f"{title} will:" if effects else f"{title} changes no object.")
     for verb, subject, remark in effects:
         print_line(f"  {verb:<7}  {one_line(f'{subject}: {remark}' if remark else subject)}")

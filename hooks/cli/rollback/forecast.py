@@ -55,7 +55,7 @@ async def forecast_rollback(
         return None
     kinds, stored = (
         await read_kinds(resources, client, deadline),
-        read_dependents(list(bodies.values()), defaults, resources),
+        read_dependents(list(bodies.values()), defaults._replace(stored=True), resources),
     )
     if isinstance(kinds, KubeFailure) or isinstance(stored, Fault):
         return None

@@ -9,6 +9,7 @@ from hooks.cli.plan.cloud import plan_writes
 from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.rendered import is_cloud_object
 from hooks.cli.rollback.forecast import RollbackForecast, forecast_rollback
+from hooks.cli.rollback.served_versions import check_versions
 from hooks.cli.shared.cluster import ApiClient, dig
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.common.kube_types.objects import Raw
@@ -26,6 +27,7 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of
 from hooks.component.model.descriptions import default_kinds
+from hooks.component.model.faults import Fault
 from hooks.component.model.helm import ROLLBACK_EVENTS, annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
 from hooks.component.model.names import GROUP, MOVED, UPDATE_POLICY
@@ -65,8 +67,12 @@ class RollbackPreview(NamedTuple):
 
 async def preview_rollback(
     cluster: ApiClient, component: Component, stored: StoredManifests, args: Namespace
-) -> RollbackPreview:
-    preview = _Preview(cluster, component)
+) -> RollbackPreview | Fault:
+    """Returns the effects, or the fault at which the rollback would stop."""
+    remarks = await check_versions(cluster, component, stored) if _is_local(component) else {}
+    if isinstance(remarks, Fault):
+        return remarks
+    preview = _Preview(cluster, component, remarks)
     effects = [effect async for effect in preview.find_effects(stored, args)]
     effects.sort(key=lambda effect: (_VERBS.index(effect.verb), effect.subject))
     return RollbackPreview(effects, preview.in_cloud)
@@ -75,12 +81,13 @@ async def preview_rollback(
 class _Preview:
     """Where a live object cannot be read, the inventory decides."""
 
-    def __init__(self, cluster: ApiClient, component: Component) -> None:
+    def __init__(self, cluster: ApiClient, component: Component, version_remarks: dict[Key, str]) -> None:
+        self._version_remarks = version_remarks
         self.in_cloud: PlanReport | None = None
         self._cluster = cluster
         self._component = component
         self._reader = OwnedObjectReader(cluster)
-        self._is_local = component.status.cluster in (None, LOCAL)
+        self._is_local = _is_local(component)
         self._kinds = default_kinds()
         self._secrets: dict[Key, Raw] = {}
         """The Secrets with the passwords that the rollback keeps."""
@@ -104,6 +111,8 @@ class _Preview:
                 verb = "skip" if key not in forecast.manifests.dependents else effect.verb if effect else "keep"
                 other = f"; {effect.remark}" if effect and effect.remark and is_secret(body) else ""
                 effect = Effect(verb, str(key), f"it {left}{other}")
+            if effect and (remark := self._version_remarks.get(key)):
+                effect = effect._replace(remark="; ".join(filter(None, (effect.remark, remark))))
             if effect:
                 yield effect
         runs_hooks = stored.crds is not None and not (self._component.spec and self._component.spec.skipHooks)
@@ -204,6 +213,10 @@ class _Preview:
     def _belongs_to_another(self, live: Raw) -> bool:
         name = f"/{self._component.namespace}/{self._component.name}"
         return bool(live) and has_owner(live) and not owner_of(live).endswith(name)
+
+
+def _is_local(component: Component) -> bool:
+    return component.status.cluster in (None, LOCAL)
 
 
 def _has_applied(item: Item, body: Raw) -> bool:

@@ -81,7 +81,7 @@ class OwnedObjectReader:
         resources = await self._discover()
         if isinstance(resources, KubeFailure):
             return resources
-        resource = resources.find(key.group, key.kind, version) or resources.find(key.group, key.kind)
+        resource = resources.find_any_version(key.group, key.kind, version)
         if resource is None:
             failure = KubeFailure(f"the API server cannot list the kinds of {key.group} right now")
             return failure if key.group in resources.unavailable else None

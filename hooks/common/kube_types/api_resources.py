@@ -40,3 +40,14 @@ class ApiResources:
         """Returns the kind in this version; without a version, in the preferred one."""
         versions = self._by_kind.get((group, kind), [])
         return next((resource for resource in versions if version in ("", resource.version)), None)
+
+    def find_any_version(self, group: str, kind: str, preferred: str) -> ApiResource | None:
+        """Returns the kind for a request that sends no manifest, such as a read or a deletion.
+
+        Group and kind identify an object, and each served version shows it. Only a manifest needs its own version.
+        """
+        return self.find(group, kind, preferred) or self.find(group, kind)
+
+    def find_successor(self, group: str, kind: str, version: str) -> ApiResource | None:
+        """Returns the kind in its preferred version, if it is certain that this version is not served."""
+        return None if group in self.unavailable or self.find(group, kind, version) else self.find(group, kind)

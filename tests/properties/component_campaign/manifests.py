@@ -78,14 +78,21 @@ def _namespace(owner: str, chance: Random) -> list[Object]:
 
 
 def _definition(owner: str, chance: Random) -> list[Object]:
-    """Returns a CustomResourceDefinition with an instance."""
-    group = f"{owner}.example.com"
+    """Returns a CustomResourceDefinition with an instance. Some instances are in a version that other sets lack."""
+    group, instance = f"{owner}.example.com", _object("", "Widget", "w", chance, spec=_data(chance))
+    versions = ("v1", "v1beta1") if instance["spec"]["value"] == "1" else ("v1",)
+    instance["apiVersion"] = f"{group}/{versions[-1]}"
+    if len(versions) > 1:  # so that it is pruned after its version is removed
+        instance["metadata"]["name"] = "old"
     schema = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
     spec = {
         "group": group,
         "scope": "Namespaced",
         "names": {"kind": "Widget", "plural": "widgets", "singular": "widget", "listKind": "WidgetList"},
-        "versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}],
+        "versions": [
+            {"name": name, "served": True, "storage": name == "v1", "schema": {"openAPIV3Schema": schema}}
+            for name in versions
+        ],
     }
     meta = {"name": f"widgets.{group}", "annotations": {}}
     definition = {
@@ -94,7 +101,7 @@ def _definition(owner: str, chance: Random) -> list[Object]:
         "metadata": meta,
         "spec": spec,
     }
-    return [_object(f"{group}/v1", "Widget", "w", chance, spec=_data(chance)), definition]
+    return [instance, definition]
 
 
 def _data(chance: Random) -> dict[str, str]:

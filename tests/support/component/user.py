@@ -35,7 +35,8 @@ class User:
         live: Any = None
         for item in objects:
             for manifest in yaml.safe_load_all(item) if isinstance(item, str) else (item,):
-                resource = await self._resource(manifest["kind"])
+                version = manifest["apiVersion"].rpartition("/")[2]
+                resource = (await self._resource(manifest["kind"]))._replace(version=version)
                 if resource.namespaced:
                     manifest["metadata"].setdefault("namespace", "default")
                 live = await self._objects.apply(resource, manifest, self._soon())

@@ -72,7 +72,7 @@ async def _validate_hooks(
     resources = await rollout.client.resources(rollout.deadline, fresh=True)
     if isinstance(resources, KubeFailure):
         return resources
-    hooks = read_hooks(SplitManifests([], stored), (event,), defaults, resources)
+    hooks = read_hooks(SplitManifests([], stored), (event,), defaults._replace(stored=True), resources)
     return hooks if isinstance(hooks, Fault) else hooks.get(event, ())
 
 

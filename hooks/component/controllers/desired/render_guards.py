@@ -94,7 +94,7 @@ async def check_overwrites(
     for dependent in dependents:
         key, body = dependent.key, _with_string_data_encoded(dependent.body)
         other_body = _with_string_data_encoded(variant.body) if (variant := reseeded.get(key)) else None
-        if body != other_body and (resource := resources.find(key.group, key.kind, dependent.version)):
+        if body != other_body and (resource := resources.find_any_version(key.group, key.kind, dependent.version)):
             live = await client.get(resource, key.namespace, key.name, deadline)
             if isinstance(live, KubeFailure):
                 return live

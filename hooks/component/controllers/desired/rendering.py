@@ -136,7 +136,7 @@ async def validate_stored(
     )
     if isinstance(defaults, Fault):
         return defaults
-    defaults = defaults._replace(namespace=stored.namespace)
+    defaults = defaults._replace(namespace=stored.namespace, stored=True)
     done = operation.stage is OperationStage.DONE
     events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
     enabled = parts._replace(hooks=[]) if component.spec.skipHooks else parts

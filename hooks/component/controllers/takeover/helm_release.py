@@ -193,6 +193,6 @@ async def _read_live(
     resources = await client.resources(deadline)
     if isinstance(resources, KubeFailure):
         return resources
-    served = ((resources.find(*obj.key[:2], obj.version), obj.key) for obj in dependents)
+    served = ((resources.find_any_version(*obj.key[:2], obj.version), obj.key) for obj in dependents)
     found = await gather_or_fail(client.get(kind, key.namespace, key.name, deadline) for kind, key in served if kind)
     return found if isinstance(found, KubeFailure) else {Key.of(live): live for live in found if live}

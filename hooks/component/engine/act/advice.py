@@ -12,7 +12,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.component.engine.act.dry_run import try_update
+from hooks.component.engine.act.dry_run import is_invalid, try_update
 from hooks.component.engine.act.replacement_advice import explain_replacement
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.steps import Step, WriteAction
@@ -27,7 +27,7 @@ from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import DynamicClient, WriteResult
 
 IMMUTABLE_ERRORS = ("immutable", "updates to", "may not change", "may not be changed", "cannot change")
 """Phrases with which the API server refuses to change a field of an existing object."""
@@ -39,6 +39,13 @@ _GROUPS_WITHOUT_DATA = (
     *(f"{name}.k8s.io" for name in ("networking", "rbac.authorization", "scheduling", "storage")),
 )
 """The API groups whose objects their manifests bring back, apart from data and Secrets."""
+OTHER_REVISION_ADVICE = "roll back to a later revision, or put the older state into the source"
+
+
+def describe_misfit(dependent: Dependent) -> str:
+    """Says why the API server refuses a stored manifest that is sent in another version."""
+    old, new = dependent.removed_version, dependent.body["apiVersion"]
+    return f"its stored manifest is for {old}, which the cluster no longer serves, and is not valid in {new}"
 
 
 class RefusedWrite(NamedTuple):
@@ -65,6 +72,9 @@ class RefusalExplainer(NamedTuple):
         if denial := _ADMISSION_DENIAL.search(text):  # its own text can look like any of the other errors
             way_out = "change the manifest as it demands, or ask an administrator for an exception"
             explanation = Message(f"the {denial[0]} forbids this: {way_out}")
+        elif dependent.removed_version and is_invalid(await self._try_create(dependent, resource)):
+            way_out = f": {OTHER_REVISION_ADVICE}" if self.advisor.has_stored_manifests else ""
+            explanation = Message(f"{describe_misfit(dependent)}{way_out}")
         elif DUPLICATE_KEY_ERROR in text:
             cause = "a list has two entries with the same key, which server-side apply does not accept: remove one"
             explanation = explain(cause, self._replace_policy(dependent, "keep both"))
@@ -102,14 +112,17 @@ class RefusalExplainer(NamedTuple):
     async def _explain_stateful_set(self, dependent: Dependent, live: Raw, resource: ApiResource) -> Message:
         if dependent.key[:2] != STATEFUL_SET:
             return Message()
-        created = await self.client.try_create(resource, dependent.body, self.deadline)
+        created = await self._try_create(dependent, resource)
         can_create = not isinstance(created, KubeFailure) or created.code != 422  # a quota counts the live one too
         resizer = VolumeResizer(self.client, self.owner, self.deadline)
         return await explain_replacement(dependent, live, can_create, resizer, self.advisor)
 
     async def _is_valid(self, dependent: Dependent, resource: ApiResource) -> bool:
         """The API server says that an object exists only after all its other checks."""
-        return isinstance(await self.client.try_create(resource, dependent.body, self.deadline), Stale)
+        return isinstance(await self._try_create(dependent, resource), Stale)
+
+    async def _try_create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
+        return await self.client.try_create(resource, dependent.body, self.deadline)
 
     def _recreation(self, step: Step, live: Raw) -> Message:
         """Returns how to get a new object, unless it is known to hold data, or is protected.

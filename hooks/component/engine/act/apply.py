@@ -13,10 +13,10 @@ from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.ports import PassClock
 from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, RefusalExplainer, RefusedWrite
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_namespace
-from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement
+from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement, has_removed_version
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.exclusive_fields import without_displaced
-from hooks.component.engine.decide.managed_fields import REMOVED_VERSION_ERROR, prepare_managed_fields
+from hooks.component.engine.decide.managed_fields import prepare_managed_fields
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import OwnerId
@@ -123,7 +123,7 @@ class DependentWriter:
         if self._deadline.remaining(self._clock.monotonic()) < RESERVED_SECONDS:
             return OUT_OF_TIME
         key = step.item.key
-        resource = self._resources.find(key.group, key.kind, step.item.version) or await self._rediscover(step.item)
+        resource = _find_resource(step, self._resources) or await self._rediscover(step)
         if not isinstance(resource, ApiResource):
             return resource
         result = await self._write(step, resource)
@@ -135,13 +135,13 @@ class DependentWriter:
         found = await self._client.get(resource, key.namespace, key.name, self._deadline)
         return found if isinstance(found, KubeFailure) else StaleObject(found)
 
-    async def _rediscover(self, item: Item) -> ApiResource | Blocked | KubeFailure:
+    async def _rediscover(self, step: Step) -> ApiResource | Blocked | KubeFailure:
         """Asks the API server again for a kind that it did not serve a moment ago."""
         resources = await self._client.resources(self._deadline, fresh=True)
         if isinstance(resources, KubeFailure):
             return resources
         self._resources = resources
-        found = resources.find(item.group, item.kind, item.version)
+        found, item = _find_resource(step, resources), step.item
         return found or Blocked(f"{item.key}: the API server does not serve {item.kind} in {item.api_version} yet")
 
     async def _write(self, step: Step, resource: ApiResource) -> StepResult | Stale:
@@ -188,19 +188,32 @@ class DependentWriter:
         if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
             return await self._client.create(resource, body, self._deadline)
         fenced = _with_metadata(body, resourceVersion=ABSENT_VERSION)
-        return await apply_with_null_retry(self._client.apply, resource, fenced, self._deadline)
+        result = await apply_with_null_retry(self._client.apply, resource, fenced, self._deadline)
+        # Only an existing object causes this error, and the API server merges before it checks the fence.
+        return Stale(f"{dependent.key} exists") if has_removed_version(result) else result
 
     async def _update(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
         owned = dependent._replace(body=self._with_ownership(dependent))
         if dependent.update is UpdatePolicy.REPLACE:
             return await self._client.replace(resource, build_replacement(owned, live), self._deadline)
-        result = await self._apply(owned, live, resource)
-        if not isinstance(result, KubeFailure) or REMOVED_VERSION_ERROR not in result.server_message:
-            return result
+        if not await self._would_lose_managers(owned, live, resource):
+            result = await self._apply(owned, live, resource)
+            if not has_removed_version(result):
+                return result
         served = await self._client.resources(self._deadline, fresh=True)
         if isinstance(served, KubeFailure):
             return served
         return await self._apply(owned, live, resource, served)
+
+    async def _would_lose_managers(self, dependent: Dependent, live: Raw, resource: ApiResource) -> bool:
+        """Says whether the patch before the apply would name a removed version in `managedFields`.
+
+        The API server accepts such a patch and discards all entries, so that no apply would remove the old fields.
+        """
+        entries = prepare_managed_fields(live, dependent) or ()
+        if all(entry.get("apiVersion") == resource.api_version for entry in entries):
+            return False
+        return has_removed_version(await self._client.try_apply(resource, dependent.body, self._deadline))
 
     async def _apply(
         self, dependent: Dependent, live: Raw, resource: ApiResource, served: ApiResources | None = None
@@ -268,6 +281,14 @@ class DependentWriter:
             finalizer = RESULT_FINALIZER if dependent.tracks_result else SAP_OPERATOR_NAME
             metadata["finalizers"] = [*(meta.get("finalizers") or ()), finalizer]
         return {**dependent.body, "metadata": metadata}
+
+
+def _find_resource(step: Step, resources: ApiResources) -> ApiResource | None:
+    """Returns the kind in the version of the step's manifest. A step without a manifest can use any version."""
+    item = step.item
+    if step.dependent is None:
+        return resources.find_any_version(item.group, item.kind, item.version)
+    return resources.find(item.group, item.kind, step.dependent.version)
 
 
 def _with_metadata(body: Raw, **fields: str) -> Raw:

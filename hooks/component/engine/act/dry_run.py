@@ -7,7 +7,14 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.managed_fields import foreign_metadata, prepare_managed_fields, without_reclaimed
+from hooks.common.parsing.documents import merge_values
+from hooks.component.engine.decide.managed_fields import (
+    REMOVED_VERSION_ERROR,
+    foreign_metadata,
+    is_own_entry,
+    prepare_managed_fields,
+    without_reclaimed,
+)
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.policies import UpdatePolicy
 from hooks.kube.dynamic import DynamicClient, WriteResult
@@ -24,9 +31,41 @@ async def try_update(
         return await client.try_replace(resource, build_replacement(dependent, live), deadline)
     applied = await apply_with_null_retry(client.try_apply, resource, dependent.body, deadline)
     entries = prepare_managed_fields(live, dependent)
+    if has_removed_version(applied):
+        return await _try_merging(
+            dependent, live, entries or live["metadata"]["managedFields"], resource, client, deadline
+        )
     if entries is None or not isinstance(applied, dict):
         return applied
     return await try_removing_reclaimed(applied, entries, resource, client, deadline)
+
+
+async def _try_merging(
+    dependent: Dependent,
+    live: Raw,
+    entries: Sequence[Raw],
+    resource: ApiResource,
+    client: DynamicClient,
+    deadline: Deadline,
+) -> WriteResult:
+    """Predicts an apply that the API server refuses until a write has corrected the versions in `managedFields`.
+
+    It has checked the manifest's fields by then. Lists are replaced here, so what others have added to a list of the
+    manifest shows as a change, although the apply would keep it.
+    """
+    of_others = without_reclaimed(live, [entry for entry in entries if not is_own_entry(entry)])
+    merged = merge_values(of_others, _without_nulls(dependent.body))
+    return await client.try_set(resource, dict.fromkeys(live) | merged, deadline)
+
+
+def has_removed_version(result: WriteResult) -> bool:
+    """Says whether an apply has failed because `managedFields` names a version that the CRD no longer has."""
+    return isinstance(result, KubeFailure) and REMOVED_VERSION_ERROR in result.server_message
+
+
+def is_invalid(result: WriteResult) -> bool:
+    """Says whether a creation was refused for the manifest itself. That check precedes the one for a live object."""
+    return isinstance(result, KubeFailure) and result.code in (400, 422)
 
 
 async def try_removing_reclaimed(

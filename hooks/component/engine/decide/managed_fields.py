@@ -62,7 +62,7 @@ def _convert_unserved(entries: list[Raw], manifest: Raw, served: ApiResources) -
     merged: dict[tuple[object, ...], Raw] = {}
     for entry in entries:
         group, _, version = entry["apiVersion"].rpartition("/")
-        api_version = (entry if served.find(group, manifest["kind"], version) else manifest)["apiVersion"]
+        api_version = (manifest if served.find_successor(group, manifest["kind"], version) else entry)["apiVersion"]
         identity = (api_version, *map(entry.get, ("manager", "operation", "subresource")))
         fields = merge_fields(merged.get(identity, {}).get("fieldsV1") or {}, entry.get("fieldsV1") or {})
         merged[identity] = {**entry, "apiVersion": api_version, "fieldsV1": fields}

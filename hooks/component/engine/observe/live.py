@@ -59,7 +59,7 @@ async def read_live_objects(
     versions |= {(key.group, key.kind): obj.version for key, obj in dependents.items()}
     served: dict[tuple[str, str], ApiResource] = {}
     for (group, kind), version in versions.items():
-        resource = resources.find(group, kind, version) or resources.find(group, kind)
+        resource = resources.find_any_version(group, kind, version)
         if resource is not None:
             served[group, kind] = resource
     recorded: dict[tuple[str, str], list[Key]] = {}

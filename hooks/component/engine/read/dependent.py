@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import NamedTuple
 
+from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
@@ -47,6 +48,16 @@ class Dependent(NamedTuple):
     """The object is a workload that is restarted when a ConfigMap or Secret of its Pods changes."""
     instructions: tuple[str, ...] = ()
     """The prefixes of the labels and annotations that an update keeps, unless the manifests have set them."""
+    removed_version: str = ""
+    """The `apiVersion` of a stored manifest, if the cluster no longer serves it. `body` then has a served one."""
+
+    def in_version(self, resource: ApiResource) -> Dependent:
+        """Returns the same fields under another `apiVersion`. The digest is kept, so that this alone is no update.
+
+        Nothing is converted or dropped: all writes are strict, so the API server refuses a field that it lacks there.
+        """
+        body = {**self.body, "apiVersion": resource.api_version}
+        return self._replace(version=resource.version, body=body, removed_version=self.body["apiVersion"])
 
     def with_annotations(self, annotations: dict[str, str]) -> Dependent:
         """Returns a copy with additional annotations, which do not affect its digest."""

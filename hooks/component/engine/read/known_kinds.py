@@ -7,7 +7,7 @@ from typing import Annotated, Literal, NamedTuple
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from hooks.common.advice import Advice
-from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.text import list_first
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model import remedies
@@ -97,16 +97,29 @@ class KnownKinds:
         defined: Iterable[KindDefinition],
         additional: Sequence[ManagedType],
         described: Kinds,
+        stored: bool,
     ) -> None:
+        self._stored = stored
         self._resources = resources
         self._described = described
         self._defined: dict[tuple[str, str], KindDefinition] = {}
-        self._expected_types = list(additional)
+        self._additional_types = additional
+        self._aggregated_types: list[ManagedType] = []
         for found in defined:
             if found.scope is Scope.UNKNOWN:
-                self._expected_types.append(found.managed)
+                self._aggregated_types.append(found.managed)
             else:
                 self._defined[found.managed.group, found.managed.kind] = found
+
+    def find_successor(self, manifest: Manifest) -> ApiResource | None:
+        """Returns the version in which a stored manifest is sent, if the cluster no longer serves its own.
+
+        A CRD of the set does not bring that version back, because a rollback keeps the live CRD. An APIService does.
+        """
+        group, version, kind = manifest.group, manifest.version, manifest.kind
+        if not self._stored or covers_kind(self._aggregated_types, group, version, kind):
+            return None
+        return self._resources.find_successor(group, kind, version)
 
     def scope(self, manifest: Manifest) -> Scope | UnknownKind:
         """Returns the scope of the object's kind in the object's version."""
@@ -118,10 +131,10 @@ class KnownKinds:
             served = " and ".join(definition.versions) or "no version"
             message = f"its CRD in these manifests serves {served}, not {version}: correct apiVersion or the CRD"
             return UnknownKind(message)
-        found = self._resources.find(group, kind, version)
+        found = self._resources.find(group, kind, version) or self.find_successor(manifest)
         if found is not None:
             return Scope.NAMESPACED if found.namespaced else Scope.CLUSTER
-        if covers_kind(self._expected_types, group, version, kind):
+        if covers_kind((*self._additional_types, *self._aggregated_types), group, version, kind):
             return Scope.UNKNOWN
         api_version = f"{group}/{version}" if group else version
         if group in self._resources.unavailable:
@@ -131,5 +144,7 @@ class KnownKinds:
             return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}: write {other.api_version}")
         has_group = any(resource.group == group for resource in self._resources)
         what = self._described.how_to_enable((group, kind)) if has_group else None
+        if self._stored and not what:
+            return UnknownKind(f"the cluster no longer has {kind} in any version of {group}: install its CRD again")
         advice = remedies.ENABLE_KINDS.advise(what=what) if what else remedies.INSTALL_CRD.advise()
         return UnknownKind(f"the cluster has no {kind} in apiVersion {api_version}", advice=advice)

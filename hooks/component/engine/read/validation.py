@@ -61,6 +61,8 @@ class DependentDefaults(NamedTuple):
     advisor: Advisor = Advisor()
     kinds: Kinds | None = None
     """The descriptions of kinds, if they have been read to explain an unknown kind."""
+    stored: bool = False
+    """The manifests are a stored revision or stored hooks, in which nobody can correct an `apiVersion`."""
 
 
 def read_defaults(
@@ -110,7 +112,8 @@ def read_dependents(
     manifests, faults = _read_manifests(objects)
     defining, _ = _read_manifests([obj for obj in others if obj.get("kind") in (CRD[1], API_SERVICE[1])])
     definitions = [definition for _, definition in (*defining, *manifests) if definition]
-    kinds = KnownKinds(resources, definitions, defaults.additional_types, defaults.kinds or default_kinds())
+    described = defaults.kinds or default_kinds()
+    kinds = KnownKinds(resources, definitions, defaults.additional_types, described, defaults.stored)
     dependents: list[Dependent] = []
     valid: list[Dependent] = []
     unknown: dict[UnknownKind, list[str]] = defaultdict(list)
@@ -120,6 +123,8 @@ def read_dependents(
             unknown[scope].append(str(manifest))
             scope = Scope.UNKNOWN
         dependent, errors = _build_dependent(manifest, scope, definition, defaults)
+        if successor := kinds.find_successor(manifest):
+            dependent = dependent.in_version(successor)
         dependents.append(dependent)
         if errors:
             faults += [f"{manifest}: {fault}" for fault in errors]

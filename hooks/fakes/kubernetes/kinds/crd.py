@@ -155,4 +155,5 @@ def _build_resource(spec: Object, version: Object) -> Resource:
         columns=_columns(version),
         fields={path: path for path in _selectable_fields(version)},
         custom=True,
+        defined_versions=frozenset(f"{spec['group']}/{entry['name']}" for entry in spec["versions"]),
     )

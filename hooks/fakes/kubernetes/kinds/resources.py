@@ -42,6 +42,8 @@ class Resource:
     fields: Mapping[str, str] = field(default_factory=dict)
     """Paths for field selectors, besides the name and the Namespace, and the field that each one reads."""
     custom: bool = False
+    defined_versions: frozenset[str] = frozenset()
+    """Each `apiVersion` of its CRD, served or not. Objects can be converted only to these."""
     cleanup_finalizer: str = ""
     """Finalizer that a delete adds. A controller of this API removes it."""
     generations: bool = True

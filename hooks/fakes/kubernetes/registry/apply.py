@@ -19,7 +19,13 @@ from hooks.fakes.kubernetes.registry.fieldsets import (
     ownable_fields,
     schema_of,
 )
-from hooks.fakes.kubernetes.registry.managed_fields import FieldManager, differs, managers_of, with_managers
+from hooks.fakes.kubernetes.registry.managed_fields import (
+    FieldManager,
+    differs,
+    find_removed_version,
+    managers_of,
+    with_managers,
+)
 from hooks.fakes.kubernetes.schema.structural import field_schema
 
 
@@ -48,6 +54,8 @@ class ApplyOperation:
 
     def merge_into(self, live: Object) -> Object:
         """Returns the new object. Raises ApiError 409 if a field belongs to another manager and `force` is not set."""
+        if version := find_removed_version(self.resource, live):
+            raise ApiError(500, "", f"request to convert CR to an invalid group/version: {version}")
         applied = self._applied_fields
         previous, others = self._split_managers(live)
         owned = applied.union(*(owner.fields for owner in others))

@@ -55,6 +55,12 @@ def _parse_entry(entry: Object) -> FieldManager:
     )
 
 
+def find_removed_version(resource: Resource, obj: Object) -> str | None:
+    """Returns the version of an entry that the CRD has lost. Each write converts the object to all these versions."""
+    versions = (owner.api_version for owner in managers_of(obj)) if resource.defined_versions else ()
+    return next((version for version in versions if version not in resource.defined_versions), None)
+
+
 def with_managers(obj: Object, owners: list[FieldManager]) -> Object:
     nonempty = sorted((owner for owner in owners if owner.fields), key=lambda owner: (owner.operation, owner.time))
     return with_metadata(obj, managedFields=[owner.to_entry() for owner in nonempty] or None)
@@ -69,6 +75,8 @@ def record_update(
     before = leaf_values(ownable_fields(resource, old, subresource), schema) if old else {}
     if old and "managedFields" not in metadata(new):
         new = with_metadata(new, managedFields=metadata(old).get("managedFields"))
+    if find_removed_version(resource, new):  # the API server only logs its error, and stores the object without them
+        return with_metadata(new, managedFields=None)
     changed = {path for path, value in after.items() if path not in before or differs(before[path], value)}
     removed = {path for path in before if path not in after}
     if not changed and not removed:

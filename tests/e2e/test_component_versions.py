@@ -1,0 +1,50 @@
+"""A removed API version blocks nothing on a real API server, also in a release of the real Helm."""
+
+from __future__ import annotations
+
+import asyncio
+from functools import partial
+from pathlib import Path
+
+import pytest
+
+from tests.e2e.components import real_components
+from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.site import Desk
+from tests.support.component.app import AppUser
+from tests.support.component.scenarios_versions import CHART, NEW, OLD, SCENARIOS, Gadgets, take_over
+from tests.support.component.user import Object
+from tests.support.rendering import chart
+
+pytestmark = pytest.mark.real_time
+
+
+async def test_removed_versions(cluster: Cluster, tmp_path: Path) -> None:
+    desk = Desk(cluster, tmp_path)
+
+    async def install(name: str, files: Object, flags: str, values: Object) -> None:
+        for path, content in sorted(files.items()):
+            desk.write(f"{name}/{path}", content)
+        desk.write(f"{name}.yaml", values)
+        await desk.sh(f"helm install {name} ./{name} -f {name}.yaml {flags}")
+
+    async def same_chart(flags: str, user: AppUser, name: str) -> None:
+        await take_over(Gadgets(user, name), partial(install, name, CHART, flags))
+
+    async def corrected_chart(user: AppUser, name: str) -> None:
+        gadgets = Gadgets(user, name)
+        await gadgets.install()
+        await install(name, chart(old=gadgets.manifest(OLD, "a")), "", {})
+        await gadgets.remove_old_version()
+        await gadgets.deploy(1, gadgets.manifest(NEW, "a", {"extra": 2}))
+        assert await gadgets.spec("a") == {"extra": 2, "mode": "auto"}
+
+    plays = SCENARIOS | {
+        "server-side": partial(same_chart, "--server-side=true"),
+        "client-side": partial(same_chart, "--server-side=false"),
+        "corrected-chart": corrected_chart,
+    }
+    async with real_components(cluster, tmp_path) as user:
+        results = await asyncio.gather(*(play(user, name) for name, play in plays.items()), return_exceptions=True)
+    if failures := {name: result for name, result in zip(plays, results, strict=True) if result}:
+        raise BaseExceptionGroup(", ".join(failures), list(failures.values()))
