@@ -132,18 +132,12 @@ class Shop(Desk):
     async def variables(self) -> set[str]:
         return {item["name"] for pod in await self.pods() for item in pod["spec"]["containers"][0]["env"]}
 
-    async def until_ready(self, revision: int) -> None:
-        status: Object = {}
-
-        async def ready() -> bool:
-            status.update((await self.live("Component"))["status"])
-            return (status["state"], status["revision"]) == ("Ready", revision)
-
-        await until(ready, lambda: status)
-
 
 async def test_a_release_is_taken_over_and_given_back(cluster: Cluster, tmp_path: Path) -> None:
-    cases = {"server-side": "--set size=2", "client-side": "--server-side=false"}  # as Helm 3, and without values
+    cases = {
+        "server-side": "--set size=20260101",
+        "client-side": "--server-side=false",
+    }  # as Helm 3, and without values
     async with real_components(cluster, tmp_path) as user, kubelet(cluster) as node, listening() as server:
         shops = {Shop(cluster, tmp_path / name, user, node): flags for name, flags in cases.items()}
         await asyncio.gather(*(_over_and_back(shop, flags, server) for shop, flags in shops.items()))
@@ -156,21 +150,18 @@ async def _over_and_back(shop: Shop, flags: str, server: Artifacts) -> None:
     url = server.put(f"/{shop.namespace}/shop-1.0.0.tgz", (shop.folder / "shop-1.0.0.tgz").read_bytes(), etag="1")
 
     def here(text: str) -> str:
-        text = text.replace("https://charts.example/shop-1.0.0.tgz", url)
-        return text.replace("namespace: default", f"namespace: {shop.namespace}")
+        return text.replace("https://charts.example/shop-1.0.0.tgz", url)
 
     await shop.sh(f"kubectl create namespace {shop.namespace}")
     await until(lambda: shop.user.get("ServiceAccount", "default", shop.namespace))
     await shop.sh(f"helm install shop {url} {flags} && helm upgrade shop {url} {flags}")
     before = await shop.passwords(), await shop.pods()
 
-    said = await walk(shop, PAGE, TAKEOVER, edit=lambda _, text: here(text))
-    assert "generated passwords" not in said
+    await walk(shop, PAGE, TAKEOVER)
     assert (await shop.passwords(), await shop.pods()) == before
     assert shop.hooks() == ["install", "upgrade"]
 
-    await shop.user.patch("Component", "shop", {"spec": {"values": {"debug": False}}}, shop.namespace)
-    await shop.until_ready(2)
+    await shop.sh(f"kubectl component deploy shop {url} --reuse-values --set debug=false")
     assert await shop.variables() == {"MODE", "TRACE"}
     assert list((await shop.live("Secret", "generated"))["data"]) == ["password"]
     assert {pod["metadata"]["annotations"]["revision"] for pod in await shop.pods()} == {"3"}

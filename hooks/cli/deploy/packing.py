@@ -75,7 +75,11 @@ def pack_chart_archive(content: bytes, origin: str) -> PackedFiles:
     files = unpack_chart(content, Budget(MAX_UNPACKED_BYTES))
     if isinstance(files, str):
         raise BadInput(f"{origin}: {files}")
-    # Helm does not apply .helmignore to an archive, but the operator would apply it to these files.
+    return pack_loaded_chart(files, origin)
+
+
+def pack_loaded_chart(files: Mapping[str, bytes], origin: str) -> PackedFiles:
+    """Helm does not apply .helmignore to an archive or a record, but the operator would apply it. Raises BadInput."""
     names = (name for name in files if name != ignore.HELMIGNORE and ".git" not in name.split("/"))
     return _pack_chart({name: files[name] for name in names}, origin)
 

@@ -22,6 +22,7 @@ from hooks.common.parsing.assignments import (
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file, read_files
 from hooks.common.parsing.text import decode_text, find_bad_encoding
+from hooks.component.render.job import is_large_number
 
 
 def add_value_options(parser: ArgumentParser) -> None:
@@ -86,7 +87,7 @@ def note_large_numbers(lines: Sequence[str]) -> Iterator[str]:
     """Yields a note for each large integer. Unlike in Helm, such values reach templates as floats."""
     for steps, value in (item for line in lines for item in parse_assignments(_decode_argument(line), parse_scalar)):
         items = value if isinstance(value, list) else [value]
-        if any(isinstance(item, int) and abs(item) >= 10**6 for item in (items)):
+        if any(map(is_large_number, items)):
             key = format_path(steps)
             yield f"a template may print the number in {key} in a form like 1e+06. For a tag or an ID, use --set-string"
 

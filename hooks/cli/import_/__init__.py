@@ -1,34 +1,43 @@
 """`import`: writes the manifests that take over what exists already. It writes nothing to the cluster or the cloud.
 
-`cloud` adopts the resources of a project, and `flux` replaces Kustomizations and HelmReleases.
+`cloud` adopts the resources of a project, `flux` replaces Kustomizations and HelmReleases, and `helm` Helm releases.
 """
 
 from __future__ import annotations
 
 from argparse import SUPPRESS, ArgumentParser, Namespace
+from functools import partial
 from pathlib import Path
 
 from hooks.aruba.importing.names import NAMESPACE
 from hooks.cli.import_.cloud import import_project
 from hooks.cli.import_.writing import STDOUT, OutputError
-from hooks.cli.shared.cluster import add_kubeconfig
+from hooks.cli.shared.abbreviations import keep_abbreviations
+from hooks.cli.shared.cluster import add_kubeconfig, with_cluster
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.operators import check_installed
 
 EXAMPLES = """
 %(prog)s --flux --all-namespaces --output components/
 %(prog)s --flux -f clusters/production
+%(prog)s --helm -n shop > imported.yaml
 %(prog)s --list
 %(prog)s --project 66a10244f62b99c686572a9f -n shop --output shop/
 %(prog)s --project 66a10244f62b99c686572a9f --resource elasticip/spare-ip
 """
-_OF_CLOUD = ("tenant", "no_cluster", "take_over", "config_dir", "secret_dir")
-_OF_FLUX = ("filename", "files", "all_namespaces")
+_OPTIONS_OF_MODES = (
+    (("--project",), ("tenant", "no_cluster", "take_over", "config_dir", "secret_dir")),
+    (("--flux",), ("filename", "files")),
+    (("--helm",), ("chart", "plain_http")),
+    (("--flux", "--helm"), ("all_namespaces",)),
+)
 
 
 def add_arguments(parser: ArgumentParser) -> None:
+    keep_abbreviations(parser)
     mode = parser.add_mutually_exclusive_group(required=True)
     mode.add_argument("--flux", action="store_true", help="write Components for Kustomizations and HelmReleases")
+    mode.add_argument("--helm", action="store_true", help="write Components for Helm releases")
     mode.add_argument("--list", action="store_true", help="list the projects in the cloud with their IDs")
     mode.add_argument("--project", metavar="ID", help="ID of the project in the cloud")
     help_text = (
@@ -55,6 +64,10 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--f", dest="force", action="store_true", help=SUPPRESS)  # a released abbreviation
     parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
     parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    keep_abbreviations(parser)
+    help_text = "the release's chart, as for deploy (default: Helm's record, or else Helm's repositories)"
+    parser.add_argument("--chart", help=help_text)
+    parser.add_argument("--plain-http", action="store_true", help="reach the chart's OCI registry without TLS")
 
 
 def uses_cluster(args: Namespace) -> bool:
@@ -63,7 +76,7 @@ def uses_cluster(args: Namespace) -> bool:
 
 def run(args: Namespace) -> int:
     """Returns 0; 1 if something cannot be taken over; 2, with one line on stderr, if reading or writing failed."""
-    if problem := _check_options(args) or (args.flux and check_installed("component")):
+    if problem := _check_options(args) or ((args.flux or args.helm) and check_installed("component")):
         print_stderr("import", problem)
         return 2
     try:
@@ -71,6 +84,10 @@ def run(args: Namespace) -> int:
             from hooks.cli.import_.flux import import_from_flux  # noqa: PLC0415 - it needs the extra `component`
 
             return import_from_flux(args)
+        if args.helm:
+            from hooks.cli.import_.helm import import_from_helm  # noqa: PLC0415 - it needs the extra `component`
+
+            return with_cluster("import", args, partial(import_from_helm, args))
         return import_project(args)
     except OutputError as error:
         print_stderr("import", str(error))
@@ -80,9 +97,10 @@ def run(args: Namespace) -> int:
 def _check_options(args: Namespace) -> str | None:
     if args.namespace and not NAMESPACE.fullmatch(args.namespace):
         return f"--namespace {args.namespace!r} is not valid: use lowercase letters, digits and hyphens"
-    for name in _OF_CLOUD if args.flux else _OF_FLUX:
-        if getattr(args, name):
-            return f"--{name.replace('_', '-')} works only with {'--project' if args.flux else '--flux'}: remove it"
+    mode = "--flux" if args.flux else "--helm" if args.helm else "--project"
+    for modes, names in _OPTIONS_OF_MODES:
+        if mode not in modes and (name := next((name for name in names if getattr(args, name)), None)):
+            return f"--{name.replace('_', '-')} works only with {' or '.join(modes)}: remove it"
     if args.files and not args.filename:
         return "--files needs -f: add the folder of one cluster, such as -f clusters/production"
     return None

@@ -61,7 +61,9 @@ def write_components(results: Sequence[ImportedComponent], steps: Sequence[Switc
         write_stdout(left_out + "".join(written.values()))
     else:
         texts = {f"{key.namespace}_{key.name}.yaml": text for key, text in written.items()}
-        write_folder(Path(args.output), texts | ({LEFT_OUT_FILE: left_out} if left_out else {}), force=args.force)
+        texts |= {LEFT_OUT_FILE: left_out} if left_out else {}
+        has_secret = any(item["kind"] == "Secret" for result in results for item in result.inputs)
+        write_folder(Path(args.output), texts, force=args.force, private=has_secret)
     _print_notes(results)
     ready = sum(result.takes_over for result in results)
     counts = f"{ready} of {len(results)} can be switched"

@@ -24,7 +24,7 @@ def write_stdout(text: str) -> None:
         raise OutputError("the output pipe was closed before everything was written") from error
 
 
-def write_folder(folder: Path, texts: Mapping[str, str], *, force: bool) -> None:
+def write_folder(folder: Path, texts: Mapping[str, str], *, force: bool, private: bool = False) -> None:
     """Writes files by their name. Raises OutputError, before the first write if a file already exists."""
     try:
         existing = sorted(name for name in texts if (folder / name).exists())
@@ -33,6 +33,7 @@ def write_folder(folder: Path, texts: Mapping[str, str], *, force: bool) -> None
             raise OutputError(f"{folder / existing[0]}{more}: nothing was written. Pass --force to overwrite")
         folder.mkdir(parents=True, exist_ok=True)
         for name, text in texts.items():
+            (folder / name).touch(0o600 if private else 0o666)
             (folder / name).write_text(text, encoding="utf-8")
         if LEFT_OUT_FILE not in texts:
             (folder / LEFT_OUT_FILE).unlink(missing_ok=True)

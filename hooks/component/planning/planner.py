@@ -86,6 +86,8 @@ class ComponentPlan:
     """Its objects are in the Component's own cluster."""
     possible: bool = True
     """If not, the obstacle says why there is no plan."""
+    takeover_obstacle: Message | None = None
+    """What differs, if a takeover would need a confirmation."""
     unchanged: dict[Key, Raw] | None = None
     """The manifests that are applied already, and that the plan does not write. None unless it applies all others."""
 
@@ -312,6 +314,7 @@ class ComponentPlanner:
                 ports = ports._replace(dependencies=_NoDependencies(self._ports.search))
             elif outcome.takeover_token and outcome.takeover_token not in confirmed_tokens(component):
                 skipped.append(("Would stop before the changes above", outcome.message))
+                planned.takeover_obstacle = outcome.message
                 raw = _with_consent(component, raw, outcome.takeover_token)
             elif outcome.requeue_at is not None:
                 self._kube.skipped += timedelta(seconds=reply.resyncAfterSeconds)

@@ -96,8 +96,17 @@ class UnansweredError(BadInput):
     """The server needs the worker for another job. It will send this job again together with the answer."""
 
 
+def is_large_number(value: object) -> bool:
+    """Whether a template prints this integer in a form like 1e+06, unless it comes from Helm's --set."""
+    return isinstance(value, int) and abs(value) >= 10**6
+
+
 def values_digest(values: object) -> str:
-    return sha256(json.dumps(values, sort_keys=True).encode()).hexdigest()
+    """For the comparison with a Helm release. A large number equals its digits, as which it must be written."""
+    comparable = json.loads(
+        json.dumps(values), parse_int=lambda text: text if is_large_number(int(text)) else int(text)
+    )
+    return sha256(json.dumps(comparable, sort_keys=True).encode()).hexdigest()
 
 
 def value_fingerprint(seed: bytes, value: bytes) -> str:

@@ -8,6 +8,8 @@ from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from types import SimpleNamespace
 
 import pytest
@@ -15,6 +17,7 @@ import yaml
 
 from hooks.aruba.model import remedies as cloud_operator
 from hooks.cli.deploy.remedies import DEPLOY_WITHOUT_DATA, RESUME_SOURCE, REUSE_VALUES
+from hooks.cli.import_.remedies import NAME_CHART
 from hooks.cli.plan.remedies import MARK_RENAME
 from hooks.cli.remove import remedies as remove
 from hooks.cli.shared import remedies as shared
@@ -33,6 +36,7 @@ from tests.advice.follow.test_operating import output_of
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import Scripted, read_printed
 from tests.advice.shell import run_line
+from tests.component import test_import_helm as helm
 from tests.component.test_deploy_git import URL, with_flux
 from tests.component.test_deploy_values import chart
 from tests.component.test_environment import both
@@ -583,6 +587,24 @@ async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[Scripted]:
 
 
 @asynccontextmanager
+async def release_with_subchart(_tool: Tool) -> AsyncIterator[Scripted]:
+    with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
+        monkeypatch.setenv("HELM_REPOSITORY_CONFIG", f"{folder}/absent")
+        async with running_components() as cluster:
+            archive = await helm.install_with_subchart(user := cluster.user(), Path(folder))
+            results = [await helm.run_import(user)]
+
+            async def message() -> Message:
+                return read_printed(results[0].said, [NAME_CHART])
+
+            async def run(line: str) -> None:
+                results[0] = await helm.run_import(user, *line.replace("CHART", str(archive)).split()[4:])
+                assert results[0].code == 0
+
+            yield Scripted(message, run)
+
+
+@asynccontextmanager
 async def chart_with_tests(_tool: Tool) -> AsyncIterator[Scripted]:
     async with running_components() as cluster:
         user, test = cluster.user(), hook_job("check", "test")
@@ -610,6 +632,7 @@ CASES = [
     Case(MARK_RENAME, "volume", renamed_volume),
     Case(RESUME_SOURCE, "deploy", suspended_repository),
     *(Case(remedy, "deploy", partial(dropped_values, remedy)) for remedy in (REUSE_VALUES, DEPLOY_WITHOUT_DATA)),
+    Case(NAME_CHART, "import", release_with_subchart),
     Case(shared.RUN_TESTS, "deploy", chart_with_tests),
 ]
 

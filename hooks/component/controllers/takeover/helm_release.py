@@ -100,24 +100,24 @@ async def _read_last_record(
         found = await client.list(SECRET, deadline, selector=selector, namespace=namespace, metadata_only=True)
         if isinstance(found, KubeFailure) and not found.permanent:
             return found
-        records = {} if isinstance(found, KubeFailure) else _by_revision(found)
+        records = {} if isinstance(found, KubeFailure) else by_revision(found)
         if not records:
             continue
         secret = await client.get(SECRET, namespace, records[max(records)]["name"], deadline)
         if isinstance(secret, KubeFailure) and not secret.permanent:
             return secret
-        record = await asyncio.to_thread(_unpack_record, secret) if isinstance(secret, dict) else {}
+        record = await asyncio.to_thread(unpack_record, secret) if isinstance(secret, dict) else {}
         if record.get("namespace", namespace) == namespaces[0]:
             return _LastRecord({number: meta["labels"].get("status") for number, meta in records.items()}, record)
     return None
 
 
-def _by_revision(secrets: Iterable[Raw]) -> dict[int, Raw]:
+def by_revision(secrets: Iterable[Raw]) -> dict[int, Raw]:
     numbered = ((secret["metadata"]["labels"].get("version", ""), secret["metadata"]) for secret in secrets)
     return {int(text): meta for text, meta in numbered if text.isascii() and text.isdigit() and 0 < int(text) < 10**9}
 
 
-def _unpack_record(secret: Raw) -> Raw:
+def unpack_record(secret: Raw) -> Raw:
     """Decodes Helm's record: JSON, gzipped, in base64 twice. An unreadable record is empty, which causes an upgrade."""
     try:
         packed = b64decode(b64decode(secret["data"]["release"]))
