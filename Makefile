@@ -22,7 +22,7 @@ COMMANDS := $(addprefix $(BIN)/,aruba-hooks kubectl-aruba kubectl_complete-aruba
 INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e e2e-node compare-charts compare-histories compare-takeovers install-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e e2e-node compare-charts compare-imports compare-histories compare-takeovers install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 19
@@ -112,6 +112,10 @@ e2e-node: $(VENV)/.test ## run both operators in real Pods, on an emulated node:
 compare-charts: $(VENV)/.test ## compare our rendering of charts with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
 	@$(if $(HELM),,$(RUN) -m tests.e2e.programs helm)
 	@$(RUN) -m tests.e2e.rendering "$(CHARTS)" $(if $(HELM),--helm "$(HELM)")
+
+compare-imports: $(VENV)/.test ## compare imported Kustomizations with flux build: make compare-imports REPO=DIR FOLDER=PATH
+	@$(RUN) -m tests.e2e.programs flux
+	@$(RUN) -m tests.e2e.flux.imports "$(REPO)" "$(FOLDER)"
 
 REAL := etcd kube-apiserver kube-controller-manager helm
 

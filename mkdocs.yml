@@ -117,6 +117,7 @@ nav:
           - reference/component-operator/plan.md
           - reference/component-operator/permissions.md
           - reference/component-operator/takeover.md
+          - reference/component-operator/flux-fields.md
           - reference/component-operator/sap.md
   - Both together:
       - A server and its application: together/environment.md

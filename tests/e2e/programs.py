@@ -1,6 +1,6 @@
 """Installs the real programs of the end-to-end tests into a cache outside the repository.
 
-The control plane and Helm come from conda-forge. Go builds the oracles, which are small wrappers around libraries.
+The control plane, Helm and Flux come from conda-forge. Go builds the oracles, which are small wrappers of libraries.
 A program in the folder PREBUILT replaces the pinned one. Arguments limit the installation to these programs.
 
 This module needs only the standard library, so it can run before the virtual environment exists.
@@ -26,6 +26,7 @@ PACKAGES = {
     "kube-apiserver": KUBERNETES,
     "kube-controller-manager": KUBERNETES,
     "helm": "kubernetes-helm==4.2.0",
+    "flux": "flux==2.8.8",
     "actionlint": "actionlint==1.7.12",
 }
 """The package of conda-forge that has each program."""
@@ -33,7 +34,7 @@ NODE = "kubernetes-node==1.34.3"
 NODE_PACKAGES = {"kube-scheduler": KUBERNETES, "kubelet": NODE, "kube-proxy": NODE}
 """Only `make e2e-node` needs these programs, so they are installed only by name."""
 _PINS = ChainMap(PACKAGES, NODE_PACKAGES)
-_ORACLE_NAMES = ("kstatus", "flux", "fluxsubst", "envsubst", "cron")
+_ORACLE_NAMES = ("kstatus", "fluxsubst", "envsubst", "cron")
 ORACLES = {name: Path(__file__).parent / "oracles" / name for name in _ORACLE_NAMES}
 """The Go module of each oracle."""
 NAMES = (*PACKAGES, *ORACLES)

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import subprocess
 from contextlib import nullcontext
 from pathlib import Path
 
@@ -17,8 +16,8 @@ import yaml
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster, documents
 from tests.e2e.flux.controller import BINARY, real_flux
-from tests.e2e.programs import GO, ORACLES, binary
-from tests.support.artifacts import Flux, listening
+from tests.e2e.flux.definitions import flux_definitions
+from tests.support.artifacts import KINDS, Flux, listening
 from tests.support.component import scenarios_sources as scenarios
 
 pytestmark = pytest.mark.real_time
@@ -26,11 +25,10 @@ pytestmark = pytest.mark.real_time
 
 @pytest.fixture
 def definitions() -> list[str]:
-    """Generates the definitions from Flux's API module, unless SOURCE_CONTROLLER_CRDS names a manifest."""
+    """Returns the definitions that Flux's command prints, unless SOURCE_CONTROLLER_CRDS names a manifest."""
     if manifest := os.environ.get("SOURCE_CONTROLLER_CRDS"):
         return [yaml.safe_dump(crd) for crd in documents(Path(manifest).read_text())]
-    printed = subprocess.check_output([binary("flux")], cwd=ORACLES["flux"], env=os.environ | GO, text=True)
-    return [yaml.safe_dump(crd) for crd in documents(printed)]
+    return flux_definitions(*KINDS)
 
 
 async def test_cs_10_to_21(definitions: list[str], cluster: Cluster, tmp_path: Path) -> None:

@@ -24,7 +24,7 @@ class FluxField(NamedTuple):
     """One row. Without `convert`, the fields have no equivalent, and `remark` is the note for them."""
 
     fields: str
-    """Their paths, with braces as in a shell. The reference leaves out the braces at the end of a path."""
+    """Their paths, with braces as in a shell."""
     becomes: str = ""
     """The fields of the Component, for the reference."""
     convert: Conversion | None = None
@@ -33,6 +33,11 @@ class FluxField(NamedTuple):
     """The values with which a Component behaves the same, so that no note is needed."""
     blocks: bool = False
     """Without these fields, the Component would have other objects, or would put them elsewhere."""
+
+    @property
+    def names(self) -> list[str]:
+        """The paths without the parts of a field, such as `sourceRef` for `sourceRef.{kind,name}`."""
+        return [pattern.partition(".{")[0] for pattern in self.fields.split()]
 
     @property
     def paths(self) -> set[str]:

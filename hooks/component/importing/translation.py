@@ -53,8 +53,8 @@ def _convert(row: FluxField, item: Translated) -> Parts:
     try:
         yield from row.convert(item) if row.convert else ()
     except MALFORMED:
-        field = row.fields.split()[0].partition(".{")[0]
-        yield ImportNote(f"spec.{field} or a related field is missing, or has a wrong type: correct it", blocks=True)
+        fields = " or ".join(f"spec.{name}" for name in row.names)
+        yield ImportNote(f"{fields} is incomplete, or has a wrong type: correct it", blocks=True)
 
 
 def _merge(spec: Raw, part: Raw) -> Raw:
@@ -81,7 +81,7 @@ def _lacking_fields(flux: FluxObject) -> Iterator[ImportNote]:
             text = "is unknown to this version of the command: remove it, or write the Component by hand"
             yield ImportNote(f"spec.{one_line(path)} {text}", blocks=True)
         elif row.convert is None and value not in row.same:
-            field = row.fields.partition(".{")[0] if ".{" in row.fields else path
+            field = next((name for name in row.names if path.startswith(f"{name}.")), path)
             yield ImportNote(f"spec.{field} has no equivalent. {row.remark}", row.blocks)
 
 
