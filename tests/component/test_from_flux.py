@@ -161,3 +161,18 @@ async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(fr
         await until_text(user, f"{installed} 2")
         await deploy("v1.3.0", "b", 2)
         await until_text(user, later)
+
+
+async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_hidden() -> None:
+    contents = {"plain": "example,other=1", "quoted": '"007"', "number": "7", "list": "{a,b}"}
+    refs = [{"name": "db", "key": key, "targetPath": f"users[0].{key}"} for key in contents]
+    async with running_user() as user:
+        await user.apply(secret("db", **contents))
+        spec = {"valuesFrom": refs, "values": {"users": [{"plain": "", "name": "a"}]}}
+        await user.deploy_files(chart(a=showing("toJson .Values")), **spec)
+        user_values = '{"list":["a","b"],"name":"a","number":7,"plain":"example,other=1","quoted":"007"}'
+        await until_text(user, f'{{"users":[{user_values}]}}')
+        await user.deploy_files(chart(a="{{ fail (first .Values.users).plain }}"), **spec)
+        assert "example" not in await user.until_shown("Error", "(hidden)")
+        await user.deploy_files(FILES, valuesFrom=[refs[0] | {"targetPath": "a=b"}])
+        await user.until_shown("Error", 'the targetPath "a=b", which cannot be set')

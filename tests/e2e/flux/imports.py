@@ -51,7 +51,10 @@ def flux_build(kustomization: dict, folder: Path, scratch: Path) -> list[dict] |
 def by_name(objects: list[dict]) -> dict[str, dict]:
     """An empty map of labels or annotations counts as none."""
     tidy = [obj | {"metadata": {key: value for key, value in obj["metadata"].items() if value}} for obj in objects]
-    return {f"{obj['kind']} {obj['metadata'].get('namespace')}/{obj['metadata']['name']}": obj for obj in tidy}
+    return {
+        f"{obj['apiVersion']} {obj['kind']} {obj['metadata'].get('namespace')}/{obj['metadata']['name']}": obj
+        for obj in tidy
+    }
 
 
 class Comparison:

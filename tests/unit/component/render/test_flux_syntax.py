@@ -143,3 +143,27 @@ def test_only_the_syntax_flux_changes_the_digest_of_the_inputs():
 
     before_the_field_existed = "e149b6c764bed72b2f2f3112fa09cb8be38e635fa00f2bf6fc6bdd434a5dc793"
     assert inputs() == inputs(syntax="SAP") == before_the_field_existed != inputs(**FLUX)
+
+
+@pytest.mark.parametrize(
+    ("files", "post_build", "fault"),
+    [
+        ({"a.yaml": manifest()}, {"targetNamespace": "a"}, "that needs spec.postBuild.syntax"),
+        (chart(a=manifest()), FLUX | {"components": ["a"]}, "a chart cannot use it"),
+        ({"a.yaml": manifest()}, FLUX | {"components": ["../a"]}, "in spec.postBuild.components is outside the source"),
+        ({"a.yaml": manifest()}, FLUX | {"components": ["https://git.example/a"]}, "is a remote address"),
+        (
+            {K: "resources: []", "a/kustomization.yaml": "{kind: Component, resources: [/etc/passwd]}"},
+            FLUX | {"components": ["a"]},
+            "is outside the source",
+        ),
+    ],
+)
+def test_components_and_the_target_namespace_need_a_folder_in_the_source(files, post_build, fault):
+    assert fault in fault_of(files, postBuild=post_build)
+
+
+def test_a_chart_gets_the_common_metadata():
+    common = {"labels": {"a": "new"}, "annotations": {"b": "c"}}
+    (obj,) = objects_of(chart(a=manifest(labels={"a": "old", "own": "x"})), postBuild={"commonMetadata": common})
+    assert obj["metadata"] == {"name": "a", "labels": {"a": "new", "own": "x"}, "annotations": {"b": "c"}}

@@ -1,0 +1,63 @@
+"""Compares `import --flux` with Flux's CRDs, and the Components that it writes with `flux build`."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+import pytest
+import yaml
+
+from hooks.component.importing.fields import FIELDS
+from tests.e2e.flux.definitions import flux_definitions
+from tests.e2e.flux.imports import EQUAL, Comparison
+from tests.support.component.flux_objects import flux_object
+from tests.support.component.user import config_map
+
+NEWER_FIELDS = ("buildMetadata", "ignore.", "postBuild.substituteStrategy")
+NEWER_FIELDS += ("postRenderStrategy", "upgrade.chartNameChangeStrategy", "valuesFrom.literal")
+"""Those of Flux 2.9, which the pinned command does not have."""
+DNS = """
+apiVersion: v1
+kind: Service
+metadata: {name: dns, namespace: elsewhere, labels: {team: old}}
+spec: {ports: [{name: tcp, port: 53}, {name: udp, port: 53, protocol: UDP}]}
+"""
+
+
+def leaves(schema: dict, path: str = "") -> Iterator[str]:
+    schema = schema.get("items", schema)
+    for name, field in schema.get("properties", {}).items():
+        yield from leaves(field, f"{path}.{name}")
+    if "properties" not in schema:
+        yield path[1:]
+
+
+@pytest.mark.parametrize("kind", FIELDS, ids=lambda kind: kind.kind)
+def test_each_field_of_the_crd_has_one_row(kind) -> None:
+    (crd,) = map(yaml.safe_load, flux_definitions(kind.kind))
+    specs = (version["schema"]["openAPIV3Schema"]["properties"]["spec"] for version in crd["spec"]["versions"])
+    listed = sorted(path for row in FIELDS[kind] for path in row.paths if not path.startswith(NEWER_FIELDS))
+    assert listed == sorted({path for spec in specs for path in leaves(spec)})
+
+
+@pytest.mark.real_time
+async def test_nested_kustomizations_render_what_flux_builds(tmp_path) -> None:
+    source = {"kind": "GitRepository", "name": "flux-system", "namespace": "flux-system"}
+    for_children = {"op": "add", "path": "/spec/commonMetadata", "value": {"labels": {"team": "shop"}}}
+    patches = [{"target": {"kind": "Kustomization"}, "patch": json.dumps([for_children])}]
+    settings = {"targetNamespace": "shop", "components": ["../parts/backup"], "postBuild": {"substitute": {"APP": "a"}}}
+    files = {
+        "cluster/apps.yaml": flux_object("Kustomization", "apps", "flux-system", path="apps", patches=patches),
+        "apps/shop.yaml": flux_object("Kustomization", "shop", "shop", path="./shop", **settings),
+        "shop/dns.yaml": DNS,
+        "parts/backup/kustomization.yaml": "{apiVersion: kustomize.config.k8s.io/v1alpha1, kind: Component, "
+        "resources: [backup.yaml], nameSuffix: -a}",
+        "parts/backup/backup.yaml": config_map("backup", text="of ${APP}"),
+    }
+    for name, content in files.items():
+        (path := tmp_path / "repository" / name).parent.mkdir(parents=True, exist_ok=True)
+        with_source = isinstance(content, dict) and content | {"spec": content["spec"] | {"sourceRef": source}}
+        path.write_text(yaml.safe_dump(with_source) if with_source else content)
+    results = await Comparison(tmp_path / "repository", "cluster", tmp_path).run()
+    assert list(results.values()) == [(EQUAL, "")] * 2

@@ -1,0 +1,77 @@
+"""`import --flux -f` finds the objects of a repository as Flux applies them."""
+
+from __future__ import annotations
+
+import pytest
+import yaml
+
+from hooks.__main__ import main
+from tests.support.component.flux_objects import flux_object
+
+TEMPLATE = {"spec": {"chart": "web", "sourceRef": {"kind": "HelmRepository", "name": "charts"}}}
+
+
+def release(name: str = "web", **values) -> dict:
+    return flux_object("HelmRelease", name, chartRef=None, chart=TEMPLATE, values=values)
+
+
+def kustomization(name: str, *variables: str, **spec) -> dict:
+    refs = [dict(zip(("kind", "name"), text.split("/"), strict=True)) for text in variables]
+    return flux_object("Kustomization", name, path=name, postBuild={"substituteFrom": refs} if refs else None, **spec)
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch, capsys):
+    """Writes a checkout, and returns the specs of the Components by name, and the messages."""
+
+    def run(files: dict, code: int = 0, path: str = "cluster") -> tuple[dict, str]:
+        for name, content in (files | {".git/HEAD": ""}).items():
+            (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+            (tmp_path / name).write_text(content if isinstance(content, str) else yaml.safe_dump(content))
+        monkeypatch.setenv("KUBECONFIG", str(tmp_path / "absent"))
+        assert main(["import", "--flux", "-f", str(tmp_path / path)]) == code, capsys.readouterr().err
+        out, err = capsys.readouterr()
+        components = (obj for obj in yaml.safe_load_all(out) if obj["kind"] == "Component")
+        return {obj["metadata"]["name"]: obj["spec"] for obj in components}, err
+
+    return run
+
+
+def test_overlays_and_the_variables_of_another_kustomization_reach_the_component(run):
+    patch = {"target": {"kind": "HelmRelease"}, "patch": "- {op: add, path: /spec/values/replicas, value: 3}"}
+    settings = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}, "data": {"ZONE": "eu"}}
+    specs, messages = run(
+        {
+            "cluster/apps.yaml": kustomization("apps", "ConfigMap/settings"),
+            "cluster/settings.yaml": kustomization("settings"),
+            "cluster/notes.yaml": "not: an object",
+            ".sourceignore": "notes.yaml",
+            "settings/settings.yaml": settings,
+            "apps/kustomization.yaml": {"resources": ["../base/web.yaml"], "patches": [patch]},
+            "base/web.yaml": release(zone="${ZONE}", tag="1e3"),
+        }
+    )
+    assert specs["web"]["values"] == {"zone": "eu", "replicas": 3, "tag": "1e3"}
+    assert "3 of 3 can be switched" in messages
+
+
+def test_a_variable_that_only_the_cluster_has_is_not_guessed(run):
+    files = {"cluster/a.yaml": kustomization("apps", "Secret/settings"), "apps/a.yaml": release(host="${HOST:=test}")}
+    specs, messages = run(files | {"apps/b.yaml": release("plain")}, code=1)
+    assert (specs["web"]["values"], specs["web"]["suspend"]) == ({"host": "${HOST:=test}"}, True)
+    assert "HelmRelease default/web: it has variables from Secret default/settings: import it from the" in messages
+    assert "name in (plain)" in messages
+
+
+def test_a_folder_that_a_component_cannot_build_is_an_error_and_another_source_is_not_searched(run):
+    other = kustomization("other", sourceRef={"kind": "GitRepository", "name": "other"})
+    files = {"cluster/a.yaml": kustomization("apps"), "cluster/b.yaml": other, "other/a.yaml": release()}
+    specs, messages = run(files | {"apps/kustomization.yaml": {"resources": ["https://git.example/a.yaml"]}}, code=1)
+    assert {name: spec.get("suspend") for name, spec in specs.items()} == {"apps": True, "other": None}
+    assert "is a remote address" in messages
+
+
+def test_the_top_of_a_repository_is_refused_with_the_folders_of_its_clusters(run):
+    apps = flux_object("Kustomization", "apps", "flux-system")
+    _, messages = run({"clusters/eu/apps.yaml": apps, "clusters/us/apps.yaml": apps}, code=2, path=".")
+    assert "Pass the folder of one cluster, such as clusters/eu, clusters/us" in messages
