@@ -48,10 +48,10 @@ def test_overlays_and_the_variables_of_another_kustomization_reach_the_component
             ".sourceignore": "notes.yaml",
             "settings/settings.yaml": settings,
             "apps/kustomization.yaml": {"resources": ["../base/web.yaml"], "patches": [patch]},
-            "base/web.yaml": release(zone="${ZONE}", tag="1e3"),
+            "base/web.yaml": release(zone="${ZONE}", tag="012"),
         }
     )
-    assert specs["web"]["values"] == {"zone": "eu", "replicas": 3, "tag": "1e3"}
+    assert specs["web"]["values"] == {"zone": "eu", "replicas": 3, "tag": "012"}
     assert "3 of 3 can be switched" in messages
 
 
