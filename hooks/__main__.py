@@ -1,7 +1,7 @@
 """Runs one command: `python -m hooks COMMAND`, or the console script `aruba-hooks COMMAND`.
 
-Each command is a module of `hooks.cli` with `add_arguments(parser)` and `run(args) -> int`. Only the module of the
-chosen command is imported. Its text `EXAMPLES` ends its help; write `%(prog)s` there for the program and the command.
+Each command has its options in `hooks.cli.usage`, and a module of `hooks.cli` with `run(args) -> int`. That module is
+imported only after the arguments are parsed.
 `args.program` is the name under which the program was called, such as `kubectl aruba`.
 A module may define `uses_cluster(args) -> bool` if some of its options need no cluster.
 """
@@ -13,63 +13,15 @@ from argparse import SUPPRESS, ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Container, Sequence
 from importlib import import_module
 from io import TextIOWrapper
-from keyword import iskeyword
 from pathlib import Path
 from shutil import get_terminal_size
 from textwrap import dedent, fill, indent
-from types import MappingProxyType, ModuleType
+from types import ModuleType
 
 from hooks import __version__
 from hooks.cli.completion import complete
+from hooks.cli.usage import COMMAND_GROUPS, COMMANDS, module_name, usage_of
 
-COMMAND_GROUPS = MappingProxyType(
-    {
-        "daily use": {
-            "deploy": "deploy a chart, a kustomization or manifests as a Component, and wait until it is Ready",
-            "remove": "delete a deployed Component, with its objects and the source that `deploy` has created",
-            "tree": "print objects with their phase and reason, as a tree of owners and dependents",
-            "why": "explain why an object is not Ready, and what to do about it",
-            "reconcile": "ask the operator to reconcile objects now, and to retry what failed",
-            "suspend": "pause the reconciliation of objects",
-            "resume": "resume the reconciliation of suspended objects",
-            "history": "list the revisions that a Component can be rolled back to",
-            "rollback": "roll a Component back to an earlier revision",
-            "test": "run the tests of a Component's chart, and print their logs",
-            "undelete": "cancel the deletion of a Component, or one that has not reached the cloud yet",
-            "download": "save a database backup to a file, also without a cluster",
-            "dashboard": "serve a live page with objects and Events on this machine",
-            "graph": "print a diagram of all objects and their references",
-        },
-        "before you apply": {
-            "plan": "preview what applying manifests would change in Aruba Cloud or in a Component's objects",
-            "render": "print the objects that a Component would apply, without a cluster",
-            "import": "write manifests that take over from Flux or Helm, or adopt the resources of a cloud project",
-        },
-        "try it on this machine": {
-            "demo": "run an example on this machine, from apply to deletion",
-            "local": "run the operators on this machine, with a small Kubernetes API",
-            "simulator": "run a simulated Aruba Cloud on this machine",
-        },
-        "install and operate": {
-            "install": "install or upgrade the operators in a cluster, and check that they work",
-            "uninstall": "remove the operators from a cluster, and keep all cloud resources and applications",
-            "manifests": "print or write the CRDs, controllers, charts and examples included in this package",
-            "doctor": "check an installation and print a fix for each problem",
-            "probe": "test the operator's assumptions about Aruba Cloud against your account",
-            "controllers": "print CompositeControllers for webhooks that use TLS or authenticate their callers",
-            "serve": "serve the webhooks that Metacontroller calls",
-            "release": "remove the operator's finalizers from objects, and keep their cloud resources",
-            "finalizers": "list or remove the Component operator's finalizers on Components and Blueprints",
-            "completion": "print the completion script for bash, zsh or fish",
-        },
-        "for contributors": {
-            "generate": "write the CRDs, controllers, RBAC, samples and reference pages of a checkout",
-            "new-kind": "create the source file of a new resource kind",
-        },
-    }
-)
-"""Commands with their help. The module has underscores for hyphens, and a trailing one if the name is a keyword."""
-COMMANDS = MappingProxyType({name: text for group in COMMAND_GROUPS.values() for name, text in group.items()})
 _NOT_FOR_COMPONENTS = ("download", "simulator", "probe", "release", "completion", "generate", "new-kind")
 """The commands that `kubectl component` lacks."""
 _PLUGIN_NAME = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
@@ -113,20 +65,21 @@ def main(argv: Sequence[str] | None = None) -> int:
     if not arguments or arguments[0] not in available:
         parser.parse_args(arguments)
         return 2
-    module = _load_command(arguments[0], subparsers[arguments[0]])
+    usage = _load_command(arguments[0], subparsers[arguments[0]])
     if for_components:
         subparsers[arguments[0]].set_defaults(operator="component")
     try:
         args = parser.parse_args(arguments)
     except SystemExit as error:
-        raise SystemExit(error.code and getattr(module, "USAGE_ERROR", error.code)) from None
+        raise SystemExit(error.code and getattr(usage, "USAGE_ERROR", error.code)) from None
+    module = import_module(f"hooks.cli.{module_name(args.command)}")
     if hasattr(args, "local") and (not hasattr(module, "uses_cluster") or module.uses_cluster(args)):
         from hooks.cli.shared.formatting import print_stderr  # noqa: PLC0415 - only for commands that use a cluster
         from hooks.cli.shared.local_cluster import select_cluster  # noqa: PLC0415 - only for commands that use a cluster
 
         if error_message := select_cluster(args, os.environ):
             print_stderr(args.command, error_message)
-            return int(getattr(module, "USAGE_ERROR", 2))
+            return int(getattr(usage, "USAGE_ERROR", 2))
     return int(module.run(args))
 
 
@@ -166,8 +119,8 @@ def _move_command_first(arguments: list[str]) -> list[str]:
 
 
 def _load_command(command: str, parser: ArgumentParser) -> ModuleType:
-    """Imports the module of a command, and adds its arguments and examples to its parser."""
-    module = import_module(f"hooks.cli.{command.replace('-', '_')}{'_' * iskeyword(command)}")
+    """Imports the usage of a command, and adds its arguments and examples to its parser."""
+    module = usage_of(command)
     module.add_arguments(parser)
     if examples := dedent(getattr(module, "EXAMPLES", "")).strip():
         parser.formatter_class = RawDescriptionHelpFormatter

@@ -8,11 +8,6 @@ from argparse import SUPPRESS, Action, ArgumentParser, Namespace
 from collections.abc import Sequence
 from types import MappingProxyType
 
-EXAMPLES = """
-source <(%(prog)s bash)    # in ~/.bashrc
-source <(%(prog)s zsh)     # in ~/.zshrc, after compinit
-%(prog)s fish | source     # in ~/.config/fish/config.fish
-"""
 _BASH = """\
 _aruba_hooks() {
     COMPREPLY=($(aruba-hooks __complete "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null))
@@ -30,11 +25,6 @@ function __aruba_hooks
 end
 complete -c aruba-hooks -a '(__aruba_hooks)'"""
 SCRIPTS = MappingProxyType({"bash": _BASH, "zsh": _ZSH, "fish": _FISH})
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "the shell to print the script for; the kubectl plugins use kubectl's own completion instead"
-    parser.add_argument("shell", choices=tuple(SCRIPTS), help=help_text)
 
 
 def run(args: Namespace) -> int:

@@ -4,14 +4,13 @@ They replace those in metacontroller/, which call a Service inside the cluster b
 """
 
 import sys
-from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from argparse import Namespace
 from pathlib import Path
 from urllib.parse import quote, urlsplit
 
-from hooks.cli.serve import whole_number
 from hooks.cli.shared.formatting import print_stderr
-from hooks.cli.shared.kind_groups import add_kind_groups
-from hooks.cli.shared.operators import add_operator, import_operator_module
+from hooks.cli.shared.operators import import_operator_module
+from hooks.cli.usage.controllers import TOKEN_KEY
 from hooks.common.http.tls import authority_context
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file
@@ -19,27 +18,6 @@ from hooks.common.parsing.text import read_pem
 from hooks.manifests import all_controllers, metacontroller_secrets
 from hooks.manifests.controllers import RESYNC_PERIOD, SecretLocation, WebhookAuth
 from hooks.manifests.yaml_writer import render_manifest
-
-TOKEN_KEY = "token"  # noqa: S105 - the key's name
-
-EXAMPLES = """
-%(prog)s --base-url https://hooks.example.com --ca-file ca.crt | kubectl apply -f -
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_operator(parser)
-    add_kind_groups(parser)
-    parser.add_argument("--base-url", help="URL of the webhooks (default: the URL of their Service)")
-    parser.add_argument("--ca-file", type=Path, help="PEM file of the CA that signed the webhooks' certificate")
-    help_text = f"Secret with the token that Metacontroller sends (default key: {TOKEN_KEY})"
-    parser.add_argument("--bearer-secret", type=_parse_secret_key, metavar="NAMESPACE/NAME[:KEY]", help=help_text)
-    help_text = "Secret with Metacontroller's client certificate (tls.crt and tls.key)"
-    parser.add_argument("--client-secret", type=_parse_secret_key, metavar="NAMESPACE/NAME", help=help_text)
-    help_text = "an arbitrary string; change it to make Metacontroller reload the Secrets"
-    parser.add_argument("--edition", default="", help=help_text)
-    help_text = "seconds between resyncs (default: 300)"
-    parser.add_argument("--resync-period", type=whole_number(1, 86_400), default=RESYNC_PERIOD, help=help_text)
 
 
 def run(args: Namespace) -> int:
@@ -55,10 +33,12 @@ def run(args: Namespace) -> int:
     if problem:
         print_stderr("controllers", problem)
         return 2
-    bearer = args.bearer_secret and args.bearer_secret._replace(key=args.bearer_secret.key or TOKEN_KEY)
-    auth = WebhookAuth(ca, bearer, args.client_secret, quote(args.edition, safe=""))
+    bearer = args.bearer_secret and SecretLocation(*args.bearer_secret)
+    bearer = bearer and bearer._replace(key=bearer.key or TOKEN_KEY)
+    client = args.client_secret and SecretLocation(*args.client_secret)
+    auth = WebhookAuth(ca, bearer, client, quote(args.edition, safe=""))
     names = manifests.names(base_url, args.kind_groups) if args.kind_groups else manifests.names(base_url)
-    items = all_controllers(names, resync_period=args.resync_period, auth=auth)
+    items = all_controllers(names, resync_period=args.resync_period or RESYNC_PERIOD, auth=auth)
     if bearer or args.client_secret:
         items.append(metacontroller_secrets(names))
     sys.stdout.write(render_manifest(manifests.BANNER, items))
@@ -83,11 +63,3 @@ def _read_certificates(file: Path) -> str:
     except ValueError:
         raise InvalidFileError("the file has no certificate, or a damaged certificate") from None
     return text
-
-
-def _parse_secret_key(text: str) -> SecretLocation:
-    path, _, key = text.partition(":")
-    namespace, _, name = path.partition("/")
-    if not namespace or not name or "/" in name:
-        raise ArgumentTypeError(f"{text!r}: expected NAMESPACE/NAME")
-    return SecretLocation(namespace, name, key)

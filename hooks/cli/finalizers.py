@@ -4,21 +4,12 @@ The chart runs it before `helm uninstall`, which stops if the exit code is not 0
 """
 
 import os
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.cli.shared.cluster import (
-    CRD_API,
-    METACONTROLLER_API,
-    ApiClient,
-    add_kubeconfig,
-    dig,
-    meta,
-    path_name,
-    with_cluster,
-)
+from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta, path_name, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.setup.remedies import DELETE_COMPONENTS, KEEP_OPERATOR, REMOVE_FINALIZERS
@@ -53,19 +44,6 @@ class HeldObject(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.plural.removesuffix('s')} {path_name(self.item)}"
-
-
-EXAMPLES = """
-%(prog)s
-%(prog)s --remove
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_kubeconfig(parser)
-    actions = parser.add_mutually_exclusive_group()
-    actions.add_argument("--hand-back", action="store_true", help="replace the finalizers with those of SAP's operator")
-    actions.add_argument("--remove", action="store_true", help="remove the finalizers, and keep all dependents")
 
 
 def run(args: Namespace) -> int:

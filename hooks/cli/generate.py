@@ -4,7 +4,7 @@
 """
 
 import sys
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
@@ -22,17 +22,6 @@ class OutdatedFile(NamedTuple):
 
     path: str
     problem: str
-
-
-EXAMPLES = """
-%(prog)s
-%(prog)s --check
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("--check", action="store_true", help="only print the files that differ; exit with 1 if any")
-    parser.add_argument("--root", type=Path, default=Path(), help="root of the checkout (default: current directory)")
 
 
 def run(args: Namespace) -> int:

@@ -1,28 +1,17 @@
 """`history`: prints the revisions that a Component has kept."""
 
 import json
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 
-from hooks.cli.shared.arguments import add_output, add_scope, run_with_objects
+from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.components import COMPONENT_NAME_FORMS, find_component
+from hooks.cli.shared.components import find_component
 from hooks.cli.shared.formatting import MAX_CELL_LENGTH, format_table, print_message
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, require_history
 from hooks.cli.shared.views import message_of
 from hooks.common.text import one_line
 from hooks.common.times import format_time
-
-EXAMPLES = """
-%(prog)s shop
-%(prog)s shop -n team -o json
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="NAME", help=f"the Component, as {COMPONENT_NAME_FORMS}")
-    add_scope(parser)
-    add_output(parser)
 
 
 def run(args: Namespace) -> int:

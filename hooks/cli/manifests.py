@@ -1,22 +1,18 @@
 """`manifests`: prints or writes the files that the package carries, so that nobody needs a checkout."""
 
 import sys
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from types import MappingProxyType
 
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.installation import PACKAGE, data_root
-from hooks.cli.shared.kind_groups import add_kind_groups
-from hooks.cli.shared.operators import BOTH, OPERATORS
+from hooks.cli.shared.operators import OPERATORS
+from hooks.cli.usage.manifests import IMAGE_PART
+from hooks.cli.usage.options import BOTH
 from hooks.common.text import list_first
 
-EXAMPLES = """
-%(prog)s --to operators      # all parts; then: helm install aruba operators/helm/aruba-cloud-operator ...
-%(prog)s crds --operator component | kubectl apply --server-side -f -
-%(prog)s examples --operator aruba > first-steps.yaml
-"""
 PRINTED_FILES = MappingProxyType(
     {
         "crds": {"aruba": "crds/*.yaml", "component": "component-operator/crds/*.yaml"},
@@ -41,23 +37,10 @@ WRITTEN_FILES = MappingProxyType(
         },
     }
 )
-IMAGE_PART = "image"
-"""The part with all that the Containerfile needs. It builds the wheel, so this includes all other parts."""
 _IMAGE_FILES = (
     "Containerfile .dockerignore pyproject.toml README.md LICENSE hooks/**/* "
     "requirements/build.txt requirements/runtime.txt requirements/runtime-component.txt"
 )
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "what to print or write; controllers includes RBAC, image is the build context (default with --to: all)"
-    parser.add_argument("part", nargs="?", choices=(*WRITTEN_FILES, IMAGE_PART), help=help_text)
-    help_text = "operator whose files to use (default: %(default)s)"
-    parser.add_argument("--operator", choices=(*OPERATORS, BOTH), default=BOTH, help=help_text)
-    add_kind_groups(parser)
-    help_text = "write the files to this directory, with the same layout as a checkout"
-    parser.add_argument("--to", type=Path, metavar="DIR", help=help_text)
-    parser.add_argument("--force", action="store_true", help="overwrite files that differ")
 
 
 def run(args: Namespace) -> int:

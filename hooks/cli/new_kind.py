@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import sys
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from pathlib import Path
 from string import Template
 
@@ -90,17 +90,6 @@ DATA = KindData(
     columns=(("Address", ".status.address", 0),),
 )
 """)
-
-EXAMPLES = """
-%(prog)s VPNTunnel --short aruvpn
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("name", metavar="NAME", help="name of the kind, such as LoadBalancer")
-    parser.add_argument("--plural", help="plural for kubectl (default: derived from NAME)")
-    parser.add_argument("--short", help="short name for kubectl (default: the initials of NAME)")
-    parser.add_argument("--root", type=Path, default=Path(), help="root of the checkout (default: current directory)")
 
 
 def run(args: Namespace) -> int:

@@ -14,13 +14,6 @@ from hooks.cli.shared.views import ObjectView
 from hooks.common.advice import Message
 from hooks.component.engine.decide.edits import FieldEdit, describe_edits
 
-EXAMPLES = """
-%(prog)s component/shop
-%(prog)s cloudserver/web1
-%(prog)s --all -n shop
-"""
-add_arguments = operator_requests.add_arguments
-
 
 def run(args: Namespace) -> int:
     return run_with_objects("reconcile", args, request_reconcile)

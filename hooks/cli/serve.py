@@ -6,55 +6,15 @@ import asyncio
 import os
 import sys
 import threading
-from argparse import ArgumentParser, Namespace
-from collections.abc import Callable
-from pathlib import Path
+from argparse import Namespace
 
 import uvloop
 
-from hooks.cli.shared.operators import add_operator, check_installed, import_operator_module
+from hooks.cli.shared.operators import check_installed, import_operator_module
+from hooks.cli.usage.serve import COMPONENT_FLAGS
 from hooks.common.clock import SystemClock
 from hooks.common.settings import SettingsWatcher
 from hooks.server import CannotListen
-
-COMPONENT_FLAGS = ("events-address", "default-service-account")
-"""Settings that SAP's operator has as flags. Each flag acts like the environment variable of its setting."""
-
-EXAMPLES = """
-%(prog)s --config-dir config/ --secret-dir secret/ --kubeconfig ~/.kube/config
-%(prog)s --host 0.0.0.0 --tls-dir tls/ --metrics-port 9090
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_operator(parser)
-    parser.add_argument("--host", default="127.0.0.1", help="address to listen on (default: 127.0.0.1)")
-    help_text = "port of the webhooks; 0 picks a free port (default: 8080)"
-    parser.add_argument("--port", type=parse_port, default=8080, help=help_text)
-    help_text = "additional port that serves only /metrics and the health endpoints"
-    parser.add_argument("--metrics-port", type=parse_port, help=help_text)
-    parser.add_argument("--tls-dir", type=Path, help="serve with TLS, using tls.crt and tls.key in this directory")
-    parser.add_argument("--client-ca-file", type=Path, help="accept only callers with a certificate from this CA")
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
-    parser.add_argument("--kubeconfig", type=Path, help="kubeconfig file; needed only outside a cluster")
-    for key in COMPONENT_FLAGS:
-        help_text = f"value of the Component operator's setting {key}; a settings file takes precedence"
-        parser.add_argument(f"--{key}", dest=key, help=help_text)
-
-
-def whole_number(minimum: int, maximum: int) -> Callable[[str], int]:
-    """Returns an argparse type for whole numbers within bounds. argparse turns its ValueError into a message."""
-
-    def number(text: str) -> int:
-        if not minimum <= int(text) <= maximum:
-            raise ValueError(text)
-        return int(text)
-
-    return number
-
-
-parse_port = whole_number(0, 65_535)
 
 
 def run(args: Namespace) -> int:

@@ -20,19 +20,6 @@ _HOST = "127.0.0.1"
 _KEEP_ALIVE = 120  # seconds; longer than clients keep idle connections, so that none is closed when they reuse it
 _STOP_GRACE = 3  # seconds for open requests after a stop signal; the whole stop takes less than 5
 
-EXAMPLES = """
-%(prog)s --port 8900 --timings realistic
-"""
-
-
-def add_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--port", type=int, default=0, metavar="P", help="port to listen on (default: a free port)")
-    parser.add_argument(
-        "--timings", default="fast", metavar="T", help="speed: fast, realistic, or a YAML file (default: fast)"
-    )
-    parser.add_argument("--seed", type=int, default=0, metavar="N", help="seed for all IDs and tokens (default: 0)")
-    parser.add_argument("--ready-file", type=Path, metavar="F", help="write the addresses to this JSON file at startup")
-
 
 def run(args: argparse.Namespace) -> int:
     """Serves until SIGTERM or SIGINT. Returns 2 if the timings or the port are not usable."""

@@ -7,13 +7,6 @@ from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectView
 
-EXAMPLES = """
-%(prog)s component/shop
-%(prog)s cloudserver/web1
-%(prog)s --all -n shop
-"""
-add_arguments = operator_requests.add_arguments
-
 
 def run(args: Namespace) -> int:
     return run_with_objects("suspend", args, suspend_objects)

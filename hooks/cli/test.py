@@ -1,11 +1,11 @@
 """`test`: asks the operator to run the tests of a Component's chart, and prints their results and logs."""
 
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 
 from hooks.cli.shared import remedies
-from hooks.cli.shared.arguments import add_scope, add_timeout, run_with_objects
+from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient, dig, meta
-from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
+from hooks.cli.shared.components import component_path, find_component
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.shared.setup.remedies import READ_LOG
@@ -21,19 +21,8 @@ from hooks.component.model.status import HookResult, Item, Phase, State
 from hooks.kube.responses import to_failure
 from hooks.kube.transport import path_of
 
-EXAMPLES = """
-%(prog)s shop
-%(prog)s shop --tail 20
-"""
 POLL_INTERVAL = 0.5
 MAX_LOG_BYTES = 2**20
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="NAME", help=f"the Component, as {COMPONENT_NAME_FORMS}")
-    add_scope(parser)
-    parser.add_argument("--tail", type=int, default=200, metavar="N", help="lines of each log to print (default: 200)")
-    add_timeout(parser)
 
 
 def run(args: Namespace) -> int:

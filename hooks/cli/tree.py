@@ -1,19 +1,12 @@
 """`tree`: prints objects with phase and reason, dependents below their owners."""
 
 import json
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections import Counter
 from collections.abc import Iterator
 
 from hooks.cli.shared import remedies
-from hooks.cli.shared.arguments import (
-    NAME_FORMS,
-    add_output,
-    add_scope,
-    describe_scope,
-    is_component_plugin,
-    run_with_objects,
-)
+from hooks.cli.shared.arguments import describe_scope, is_component_plugin, run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import format_table, print_message, print_stderr
@@ -28,21 +21,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
 
-EXAMPLES = """
-%(prog)s -A
-%(prog)s shop -o json
-%(prog)s vpc/main -n shop
-"""
 MAX_HISTORIES = 20
 """With more Components, their histories are not read, because each needs a request."""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument(
-        "names", nargs="*", metavar="OBJECT", help=f"show only this object and its dependents: {NAME_FORMS}"
-    )
-    add_scope(parser)
-    add_output(parser)
 
 
 def run(args: Namespace) -> int:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from typing import TYPE_CHECKING
 
 from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
-from hooks.cli.install import add_installation_options, api, requested_charts, run_with_helm
+from hooks.cli.install import api, requested_charts, run_with_helm
 from hooks.cli.install.values import has_metacontroller
 from hooks.cli.shared.charts import ARUBA, CHARTS
 from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, cluster_access, dig, meta, with_cluster
@@ -20,10 +20,6 @@ from hooks.component.model.names import GROUP as COMPONENT_GROUP
 if TYPE_CHECKING:
     from hooks.cli.install.installations import ChartInstallation
 
-EXAMPLES = """
-%(prog)s
-%(prog)s --operator component
-"""
 _CONTROLLER_KINDS = ("CompositeController", "DecoratorController")
 _KEPT_FOR_ARUBA = (
     "all cloud resources, which are still billed, and their objects and CRDs",
@@ -33,10 +29,6 @@ _KEPT_FOR_COMPONENTS = (
     "all applications, and their Components, Blueprints and CRDs",
     "the Namespace {namespace}, with the token and the key of the generated passwords",
 )
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_installation_options(parser, "operators to uninstall (default: both)")
 
 
 def run(args: Namespace) -> int:

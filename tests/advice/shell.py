@@ -18,12 +18,12 @@ import sys
 import tempfile
 from argparse import ArgumentParser
 from http.server import BaseHTTPRequestHandler
-from importlib import import_module
 from pathlib import Path
 
 from hooks.aruba.kinds import discover
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import kubeconfig
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
@@ -62,7 +62,7 @@ async def run_line(line: str, client: AsyncClient) -> None:
         return
     _, plugin, name, *words = shlex.split(line)
     parser = ArgumentParser()
-    import_module(f"hooks.cli.{name}").add_arguments(parser)
+    usage_of(name).add_arguments(parser)
     parser.set_defaults(program=f"kubectl {plugin}")
     args = parser.parse_args(words)
     objects = ObjectClient(ApiClient(client, LoopClock()), discover(), getattr(args, "timeout", 0.0))

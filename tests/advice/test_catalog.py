@@ -19,20 +19,21 @@ NO_ADVICE = (
     "hooks/aruba/manifests",
     "hooks/component/manifests",
     "hooks/cli/demo",
+    "hooks/cli/usage",
     "hooks/common/advice",
 )
-"""Simulated servers, generators of manifests and pages, and the demos, which run the commands that they print."""
+"""Simulated servers, generators of manifests and pages, the help, and the demos, which run what they print."""
 MENTIONS = {
     "hooks/aruba/model/naming.py": ("set another name in",),  # for a manifest that is not applied yet
     "hooks/__main__.py": ("kubectl ", "aruba-hooks "),
-    "hooks/cli/completion.py": ("function __aruba_hooks", "the kubectl plugins use"),
+    "hooks/cli/completion.py": ("function __aruba_hooks",),
     "hooks/cli/doctor/installation.py": ("`kubectl get {}` shows only one",),
     "hooks/cli/import_/next_steps.py": ("kubectl create namespace", "kubectl annotate namespace", " -f {}"),
     "hooks/cli/install/manifests.py": ("create secret generic",),
     "hooks/cli/local/running.py": ("aruba-hooks finds this cluster", "For a live page"),
     "hooks/cli/new_kind.py": ("$kind: what it is",),
     "hooks/cli/shared/arguments.py": ("kubectl component",),
-    "hooks/cli/shared/operator_requests.py": ("select all cloud objects", "--all does not include Components"),
+    "hooks/cli/shared/operator_requests.py": ("--all does not include Components",),
     "hooks/cli/shared/inputs.py": ("kubectl needs a lowercase",),
     "hooks/cli/shared/operators.py": ("kubectl apply -f {folder}", "kubectl wait", "aruba tree", "kubectl delete"),
 }

@@ -14,9 +14,9 @@ from typing import NamedTuple
 import pytest
 import yaml
 
-from hooks.cli import import_
 from hooks.cli.import_.helm import import_from_helm
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.usage import usage_of
 from tests.component.test_takeover import FILES, SHOWN, as_helm, record
 from tests.support.artifacts import pack
 from tests.support.component.running import running_user
@@ -43,7 +43,7 @@ def _no_repositories(tmp_path, monkeypatch):
 
 
 async def run_import(user, *words: str) -> Imported:
-    import_.add_arguments(parser := ArgumentParser())
+    usage_of("import").add_arguments(parser := ArgumentParser())
     args = parser.parse_args(["--helm", *words])
     with redirect_stdout(io.StringIO()) as out, redirect_stderr(io.StringIO()) as err:
         code = await import_from_helm(args, ApiClient(user.client, user.clock), InProcess)

@@ -12,9 +12,9 @@ from types import SimpleNamespace
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.cli import history, rollback
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.usage import usage_of
 from hooks.component.controllers.stores import revisions
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK
@@ -361,8 +361,8 @@ async def test_the_old_objects_and_passwords_return_although_the_hooks_die_after
 
 async def command(user: AppUser, line: str) -> int:
     name, *words = line.split()
-    module, parser = {"history": history, "rollback": rollback}[name], ArgumentParser()
-    module.add_arguments(parser)
+    parser = ArgumentParser()
+    usage_of(name).add_arguments(parser)
     return await entry_point(name)(
         SimpleNamespace(cluster=ApiClient(user.client, user.clock)), "default", parser.parse_args(words)
     )

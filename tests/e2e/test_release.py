@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 from hooks import __version__
-from hooks.__main__ import COMMANDS
+from hooks.cli.usage import COMMANDS
 from hooks.common.http import AsyncClient
 from tests.e2e.debian import BASE, engine
 from tests.e2e.programs import binary

@@ -10,11 +10,12 @@ from types import ModuleType
 import pytest
 
 from hooks.aruba import kinds
+from hooks.cli.usage import usage_of
 
 
 def run(command: ModuleType, *words: str) -> int:
     parser = argparse.ArgumentParser()
-    command.add_arguments(parser)
+    usage_of(command.__name__.rpartition(".")[2]).add_arguments(parser)
     return command.run(parser.parse_args(words))
 
 

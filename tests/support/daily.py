@@ -10,6 +10,7 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.usage import usage_of
 from hooks.common.http import Response
 from hooks.common.kube_types.results import KubeFailure
 from tests.support.system import System
@@ -40,8 +41,8 @@ async def command(system: System, line: str, before: Before | None = None) -> in
             return answer or await super().request(method, path, **options)
 
     name, *words = line.split()
-    module, parser = import_module(f"hooks.cli.{name}"), ArgumentParser()
-    module.add_arguments(parser)
+    parser = ArgumentParser()
+    usage_of(name).add_arguments(parser)
     args = parser.parse_args(words)
     await system.clock.sleep(0.01)
     objects = ObjectClient(Disturbed(system.kube, system.clock), discover(), getattr(args, "timeout", 0.0))

@@ -5,30 +5,16 @@ Start with `board`, which holds the data; `details` reads more about one Compone
 """
 
 import asyncio
-import os
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 
 from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import serve_dashboard
-from hooks.cli.shared.cluster import add_kubeconfig, open_client
+from hooks.cli.shared.cluster import open_client
 from hooks.cli.shared.formatting import print_stderr
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
 from hooks.kube import KubeconfigError
 from hooks.server import CannotListen, stop_signal
-
-EXAMPLES = """
-aruba-hooks dashboard
-aruba-hooks dashboard --context production -n shop --port 8090
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_kubeconfig(parser)
-    parser.add_argument("-n", "--namespace", default="", help="show only this namespace (default: all)")
-    parser.add_argument("--port", type=int, default=0, help="port on 127.0.0.1 (default: a free one)")
-    help_text = "admin URL of a simulated cloud whose API calls are shown (default: $SIMULATOR_ADMIN)"
-    parser.add_argument("--simulator", metavar="URL", default=os.environ.get("SIMULATOR_ADMIN", ""), help=help_text)
 
 
 def run(args: Namespace) -> int:

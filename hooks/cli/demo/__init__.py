@@ -7,32 +7,16 @@ only if everything went as expected. Each scenario is a module; start with `arub
 import asyncio
 import sys
 import tempfile
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from importlib import import_module
 from pathlib import Path
 
 from hooks.cli.demo import tenants
 from hooks.cli.demo.harness import DemoFailed
 from hooks.cli.shared.formatting import print_stderr
-from hooks.cli.shared.operators import BOTH, add_operator, check_installed
+from hooks.cli.shared.operators import check_installed
+from hooks.cli.usage.options import BOTH
 from hooks.common.clock import SystemClock, system_random
-
-EXAMPLES = """
-%(prog)s
-%(prog)s --operator component
-%(prog)s --platform
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_operator(parser, BOTH)
-    scenario = parser.add_mutually_exclusive_group()
-    help_text = "use both operators to create a cluster and a database, and to deploy an application there"
-    scenario.add_argument("--platform", action="store_true", help=help_text)
-    help_text = "speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)"
-    parser.add_argument("--timings", default="fast", help=help_text)
-    scenario.add_argument("--tenants", choices=("vault",), help="use two tenants with API keys in a real OpenBao")
-    parser.add_argument("--seed", type=int, help="seed for the order of manifests and the IDs (default: random)")
 
 
 def run(args: Namespace) -> int:

@@ -8,7 +8,7 @@ from pathlib import Path
 from hooks.cli.demo import aruba, component
 from hooks.cli.demo.harness import DemoFailed, Kubectl, StackEndpoints, fetch_statistics, run_stack
 from hooks.cli.demo.view import WAIT_TIMEOUT, DemoRow, DemoView
-from hooks.cli.shared.operators import BOTH
+from hooks.cli.usage.options import BOTH
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw

@@ -6,9 +6,8 @@ The steps are `remote` (download a chart), `packing` (select the files), `bundle
 
 import json
 import os
-import re
 import sys
-from argparse import ArgumentParser, ArgumentTypeError, BooleanOptionalAction, Namespace
+from argparse import Namespace
 from collections.abc import Callable, Mapping
 from datetime import timedelta
 from functools import partial
@@ -26,18 +25,16 @@ from hooks.cli.deploy.apply import (
 )
 from hooks.cli.deploy.bundle import Bundle, PackedFiles, build_bundle
 from hooks.cli.deploy.charts import describe_chart, has_tests
-from hooks.cli.deploy.earlier_values import add_reuse_options, find_dropped, reuses_values, with_earlier_values
-from hooks.cli.deploy.git import add_git_options, build_git_bundle, is_git, read_fetched
-from hooks.cli.deploy.helm_options import add_helm_options
-from hooks.cli.deploy.remote import add_remote_options, find_remote_chart, pull_chart
+from hooks.cli.deploy.earlier_values import find_dropped, reuses_values, with_earlier_values
+from hooks.cli.deploy.git import build_git_bundle, is_git, read_fetched
+from hooks.cli.deploy.remote import find_remote_chart, pull_chart
 from hooks.cli.deploy.secret_scan import find_secrets, has_private_key
-from hooks.cli.deploy.values import add_more_value_options, add_value_options, merge_values, note_large_numbers
+from hooks.cli.deploy.values import merge_values, note_large_numbers
 from hooks.cli.deploy.verdict import default_timeout
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.deploy.writes import DeployError, get_named
 from hooks.cli.render import as_yaml
-from hooks.cli.shared.abbreviations import keep_abbreviations
-from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, with_cluster
+from hooks.cli.shared.cluster import ApiClient, dig, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.formatting import print_message, print_stderr
@@ -49,27 +46,12 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
-from hooks.common.times import format_duration, parse_duration
-from hooks.component.model.names import OBJECT_NAME
+from hooks.common.times import format_duration
 from hooks.component.model.resources import COMPONENT
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
 from hooks.component.render.process import WorkerProcess
 from hooks.component.sources.secret_files import secret_name
-
-EXAMPLES = """
-%(prog)s web ./chart --values production.yaml --set image.tag=1.4
-%(prog)s web ./chart --values production.yaml --diff    # preview the changes
-%(prog)s web ./chart --reuse-values --set image.tag=1.5
-%(prog)s web oci://registry.example.com/charts/web --version 1.4.0
-%(prog)s web web --repo https://charts.example.com --version 1.x
-%(prog)s web example/web                                # after `helm repo add example URL`
-%(prog)s shop https://example.com/shop.git --branch main --path production
-%(prog)s shop overlays/production -n shop --service-account deployer
-%(prog)s web ./chart --history 3 --ready-within 2m
-%(prog)s shop overlays/production --secret-files
-%(prog)s web web-1.4.0.tgz -o yaml > web.yaml
-"""
 
 
 class DeployInputs(NamedTuple):
@@ -78,41 +60,6 @@ class DeployInputs(NamedTuple):
     """What each file with a secret contains, by its path."""
     with_secret_files: Callable[[], Bundle] | None = None
     """Builds the bundle again, with those files in the Secret."""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "name of the Component, its source and the release"
-    parser.add_argument("name", type=_parse_name, metavar="NAME", help=help_text)
-    help_text = (
-        "the path of a chart (a folder or a .tgz file), a kustomization or plain manifests; a published chart as "
-        "oci://HOST/PATH, REPO/CHART or the URL of its archive; or the URL of a Git repository"
-    )
-    parser.add_argument("source", metavar="SOURCE", help=help_text)
-    add_value_options(parser)
-    help_text = "render the files as Go templates (default: only for a chart or with a .component-config.yaml)"
-    parser.add_argument("--templates", action=BooleanOptionalAction, help=help_text)
-    help_text = "store files that contain secrets in a Secret instead of the Blueprint; remembered for later runs"
-    parser.add_argument("--secret-files", action=BooleanOptionalAction, help=help_text)
-    parser.add_argument("--service-account", metavar="NAME", help="apply the objects as this ServiceAccount")
-    history.add_history_options(parser)
-    help_text = "time for the objects to become ready (spec.timeout, default: 10m); remembered for later runs"
-    parser.add_argument("--ready-within", type=parse_duration, metavar="DURATION", help=help_text)
-    preview = parser.add_mutually_exclusive_group()
-    preview.add_argument("--diff", action="store_true", help="show what would change, and apply nothing")
-    preview.add_argument("-o", "--output", choices=("yaml",), help="print the manifests instead of applying them")
-    help_text = "namespace of the Component (default: the context's namespace)"
-    parser.add_argument("-n", "--namespace", type=_parse_name, help=help_text)
-    add_kubeconfig(parser)
-    help_text = "how long to wait for the result; 0s does not wait (default: 5m, or long enough for a rollback)"
-    parser.add_argument("--timeout", type=parse_duration, help=help_text)
-    add_remote_options(parser)
-    add_git_options(parser)
-    keep_abbreviations(parser)
-    add_more_value_options(parser)
-    parser.add_argument("--devel", action="store_true", help="without --version, also consider a chart's pre-releases")
-    parser.add_argument("--create-namespace", action="store_true", help="create the namespace if it does not exist")
-    add_reuse_options(parser)
-    add_helm_options(parser)
 
 
 def uses_cluster(args: Namespace) -> bool:
@@ -315,9 +262,3 @@ def _spec_fields(args: Namespace) -> Raw:
 
 def _print_stderr(*lines: Message | str) -> None:
     print_stderr("deploy", *lines)
-
-
-def _parse_name(text: str) -> str:
-    if not OBJECT_NAME.fullmatch(text) or re.search(r"\.[-.]|-\.", text):
-        raise ArgumentTypeError(f"{text!r} is not a valid name: use lowercase letters, digits and hyphens")
-    return text

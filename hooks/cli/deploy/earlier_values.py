@@ -1,20 +1,11 @@
 """Compares the values of a run with those of the last run, and reuses those on request. No I/O."""
 
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Iterator
 
 from hooks.cli.deploy.bundle import Bundle
 from hooks.cli.shared.cluster import dig
 from hooks.common.kube_types.objects import Raw
-
-
-def add_reuse_options(parser: ArgumentParser) -> None:
-    group = parser.add_argument_group("values of the last run (by default, each run replaces them)")
-    help_text = "keep them, and merge in the values of this run; the defaults are those of the new chart"
-    group.add_argument("--reuse-values", "--reset-then-reuse-values", action="store_true", help=help_text)
-    group.add_argument("--reset-values", action="store_true", help="replace them, even with --reuse-values")
-    help_text = "continue even if objects with data, such as PersistentVolumeClaims, are deleted as a result"
-    group.add_argument("--delete-data", action="store_true", help=help_text)
 
 
 def reuses_values(args: Namespace) -> bool:

@@ -1,7 +1,7 @@
 """Deploys from a Git repository, through a GitRepository that Flux's source controller fetches."""
 
 import re
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from urllib.parse import urlsplit
 
 from hooks.cli.deploy import remedies
@@ -21,17 +21,6 @@ from hooks.component.render.files import resolve_path
 INTERVAL = "1m"
 _REFS = ("branch", "tag", "commit")
 _GIT_URL = re.compile(r"(ssh://|git@).*|https?://.*\.git/?")
-
-
-def add_git_options(parser: ArgumentParser) -> None:
-    group = parser.add_argument_group("Git repositories (they need Flux's source controller)")
-    refs = group.add_mutually_exclusive_group()
-    refs.add_argument("--branch", help="follow this branch of the repository at the URL SOURCE")
-    refs.add_argument("--tag", help="deploy this tag")
-    refs.add_argument("--commit", metavar="SHA", help="deploy this commit")
-    group.add_argument("--path", help="folder in the repository (default: its root)")
-    help_text = "Secret with the credentials, in Flux's format; remembered while the URL is the same"
-    group.add_argument("--git-secret", metavar="NAME", help=help_text)
 
 
 def is_git(args: Namespace) -> bool:

@@ -1,26 +1,16 @@
 """Decides the `spec.rollback` of a deployed Component. No I/O."""
 
-from argparse import ArgumentParser, BooleanOptionalAction, Namespace
+from argparse import Namespace
 
 from hooks.cli.shared.cluster import dig
+from hooks.cli.usage.deploy import DEFAULT_REVISIONS
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import PREFIX
 from hooks.component.render.fault import BadInput
 
-DEFAULT_REVISIONS = 5
 DEFAULT_LABEL = f"{PREFIX}default-history"
 """Label of a Component whose `spec.rollback` is the default of `deploy`. --history then turns automatic rollback on,
 but it keeps an `automatic: false` that the user has chosen."""
-
-
-def add_history_options(parser: ArgumentParser) -> None:
-    help_text = (
-        "keep N revisions (1 to 10) and roll back failed upgrades, or keep none with 0; remembered for later runs "
-        f"(default for a new Component: {DEFAULT_REVISIONS} revisions, without automatic rollback)"
-    )
-    parser.add_argument("--history", type=int, choices=range(11), metavar="N", help=help_text)
-    help_text = "whether the operator rolls back a failed upgrade by itself; remembered for later runs"
-    parser.add_argument("--auto-rollback", action=BooleanOptionalAction, help=help_text)
 
 
 def requested_rollback(args: Namespace) -> Raw | None:

@@ -4,7 +4,7 @@ import json
 import os
 import re
 import sys
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from functools import partial
 from pathlib import Path
 from subprocess import TimeoutExpired, run
@@ -68,13 +68,6 @@ class RemoteChart(NamedTuple):
         )
         url = _without_secrets(known.url) or url
         return remedies.LOG_IN_TO_REPOSITORY.advise(name=name, url=url, user=user, flags=kept)
-
-
-def add_remote_options(parser: ArgumentParser) -> None:
-    group = parser.add_argument_group("published charts (they use Helm's logins)")
-    group.add_argument("--version", help="version of the chart, or a range such as 6.x (default: the newest)")
-    group.add_argument("--repo", metavar="URL", help="the Helm repository that has the chart with the name SOURCE")
-    group.add_argument("--plain-http", action="store_true", help="reach an OCI registry without TLS")
 
 
 def find_remote_chart(args: Namespace) -> RemoteChart | None:

@@ -1,7 +1,6 @@
 """Reads `--values`, `--set` and its variants as Helm does."""
 
 import os
-from argparse import ArgumentParser
 from collections.abc import Iterator, Sequence
 from functools import partial
 from pathlib import Path
@@ -23,24 +22,6 @@ from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file, read_files
 from hooks.common.parsing.text import decode_text, find_bad_encoding
 from hooks.component.render.job import is_large_number
-
-
-def add_value_options(parser: ArgumentParser) -> None:
-    for flags, metavar, text in (
-        (("-f", "--values"), "FILE", "read values from a YAML file, or from stdin with -"),
-        (("--set",), "KEY=VALUE", "set values as in Helm: a.b=1,c[0]=x,d={y,z}"),
-        (("--set-string",), "KEY=VALUE", "like --set, but each value is a string"),
-        (("--set-file",), "KEY=FILE", "like --set, but each value is read from a file"),
-    ):
-        parser.add_argument(*flags, action="append", default=[], metavar=metavar, help=f"{text}; repeatable")
-
-
-def add_more_value_options(parser: ArgumentParser) -> None:
-    for flag, metavar, text in (
-        ("--set-json", "KEY=JSON", "like --set, but each value is JSON; also takes a whole JSON object"),
-        ("--set-literal", "KEY=VALUE", "set one string, in which commas and backslashes have no meaning"),
-    ):
-        parser.add_argument(flag, action="append", default=[], metavar=metavar, help=f"{text}; repeatable")
 
 
 def merge_values(

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import sys
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections import Counter
 from collections.abc import AsyncIterator, Mapping
 from pathlib import Path
@@ -28,10 +28,9 @@ from hooks.cli.doctor.installation import check_any_is_installed, check_installa
 from hooks.cli.doctor.kind_groups import check_kind_groups, find_enabled_kinds
 from hooks.cli.doctor.permissions import permissions_in
 from hooks.cli.shared.charts import ARUBA, CHARTS, COMPONENT
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, dig, with_cluster
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, with_cluster
 from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.inputs import read_named_files
-from hooks.cli.shared.operators import OPERATORS
 from hooks.cli.shared.setup import InstallMethod, find_setup
 from hooks.common.advice.details import advice_as_json
 from hooks.common.http import AsyncClient
@@ -44,26 +43,8 @@ from hooks.component.model.names import API_VERSION
 from hooks.kube.transport import path_of
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 
-EXAMPLES = """
-%(prog)s
-%(prog)s --context prod --operator aruba -o json
-%(prog)s --back-to older-checkout
-"""
 CRD_FOLDERS = ("crds", "component-operator/crds")
 """Where a checkout has the CRDs of each operator."""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_kubeconfig(parser)
-    parser.add_argument(
-        "--operator", choices=tuple(OPERATORS), help="operator to check (default: all that are installed)"
-    )
-    help_text = "namespace of the operator (default: taken from the webhook URLs, or else the standard namespace)"
-    parser.add_argument("-n", "--namespace", default="", help=help_text)
-    help_text = "only check whether an older version can read the objects; PATH is its checkout or its CRDs"
-    parser.add_argument("--back-to", metavar="PATH", help=help_text)
-    help_text = "output format (default: text)"
-    parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help=help_text)
 
 
 def run(args: Namespace) -> int:

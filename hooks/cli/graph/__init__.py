@@ -3,12 +3,12 @@
 This module reads the objects, and `drawing` simplifies and formats the graph.
 """
 
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Iterator
 
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.graph.drawing import MISSING, UNREADABLE, GraphEdge, ObjectGraph, format_graph, remove_transitive_edges
-from hooks.cli.shared.arguments import add_scope, run_with_objects
+from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.formatting import print_stderr
@@ -18,17 +18,6 @@ from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-
-EXAMPLES = """
-%(prog)s -n shop
-%(prog)s -A --format dot | dot -Tsvg > aruba.svg
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_scope(parser)
-    help_text = "output format (default: mermaid)"
-    parser.add_argument("--format", choices=("mermaid", "dot"), default="mermaid", help=help_text)
 
 
 def run(args: Namespace) -> int:

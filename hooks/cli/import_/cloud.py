@@ -23,11 +23,12 @@ from hooks.aruba.settings import Settings
 from hooks.cli.import_.existing import read_existing, read_namespaces
 from hooks.cli.import_.next_steps import format_commands, needed_grants, secret_notes
 from hooks.cli.import_.output import format_stream, write_files
-from hooks.cli.import_.writing import STDOUT, SUGGESTED_FILE, write_stdout
+from hooks.cli.import_.writing import SUGGESTED_FILE, write_stdout
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import dig, path_name
 from hooks.cli.shared.formatting import print_line, print_stderr
 from hooks.cli.shared.progress import ProgressLine
+from hooks.cli.usage.import_ import STDOUT
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL, clients
 from hooks.common.kube_types.objects import Raw

@@ -10,10 +10,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from hooks.cli.import_.writing import LEFT_OUT_FILE, STDOUT, SUGGESTED_FILE, write_folder, write_stdout
+from hooks.cli.import_.writing import LEFT_OUT_FILE, SUGGESTED_FILE, write_folder, write_stdout
 from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster_flags import cluster_flags
 from hooks.cli.shared.formatting import print_line, print_stderr
+from hooks.cli.usage.import_ import STDOUT
 from hooks.common.text import list_first, one_line
 from hooks.component.importing.result import ImportedComponent, ImportNote
 from hooks.component.model.status import Key

@@ -5,7 +5,6 @@ import sys
 from collections.abc import Mapping
 from pathlib import Path
 
-STDOUT = "-"
 SUGGESTED_FILE = "imported.yaml"
 LEFT_OUT_FILE = "left-out.txt"
 

@@ -5,68 +5,28 @@ cluster has, and `helm` renders the charts and manages the releases.
 """
 
 import os
-import re
 import sys
-from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from argparse import Namespace
 from collections.abc import Callable, Iterable, Iterator
 from importlib.util import find_spec
 
 from hooks.cli import doctor
-from hooks.cli.deploy.values import add_value_options, merge_values
+from hooks.cli.deploy.values import merge_values
 from hooks.cli.doctor import teams
 from hooks.cli.doctor.finding import Finding
 from hooks.cli.install.api_key import read_offered_key
 from hooks.cli.install.values import Choices, choose_values, split_choices
 from hooks.cli.shared.arguments import report_errors
 from hooks.cli.shared.charts import CHARTS, OperatorChart
-from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, cluster_access, with_cluster
+from hooks.cli.shared.cluster import ApiClient, cluster_access, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message, print_stderr
 from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.operators import BOTH
+from hooks.cli.usage.options import BOTH
 from hooks.common.advice import Message
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import capitalize
-from hooks.common.times import parse_duration
-
-EXAMPLES = """
-%(prog)s --registry registry.example/team
-%(prog)s --operator component --restrict-to shop --restrict-to blog
-%(prog)s --operator aruba --client-id-file client-id --client-secret-file client-secret
-%(prog)s --set aruba.enableGroups.databases=true
-%(prog)s --registry registry.example/team --export > operators.yaml
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_installation_options(parser, "operators to install (default: those that the cluster has, or else both)")
-    help_text = "location of the images, such as registry.example/team (default: that of the last run or the release)"
-    parser.add_argument("--registry", type=_parse_registry, default="", help=help_text)
-    help_text = (
-        "allow Components only in this Namespace, as its administrators, and separate it from others; repeatable"
-    )
-    parser.add_argument(
-        "--restrict-to", type=_parse_namespace, action="append", default=[], metavar="NAMESPACE", help=help_text
-    )
-    for part, name in (("id", "ID"), ("secret", "secret")):
-        help_text = f"file with the API key's client {name} (default: $ARUBA_CLIENT_{part.upper()}, or a prompt)"
-        parser.add_argument(f"--client-{part}-file", metavar="FILE", help=help_text)
-    add_value_options(parser)
-    help_text = "overwrite the chart's fields that somebody has changed in the cluster"
-    parser.add_argument("--force-conflicts", action="store_true", help=help_text)
-    help_text = "print the manifests without Secrets, for a GitOps tool, and use no cluster"
-    parser.add_argument("--export", action="store_true", help=help_text)
-    help_text = "how long to wait for the Pods of each operator (default: %(default)s)"
-    parser.add_argument("--timeout", type=parse_duration, default="10m", help=help_text)
-
-
-def add_installation_options(parser: ArgumentParser, operator_help: str) -> None:
-    """Adds the options that `install` and `uninstall` share."""
-    parser.add_argument("--operator", choices=(*CHARTS, BOTH), help=operator_help)
-    help_text = "namespace of the operators (default: the current one, or else aruba-system and component-system)"
-    parser.add_argument("-n", "--namespace", type=_parse_namespace, help=help_text)
-    add_kubeconfig(parser)
 
 
 def uses_cluster(args: Namespace) -> bool:
@@ -156,17 +116,3 @@ def _export(args: Namespace, choices: Choices) -> int:
 def _as_sentences(findings: Iterable[Finding]) -> Iterator[Message]:
     for message in (finding.message for finding in findings):
         yield message.with_cause(capitalize(message.cause) + "." * (not message.cause.endswith(".")))
-
-
-def _parse_namespace(text: str) -> str:
-    if not re.fullmatch(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?", text):
-        raise ArgumentTypeError(f"{text!r} is not a valid Namespace: use lower-case letters, digits and hyphens")
-    return text
-
-
-def _parse_registry(text: str) -> str:
-    if text and not re.fullmatch(r"[A-Za-z0-9][-.A-Za-z0-9]*(:\d+)?(/[a-z0-9][-._a-z0-9]*)*/?", text):
-        raise ArgumentTypeError(
-            "give a host and an optional path, such as registry.example/team, without a scheme or tag"
-        )
-    return text

@@ -17,7 +17,8 @@ import uvloop
 
 from hooks.cli.local.stack import LocalOptions, publish_endpoints
 from hooks.cli.shared.local_cluster import Variables, default_state_dir
-from hooks.cli.shared.operators import BOTH, BOTH_INFO, OPERATORS
+from hooks.cli.shared.operators import BOTH_INFO, OPERATORS
+from hooks.cli.usage.options import BOTH
 from hooks.common.clock import SystemClock
 from hooks.kube import connect
 from hooks.server import stop_signal

@@ -8,8 +8,7 @@ import asyncio
 import os
 import re
 import sys
-from argparse import ArgumentParser, Namespace
-from pathlib import Path
+from argparse import Namespace
 
 import uvloop
 
@@ -20,7 +19,6 @@ from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code, with_cluster_flags
 from hooks.cli.plan.rendered import NOTHING_RENDERED
 from hooks.cli.plan.secrets import is_password_secret
-from hooks.cli.shared.cluster import add_kubeconfig
 from hooks.cli.shared.inputs import read_named_files, run_kustomize
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.progress import ProgressLine
@@ -29,38 +27,6 @@ from hooks.common.parsing.documents import Content, read_objects
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.planning.offline import intended_kind
 from hooks.kube import KubeconfigError
-
-USAGE_ERROR = 1
-"""The exit code for invalid arguments. It is not 2, which a pipeline would mistake for a plan with changes."""
-EXAMPLES = """
-%(prog)s -f shop.yaml
-%(prog)s -f shop.yaml --delete           # what would deleting these objects delete?
-%(prog)s -f shop/ --prune                # also show what a prune would delete
-%(prog)s -f shop/ -o markdown            # a comment for a pull request
-%(prog)s -f shop/ --detailed-exitcode    # 0: no changes, 1: error, 2: changes
-%(prog)s -k overlays/prod --context prod
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "a file or directory with manifests, or - for stdin"
-    parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)
-    parser.add_argument("-R", "--recursive", action="store_true", help="read the directories of -f recursively")
-    parser.add_argument("-k", "--kustomize", metavar="DIR", help="a directory with a kustomization")
-    help_text = "namespace for objects that have none (default: the context's namespace)"
-    parser.add_argument("-n", "--namespace", default="", help=help_text)
-    mode = parser.add_mutually_exclusive_group()
-    mode.add_argument("--delete", action="store_true", help="plan `kubectl delete` instead of `kubectl apply`")
-    help_text = "also plan the deletion of cloud objects that are in the files' Namespaces, but not in the files"
-    mode.add_argument("--prune", action="store_true", help=help_text)
-    parser.add_argument("-l", "--selector", default="", metavar="KEY=VALUE", help="prune only objects with this label")
-    help_text = "output format (default: text)"
-    parser.add_argument("-o", "--output", choices=("text", "json", "markdown"), default="text", help=help_text)
-    parser.add_argument("--detailed-exitcode", action="store_true", help="exit with 2 if the plan has changes")
-    parser.add_argument("--files", type=Path, metavar="DIR", help="a folder to use as the source of the Components")
-    add_kubeconfig(parser)
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
 
 
 def run(args: Namespace) -> int:

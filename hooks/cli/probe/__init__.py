@@ -10,7 +10,7 @@ import asyncio
 import json
 import os
 import sys
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from datetime import timedelta
 from pathlib import Path
 
@@ -24,58 +24,18 @@ from hooks.cli.probe.cleanup import clean_up
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.cli.probe.journal import ProbeJournal
 from hooks.cli.probe.needs import NeedChecker
-from hooks.cli.probe.optional_trials import TRIALS
-from hooks.cli.probe.options import MONTHLY_TRIAL, OPTION_BY_KIND, ProbeScope
+from hooks.cli.probe.options import OPTION_BY_KIND, ProbeScope
 from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.remedies import CLEAN_UP
 from hooks.cli.probe.session import ProbeSession
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.usage.probe import MAX_PROJECTS
 from hooks.common.advice import Message
 from hooks.common.clock import Clock, SystemClock
 from hooks.common.http import AsyncClient, clients
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.settings import SettingsWatcher
-from hooks.common.times import parse_duration
-
-MAX_PROJECTS = 5
-"""Projects that are read if none is named."""
-
-EXAMPLES = """
-%(prog)s
-%(prog)s --network
-%(prog)s --managed
-%(prog)s --trial peering keys
-%(prog)s --all
-%(prog)s --cleanup probe-journal.json
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    mode = parser.add_mutually_exclusive_group()
-    mode.add_argument("--project", metavar="ID", help=f"the project to read (default: the first {MAX_PROJECTS})")
-    parser.add_argument("--network", action="store_true", help=f"create and delete {trials.NETWORK_RESOURCES}")
-    parser.add_argument("--billable", action="store_true", help=f"like --network, plus {trials.BILLABLE_RESOURCES}")
-    parser.add_argument("--managed", action="store_true", help=f"like --network, plus {trials.MANAGED_RESOURCES}")
-    trial = f"like --network, plus resources that may be BILLED: {', '.join(TRIALS)}"
-    parser.add_argument("--trial", nargs="+", action="extend", choices=TRIALS, default=[], metavar="NAME", help=trial)
-    everything = f"--billable, --managed and every trial except {MONTHLY_TRIAL}; these resources are BILLED"
-    parser.add_argument("--all", action="store_true", help=everything)
-    mode.add_argument("--cleanup", type=Path, metavar="JOURNAL", help="delete what an interrupted probe left behind")
-    parser.add_argument("--yes", action="store_true", help="create resources without asking for confirmation")
-    report = "file to write the report to (default: %(default)s)"
-    parser.add_argument("--report", type=Path, default=Path("probe-report.json"), help=report)
-    journal = "file that records the created project, for --cleanup (default: %(default)s)"
-    parser.add_argument("--journal", type=Path, default=Path("probe-journal.json"), help=journal)
-    limit = "time limit for the run, and again for the cleanup (default: 45m; --managed or --trial: 3h; both: 8h)"
-    parser.add_argument("--timeout", type=parse_duration, help=limit)
-    version = "version of the cluster that --managed creates (default: %(default)s)"
-    parser.add_argument("--kubernetes-version", default="1.33.2", help=version)
-    upgrade = "later version to which --managed schedules an upgrade (default: %(default)s)"
-    parser.add_argument("--upgrade-version", default="1.34.1", help=upgrade)
-    parser.add_argument("--tenant", default="", help="tenant whose API key is read from Vault")
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
 
 
 def run(args: Namespace) -> int:

@@ -6,11 +6,9 @@ from datetime import timedelta
 from types import MappingProxyType
 from typing import NamedTuple, Self
 
-from hooks.cli.probe import trials
 from hooks.cli.probe.optional_trials import TRIALS, Trial
+from hooks.cli.usage.probe import BILLABLE_RESOURCES, MANAGED_RESOURCES, MONTHLY_TRIAL, NETWORK_RESOURCES
 
-MONTHLY_TRIAL = "kms-month"
-"""It is billed for a whole month, so it runs only if it is named."""
 OPTION_BY_KIND = MappingProxyType(
     dict.fromkeys(("Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "KeyPair"), "--network")
     | dict.fromkeys(("CloudServer", "BlockStorage", "ElasticIP", "Snapshot", "Backup"), "--billable")
@@ -42,10 +40,10 @@ class ProbeScope(NamedTuple):
         return timedelta(hours=3) if self.managed or self.trials else timedelta(minutes=45)
 
     def describe_resources(self) -> Iterator[str]:
-        yield f"this creates {trials.NETWORK_RESOURCES}"
+        yield f"this creates {NETWORK_RESOURCES}"
         if self.billable:
-            yield f"and {trials.BILLABLE_RESOURCES}"
+            yield f"and {BILLABLE_RESOURCES}"
         if self.managed:
-            yield f"and {trials.MANAGED_RESOURCES}"
+            yield f"and {MANAGED_RESOURCES}"
         for trial in self.trials:
             yield f"and {trial.creates}, which may be BILLED"

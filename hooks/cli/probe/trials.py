@@ -9,13 +9,6 @@ from hooks.cli.probe.data_loss import find_lost
 from hooks.cli.probe.session import CreatedResource, ProbeSession, rejection_of
 from hooks.cli.probe.volumes import probe_growth
 
-NETWORK_RESOURCES = "a project with a VPC, two subnets, a security group, four rules and two key pairs"
-BILLABLE_RESOURCES = (
-    "a CSO1A2 server, volumes of 20 and 30 GB, an address, a snapshot and a backup, all BILLED by the hour"
-)
-MANAGED_RESOURCES = (
-    "a DBO1A2 database server and a cluster of two K2A4 nodes with a volume and a load balancer, all BILLED by the hour"
-)
 PUBLIC_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK1JJzKh0a81UmVv6+Qy/MZcV+5Vr9yXbUB2w2qxuBWT probe"
 """An SSH key of random bytes, so nobody has its private key."""
 POWER_OFF = "#cloud-config\npower_state: {mode: poweroff}\n"

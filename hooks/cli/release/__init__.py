@@ -7,7 +7,7 @@ with --yes. Each write applies only to the version of the object that was shown.
 from __future__ import annotations
 
 import difflib
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
@@ -15,34 +15,13 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.release.active_operators import ActiveOperator, explain_stop, find_active_operators
 from hooks.cli.release.metadata import ReleaseResult, ReleaseTarget, release_object
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, meta, with_cluster
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, meta, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message, print_stderr
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.transport import path_of
 
 PREAMBLE = "This command never calls the cloud: the cloud resources of these objects are not changed.\n"
-
-EXAMPLES = """
-%(prog)s vpc shop-net -n shop          # shows the changes
-%(prog)s vpc shop-net -n shop --yes    # makes them
-%(prog)s --all -n shop
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    add_kubeconfig(parser)
-    parser.add_argument(
-        "kind", metavar="KIND", nargs="?", help="a kind, written as in kubectl: VPC, vpc, vpcs or aruvpc"
-    )
-    parser.add_argument("objects", metavar="NAME", nargs="*", help="an object, as NAME or NS/NAME")
-    parser.add_argument(
-        "--all", action="store_true", help="release all objects of KIND, or of all kinds if it is omitted"
-    )
-    help_text = "namespace of the objects (default: the context's namespace, or all namespaces with --all)"
-    parser.add_argument("-n", "--namespace", default="", help=help_text)
-    parser.add_argument("--yes", action="store_true", help="change the objects; without it, only show the changes")
-    parser.add_argument("--force", action="store_true", help="release objects even if an active operator would undo it")
 
 
 def run(args: Namespace) -> int:

@@ -4,22 +4,23 @@ The operator deletes the Component's objects; `forecast` says beforehand which. 
 created. The source is deleted last, and its label is all that a later run needs to continue after an interruption.
 """
 
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Sequence
 
 from hooks.cli.plan.cloud import plan_writes, print_cloud_plan
 from hooks.cli.remove import remedies
 from hooks.cli.remove.forecast import Deletion, Forecast, describe_loss, forecast_deletion
 from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
-from hooks.cli.shared.arguments import add_timeout, run_with_objects
-from hooks.cli.shared.cluster import ApiClient, add_kubeconfig, dig, path_name
+from hooks.cli.shared.arguments import run_with_objects
+from hooks.cli.shared.cluster import ApiClient, dig, path_name
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.components import COMPONENT_NAME_FORMS, is_component_kind
+from hooks.cli.shared.components import is_component_kind
 from hooks.cli.shared.deployed import note_appliers, source_kind
 from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.views import component_key, message_of, parse_component
+from hooks.cli.usage.options import COMPONENT_NAME_FORMS
 from hooks.common.advice import Message, Tool
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
@@ -35,27 +36,9 @@ from hooks.component.model.status import Reason
 from hooks.kube.responses import to_failure
 from hooks.kube.transport import JSON
 
-EXAMPLES = """
-%(prog)s web --dry-run        # only list what would be deleted and kept
-%(prog)s web
-%(prog)s shop -n shop --delete-data
-"""
 POLL_INTERVAL = 0.5
 BLOCKED_LIMIT = 30.0
 """Seconds for which a blocked deletion is awaited. A Component that is being deleted too blocks only briefly."""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="NAME", help=f"the Component, as {COMPONENT_NAME_FORMS}")
-    parser.add_argument("--dry-run", action="store_true", help="only list what would be deleted and kept")
-    help_text = (
-        "continue even if objects with data, such as PersistentVolumeClaims, are deleted; protected ones are kept"
-    )
-    parser.add_argument("--delete-data", action="store_true", help=help_text)
-    parser.add_argument("-n", "--namespace", default="", help="namespace (default: the context's namespace)")
-    add_kubeconfig(parser)
-    add_timeout(parser)
-    parser.set_defaults(all_namespaces=False)
 
 
 def run(args: Namespace) -> int:

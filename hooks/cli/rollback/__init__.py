@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Callable
 
 from hooks.cli.plan.cloud import print_cloud_plan
 from hooks.cli.rollback.preview import preview_rollback
 from hooks.cli.shared import remedies
-from hooks.cli.shared.arguments import add_scope, add_timeout, run_with_objects
+from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.components import COMPONENT_NAME_FORMS, component_path, find_component
+from hooks.cli.shared.components import component_path, find_component
 from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, read_revision, require_history
@@ -25,29 +25,7 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
 
-EXAMPLES = """
-%(prog)s shop                   # to the previous revision
-%(prog)s shop --to-revision 4
-%(prog)s shop --dry-run         # only show what would change
-%(prog)s shop --undo            # apply the source again
-"""
 POLL_INTERVAL = 0.5
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="NAME", help=f"the Component, as {COMPONENT_NAME_FORMS}")
-    add_scope(parser)
-    choice = parser.add_mutually_exclusive_group()
-    choice.add_argument(
-        "--to-revision",
-        type=int,
-        metavar="N",
-        help="the revision to roll back to, as listed by `history` (default: the previous revision)",
-    )
-    choice.add_argument("--undo", action="store_true", help="undo a manual rollback, and apply the source again")
-    parser.add_argument("--dry-run", action="store_true", help="only show what the rollback would delete or restore")
-    parser.add_argument("--no-wait", action="store_true", help="do not wait for the operator")
-    add_timeout(parser)
 
 
 def run(args: Namespace) -> int:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 
 from hooks.aruba.kinds import discover
@@ -10,38 +10,17 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP, has_schedules
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, add_kubeconfig, with_cluster
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import is_component_kind, unknown_name
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.cli.usage.options import NAME_FORMS
 from hooks.common.text import list_first
-from hooks.common.times import parse_duration
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.config import KubeconfigError
 from hooks.kube.transport import path_of
-
-NAME_FORMS = "NAME, KIND/NAME or KIND NAME"
-
-
-def add_scope(parser: ArgumentParser) -> None:
-    """Adds the options that choose the cluster and the namespace."""
-    add_kubeconfig(parser)
-    parser.add_argument("-n", "--namespace", default="", help="namespace (default: the context's namespace)")
-    parser.add_argument("-A", "--all-namespaces", action="store_true", help="look in all namespaces")
-
-
-def add_output(parser: ArgumentParser) -> None:
-    help_text = "output format (default: text)"
-    parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help=help_text)
-
-
-def add_timeout(parser: ArgumentParser) -> None:
-    def duration(text: str) -> float:
-        return parse_duration(text).total_seconds()
-
-    parser.add_argument("--timeout", type=duration, default="2m", help="time to wait for the operator (default: 2m)")
 
 
 def run_with_objects(

@@ -9,10 +9,9 @@ from __future__ import annotations
 import asyncio
 import os
 import sys
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from datetime import datetime
-from pathlib import Path
 from typing import Any
 
 from hooks.aruba.model.catalog import Catalog
@@ -170,14 +169,6 @@ def dig(item: Any, *steps: str | int) -> Any:
         else:
             item = item.get(step) if isinstance(item, dict) else None
     return item
-
-
-def add_kubeconfig(parser: ArgumentParser) -> None:
-    """Adds --kubeconfig, --context and --local. `hooks.__main__` turns the last one into variables."""
-    default = "$KUBECONFIG, then ~/.kube/config, then the pod's service account or a running `local`"
-    parser.add_argument("--kubeconfig", type=Path, help=f"kubeconfig file (default: {default})")
-    parser.add_argument("--context", default="", help="context of the kubeconfig (default: its current context)")
-    parser.add_argument("--local", action="store_true", help="use the cluster of a running `aruba-hooks local`")
 
 
 def cluster_access(args: Namespace) -> ClusterAccess:

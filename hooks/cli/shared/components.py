@@ -6,6 +6,7 @@ from difflib import get_close_matches
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient, meta
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.usage.options import COMPONENT_NAME_FORMS
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -14,7 +15,6 @@ from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
 
 COMPONENT_API = f"/apis/{COMPONENT.api_version}"
-COMPONENT_NAME_FORMS = "NAME, component/NAME or component NAME"
 
 
 def is_component_kind(word: str) -> bool:

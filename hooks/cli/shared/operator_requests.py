@@ -1,11 +1,11 @@
 """Requests a reconcile, suspension or resumption with a patch, and waits for the operator's status."""
 
 import sys
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from collections.abc import Callable
 
 from hooks.aruba.model.annotations import SUSPEND
-from hooks.cli.shared.arguments import NAME_FORMS, add_scope, add_timeout, describe_scope, is_component_plugin
+from hooks.cli.shared.arguments import describe_scope, is_component_plugin
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.cluster_flags import for_cluster
@@ -16,16 +16,6 @@ from hooks.cli.shared.object_tree import sort_owners_first
 from hooks.cli.shared.views import ObjectView, format_state
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.resources import COMPONENT
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    selection = parser.add_mutually_exclusive_group(required=True)
-    selection.add_argument("names", nargs="*", default=[], metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
-    help_text = "select all cloud objects in the namespace, or all Components with `kubectl component`"
-    selection.add_argument("--all", action="store_true", help=help_text)
-    parser.add_argument("--no-wait", action="store_true", help="do not wait for the operator")
-    add_timeout(parser)
-    add_scope(parser)
 
 
 async def select_objects(objects: ObjectClient, namespace: str, args: Namespace) -> list[ObjectView]:

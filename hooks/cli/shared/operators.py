@@ -3,13 +3,13 @@
 An operator is a package of `hooks`. Its modules `settings`, `operator` and `manifests` offer the same names.
 """
 
-from argparse import ArgumentParser
 from importlib import import_module
 from importlib.util import find_spec
 from types import MappingProxyType, ModuleType
 from typing import NamedTuple
 
 from hooks.cli.shared.installation import install_command
+from hooks.cli.usage.options import BOTH
 
 
 class OperatorInfo(NamedTuple):
@@ -44,8 +44,6 @@ OPERATORS = MappingProxyType(
         ),
     }
 )
-BOTH = "both"
-"""For `local` and `demo`: the two operators in one cluster."""
 BOTH_INFO = OPERATORS["aruba"]._replace(
     first_steps=(
         "kubectl apply -f {folder}/demo/environment.yaml",
@@ -53,11 +51,6 @@ BOTH_INFO = OPERATORS["aruba"]._replace(
         "kubectl delete component shop",
     )
 )
-
-
-def add_operator(parser: ArgumentParser, *extra: str) -> None:
-    help_text = "operator to use (default: %(default)s)"
-    parser.add_argument("--operator", choices=(*OPERATORS, *extra), default="aruba", help=help_text)
 
 
 def import_operator_module(operator: str, module: str) -> ModuleType:

@@ -4,17 +4,9 @@ Kubernetes cannot remove a deletionTimestamp, so both replace the object, and ke
 """
 
 import os
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 
-from hooks.cli.shared.arguments import (
-    NAME_FORMS,
-    add_scope,
-    add_timeout,
-    is_component_plugin,
-    parse_object_names,
-    run_with_objects,
-    select_cloud_objects,
-)
+from hooks.cli.shared.arguments import is_component_plugin, parse_object_names, run_with_objects, select_cloud_objects
 from hooks.cli.shared.components import find_component
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey, parse_component
@@ -22,18 +14,6 @@ from hooks.cli.undelete.cloud import undelete_cloud_object
 from hooks.cli.undelete.component import undelete_component
 from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.component.model.resources import COMPONENT
-
-EXAMPLES = """
-%(prog)s component/shop
-%(prog)s blockstorage/web1-data
-%(prog)s project/shop -n shop
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
-    add_timeout(parser)
-    add_scope(parser)
 
 
 def run(args: Namespace) -> int:

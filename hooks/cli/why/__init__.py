@@ -4,10 +4,10 @@ Start with `find_root_causes`. The modules `cloud`, `component` and `workload` e
 """
 
 import json
-from argparse import ArgumentParser, Namespace
+from argparse import Namespace
 from functools import partial
 
-from hooks.cli.shared.arguments import NAME_FORMS, add_output, add_scope, run_with_objects
+from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.live_edits import LiveEditFinder
@@ -16,18 +16,6 @@ from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey, parse_object
 from hooks.cli.why import cloud, component, output, workload
 from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext
-
-EXAMPLES = """
-%(prog)s shop
-%(prog)s component/shop -o json
-%(prog)s subnet/front -n shop
-"""
-
-
-def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
-    add_scope(parser)
-    add_output(parser)
 
 
 def run(args: Namespace) -> int:

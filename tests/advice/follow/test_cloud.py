@@ -14,8 +14,9 @@ import pytest
 
 from hooks.aruba.model import remedies
 from hooks.aruba.settings import Settings
-from hooks.cli import download, import_
+from hooks.cli import download
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.usage import usage_of
 from hooks.common.advice import ObjectName
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud.compute import flavors
@@ -132,7 +133,7 @@ async def volume_is_back(problem: CloudProblem) -> bool:
 async def downloads_lost_database(problem: CloudProblem, line: str) -> None:
     """Runs the command, and checks that the file has the data of the database that was lost."""
     system, parser = problem.system, ArgumentParser()
-    download.add_arguments(parser)
+    usage_of("download").add_arguments(parser)
     [lost] = [item for item in system.simulator.world.store if item.kind.name == "DBaaSDatabase" and not item.alive]
     with TemporaryDirectory() as folder:
         args = parser.parse_args([*shlex.split(line.removeprefix("kubectl aruba download")), f"--output={folder}/file"])
@@ -369,7 +370,7 @@ async def copy_of_deleted_schedule(system):
 
 
 async def import_and_apply(problem: CloudProblem, line: str) -> None:
-    import_.add_arguments(parser := ArgumentParser())
+    usage_of("import").add_arguments(parser := ArgumentParser())
     args = parser.parse_args(shlex.split(line)[3:])
     _, manifests = await imported(problem.system, args.project, args.take_over, args.resource, args.namespace)
     await problem.system.apply(*manifests)

@@ -25,6 +25,7 @@ from hooks.cli.release.remedies import STOP_CONTROLLERS
 from hooks.cli.shared.charts import ARUBA
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.remedies import EXPLAIN
+from hooks.cli.usage import usage_of
 from hooks.common.advice import Message, Tool
 from hooks.component.manifests import crds
 from hooks.manifests import composite_controllers
@@ -55,7 +56,7 @@ async def managed_object(tool: Tool) -> AsyncIterator[Scripted]:
         await put(system.kube, *metacontroller_crds(ARUBA))
         await source.apply_again()
         await system.apply(vpc_with_traces())
-        release.add_arguments(parser := ArgumentParser())
+        usage_of("release").add_arguments(parser := ArgumentParser())
         args, catalog = parser.parse_args(["vpc", "net-a", "--yes"]), discover()
 
         async def message() -> Message:

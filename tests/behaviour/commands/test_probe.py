@@ -17,6 +17,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli import probe
 from hooks.cli.probe.findings import ASSUMPTIONS, anonymize
 from hooks.cli.probe.optional_trials import TRIALS
+from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient, Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator
 from tests.support.foreign_project import make_foreign_project
@@ -138,7 +139,7 @@ class Cloud(Loopback):
 
     async def probe(self, *words: str) -> int | None:
         parser = ArgumentParser()
-        probe.add_arguments(parser)
+        usage_of("probe").add_arguments(parser)
         args = parser.parse_args([f"--journal={self.journal}", f"--report={self.report}", *words])
         settings = Settings.load({}, {}, ENVIRON).settings
         self.task = asyncio.create_task(probe.run_probe(args, settings, self.http, LoopClock(), self.connect))

@@ -16,7 +16,8 @@ from contextlib import aclosing
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from hooks.cli.render import KUBE_VERSION, SourceFolder
+from hooks.cli.render import SourceFolder
+from hooks.cli.usage.render import KUBE_VERSION
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
 from hooks.common.parsing.documents import read_objects
 from hooks.component.model.faults import Fault

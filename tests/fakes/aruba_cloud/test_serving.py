@@ -19,8 +19,9 @@ from hooks.common.http import AsyncClient, TransportError
 COMMAND = """
 import argparse, sys
 from hooks.cli import simulator
+from hooks.cli.usage import usage_of
 parser = argparse.ArgumentParser()
-simulator.add_arguments(parser)
+usage_of("simulator").add_arguments(parser)
 sys.exit(simulator.run(parser.parse_args()))
 """
 

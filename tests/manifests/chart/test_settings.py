@@ -11,7 +11,7 @@ from hooks.aruba.manifests.chart.settings import SETTINGS, STARTUP_SETTINGS
 from hooks.aruba.manifests.chart.values import VALUES
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.settings import Settings
-from hooks.cli import serve
+from hooks.cli.usage import usage_of
 from tests.manifests.chart.charted import (
     BASE,
     CLIENT,
@@ -239,7 +239,7 @@ def test_the_arguments_are_valid_and_their_folders_are_mounted(mode):
     command, *words = container(found)["args"]
     assert command == "serve"
     parser = argparse.ArgumentParser()
-    serve.add_arguments(parser)
+    usage_of("serve").add_arguments(parser)
     said = parser.parse_args(words)
     assert said.host != "127.0.0.1"
     mounts = {mount["mountPath"] for mount in container(found)["volumeMounts"]}

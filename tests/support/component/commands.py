@@ -6,12 +6,12 @@ import io
 import json
 from argparse import ArgumentParser
 from contextlib import redirect_stderr, redirect_stdout
-from importlib import import_module
 from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.usage import usage_of
 from hooks.common.http import Response
 from tests.support.component.user import User
 from tests.support.daily import Before, entry_point
@@ -42,8 +42,8 @@ class Commands:
                 return await super().request(method, path, **options)
 
         plugin, name, *words = line.split()
-        module, parser = import_module(f"hooks.cli.{name}"), ArgumentParser()
-        module.add_arguments(parser)
+        parser = ArgumentParser()
+        usage_of(name).add_arguments(parser)
         parser.set_defaults(program=f"kubectl {plugin}")
         args, self.requests = parser.parse_args(words), []
         await self._user.clock.sleep(0.01)

@@ -10,6 +10,7 @@ from hooks.cli.deploy.bundle import PackedFiles, build_bundle
 from hooks.cli.deploy.secret_scan import find_secrets
 from hooks.cli.deploy.values import merge_values
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.usage import usage_of
 from tests.support.component.user import User
 from tests.support.rendering import InProcess
 
@@ -33,6 +34,6 @@ async def deploy_git(user: User, url: str, *words: str) -> int:
 
 def _parse(*words: str) -> Namespace:
     parser = ArgumentParser()
-    command.add_arguments(parser)
+    usage_of("deploy").add_arguments(parser)
     parser.set_defaults(program="kubectl component")
     return parser.parse_args(["app", "-n", "default", *words])

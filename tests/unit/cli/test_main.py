@@ -2,21 +2,50 @@ from __future__ import annotations
 
 import re
 import subprocess
+import sys
 import tomllib
 from argparse import ArgumentParser
 from importlib import import_module
-from keyword import iskeyword
 
 import pytest
 
-from hooks.__main__ import COMMANDS, main
+from hooks.__main__ import main
+from hooks.cli.probe.optional_trials import TRIALS
+from hooks.cli.shared import operators
+from hooks.cli.usage import COMMANDS, module_name, usage_of
+from hooks.cli.usage.options import OPERATORS
+from hooks.cli.usage.probe import TRIAL_NAMES
 
 
 @pytest.mark.parametrize("name", COMMANDS)
 def test_every_command_has_a_module_with_arguments_and_a_run_function(name):
-    module = import_module(f"hooks.cli.{name.replace('-', '_')}{'_' * iskeyword(name)}")
-    module.add_arguments(ArgumentParser())
+    module = import_module(f"hooks.cli.{module_name(name)}")
+    usage_of(name).add_arguments(ArgumentParser())
     assert callable(module.run)
+
+
+def test_help_and_completion_of_all_commands_import_only_light_modules():
+    script = """
+import argparse, contextlib, io, sys
+before = set(sys.modules)
+from hooks.__main__ import COMMANDS, main
+for name in COMMANDS:
+    for words in ([name, "--help"], ["__complete", name, "--"]):
+        with contextlib.suppress(SystemExit), contextlib.redirect_stdout(io.StringIO()):
+            main(words)
+print(*set(sys.modules) - before)
+"""
+    imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
+    others = [name for name in imported if not name.startswith(("hooks.cli.usage", "hooks.cli.completion"))]
+    assert {name for name in others if name.partition(".")[0] not in sys.stdlib_module_names} <= {
+        *("hooks", "hooks.__main__", "hooks.cli", "hooks.common", "hooks.common.times"),
+        *("hooks.component", "hooks.component.model", "hooks.component.model.names"),
+    }
+    assert len(others) < 60, others
+
+
+def test_the_help_offers_the_operators_and_trials_that_exist():
+    assert (tuple(operators.OPERATORS), tuple(TRIALS)) == (OPERATORS, TRIAL_NAMES)
 
 
 @pytest.mark.parametrize("words", [[], ["nonsense"], ["serve", "--port", "99999"], ["serve", "--no-such"]])

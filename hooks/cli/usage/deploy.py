@@ -1,0 +1,110 @@
+"""The help and options of `deploy`."""
+
+import re
+from argparse import ArgumentParser, ArgumentTypeError, BooleanOptionalAction
+
+from hooks.cli.usage.helm_options import add_helm_options
+from hooks.cli.usage.options import add_kubeconfig, add_value_options, keep_abbreviations
+from hooks.common.times import parse_duration
+from hooks.component.model.names import OBJECT_NAME
+
+EXAMPLES = """
+%(prog)s web ./chart --values production.yaml --set image.tag=1.4
+%(prog)s web ./chart --values production.yaml --diff    # preview the changes
+%(prog)s web ./chart --reuse-values --set image.tag=1.5
+%(prog)s web oci://registry.example.com/charts/web --version 1.4.0
+%(prog)s web web --repo https://charts.example.com --version 1.x
+%(prog)s web example/web                                # after `helm repo add example URL`
+%(prog)s shop https://example.com/shop.git --branch main --path production
+%(prog)s shop overlays/production -n shop --service-account deployer
+%(prog)s web ./chart --history 3 --ready-within 2m
+%(prog)s shop overlays/production --secret-files
+%(prog)s web web-1.4.0.tgz -o yaml > web.yaml
+"""
+DEFAULT_REVISIONS = 5
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    help_text = "name of the Component, its source and the release"
+    parser.add_argument("name", type=_parse_name, metavar="NAME", help=help_text)
+    help_text = (
+        "the path of a chart (a folder or a .tgz file), a kustomization or plain manifests; a published chart as "
+        "oci://HOST/PATH, REPO/CHART or the URL of its archive; or the URL of a Git repository"
+    )
+    parser.add_argument("source", metavar="SOURCE", help=help_text)
+    add_value_options(parser)
+    help_text = "render the files as Go templates (default: only for a chart or with a .component-config.yaml)"
+    parser.add_argument("--templates", action=BooleanOptionalAction, help=help_text)
+    help_text = "store files that contain secrets in a Secret instead of the Blueprint; remembered for later runs"
+    parser.add_argument("--secret-files", action=BooleanOptionalAction, help=help_text)
+    parser.add_argument("--service-account", metavar="NAME", help="apply the objects as this ServiceAccount")
+    add_history_options(parser)
+    help_text = "time for the objects to become ready (spec.timeout, default: 10m); remembered for later runs"
+    parser.add_argument("--ready-within", type=parse_duration, metavar="DURATION", help=help_text)
+    preview = parser.add_mutually_exclusive_group()
+    preview.add_argument("--diff", action="store_true", help="show what would change, and apply nothing")
+    preview.add_argument("-o", "--output", choices=("yaml",), help="print the manifests instead of applying them")
+    help_text = "namespace of the Component (default: the context's namespace)"
+    parser.add_argument("-n", "--namespace", type=_parse_name, help=help_text)
+    add_kubeconfig(parser)
+    help_text = "how long to wait for the result; 0s does not wait (default: 5m, or long enough for a rollback)"
+    parser.add_argument("--timeout", type=parse_duration, help=help_text)
+    add_remote_options(parser)
+    add_git_options(parser)
+    keep_abbreviations(parser)
+    add_more_value_options(parser)
+    parser.add_argument("--devel", action="store_true", help="without --version, also consider a chart's pre-releases")
+    parser.add_argument("--create-namespace", action="store_true", help="create the namespace if it does not exist")
+    add_reuse_options(parser)
+    add_helm_options(parser)
+
+
+def add_reuse_options(parser: ArgumentParser) -> None:
+    group = parser.add_argument_group("values of the last run (by default, each run replaces them)")
+    help_text = "keep them, and merge in the values of this run; the defaults are those of the new chart"
+    group.add_argument("--reuse-values", "--reset-then-reuse-values", action="store_true", help=help_text)
+    group.add_argument("--reset-values", action="store_true", help="replace them, even with --reuse-values")
+    help_text = "continue even if objects with data, such as PersistentVolumeClaims, are deleted as a result"
+    group.add_argument("--delete-data", action="store_true", help=help_text)
+
+
+def add_git_options(parser: ArgumentParser) -> None:
+    group = parser.add_argument_group("Git repositories (they need Flux's source controller)")
+    refs = group.add_mutually_exclusive_group()
+    refs.add_argument("--branch", help="follow this branch of the repository at the URL SOURCE")
+    refs.add_argument("--tag", help="deploy this tag")
+    refs.add_argument("--commit", metavar="SHA", help="deploy this commit")
+    group.add_argument("--path", help="folder in the repository (default: its root)")
+    help_text = "Secret with the credentials, in Flux's format; remembered while the URL is the same"
+    group.add_argument("--git-secret", metavar="NAME", help=help_text)
+
+
+def add_history_options(parser: ArgumentParser) -> None:
+    help_text = (
+        "keep N revisions (1 to 10) and roll back failed upgrades, or keep none with 0; remembered for later runs "
+        f"(default for a new Component: {DEFAULT_REVISIONS} revisions, without automatic rollback)"
+    )
+    parser.add_argument("--history", type=int, choices=range(11), metavar="N", help=help_text)
+    help_text = "whether the operator rolls back a failed upgrade by itself; remembered for later runs"
+    parser.add_argument("--auto-rollback", action=BooleanOptionalAction, help=help_text)
+
+
+def add_remote_options(parser: ArgumentParser) -> None:
+    group = parser.add_argument_group("published charts (they use Helm's logins)")
+    group.add_argument("--version", help="version of the chart, or a range such as 6.x (default: the newest)")
+    group.add_argument("--repo", metavar="URL", help="the Helm repository that has the chart with the name SOURCE")
+    group.add_argument("--plain-http", action="store_true", help="reach an OCI registry without TLS")
+
+
+def add_more_value_options(parser: ArgumentParser) -> None:
+    for flag, metavar, text in (
+        ("--set-json", "KEY=JSON", "like --set, but each value is JSON; also takes a whole JSON object"),
+        ("--set-literal", "KEY=VALUE", "set one string, in which commas and backslashes have no meaning"),
+    ):
+        parser.add_argument(flag, action="append", default=[], metavar=metavar, help=f"{text}; repeatable")
+
+
+def _parse_name(text: str) -> str:
+    if not OBJECT_NAME.fullmatch(text) or re.search(r"\.[-.]|-\.", text):
+        raise ArgumentTypeError(f"{text!r} is not a valid name: use lowercase letters, digits and hyphens")
+    return text

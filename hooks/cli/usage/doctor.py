@@ -1,0 +1,22 @@
+"""The help and options of `doctor`."""
+
+from argparse import ArgumentParser
+
+from hooks.cli.usage.options import OPERATORS, add_kubeconfig
+
+EXAMPLES = """
+%(prog)s
+%(prog)s --context prod --operator aruba -o json
+%(prog)s --back-to older-checkout
+"""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    add_kubeconfig(parser)
+    parser.add_argument("--operator", choices=OPERATORS, help="operator to check (default: all that are installed)")
+    help_text = "namespace of the operator (default: taken from the webhook URLs, or else the standard namespace)"
+    parser.add_argument("-n", "--namespace", default="", help=help_text)
+    help_text = "only check whether an older version can read the objects; PATH is its checkout or its CRDs"
+    parser.add_argument("--back-to", metavar="PATH", help=help_text)
+    help_text = "output format (default: text)"
+    parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help=help_text)

@@ -1,0 +1,53 @@
+"""The help and options of `import`."""
+
+from argparse import SUPPRESS, ArgumentParser
+from pathlib import Path
+
+from hooks.cli.usage.options import add_kubeconfig, keep_abbreviations
+
+EXAMPLES = """
+%(prog)s --flux --all-namespaces --output components/
+%(prog)s --flux -f clusters/production
+%(prog)s --helm -n shop > imported.yaml
+%(prog)s --list
+%(prog)s --project 66a10244f62b99c686572a9f -n shop --output shop/
+%(prog)s --project 66a10244f62b99c686572a9f --resource elasticip/spare-ip
+"""
+STDOUT = "-"
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    keep_abbreviations(parser)
+    mode = parser.add_mutually_exclusive_group(required=True)
+    mode.add_argument("--flux", action="store_true", help="write Components for Kustomizations and HelmReleases")
+    mode.add_argument("--helm", action="store_true", help="write Components for Helm releases")
+    mode.add_argument("--list", action="store_true", help="list the projects in the cloud with their IDs")
+    mode.add_argument("--project", metavar="ID", help="ID of the project in the cloud")
+    help_text = (
+        "import only this object (NAME or KIND/NAME), or this cloud resource (also by ID) and the resources that it "
+        "refers to; repeatable"
+    )
+    parser.add_argument("--resource", action="append", default=[], help=help_text)
+    help_text = "namespace of the objects (default: that of the existing Project, or else of the context)"
+    parser.add_argument("-n", "--namespace", help=help_text)
+    parser.add_argument("-A", "--all-namespaces", action="store_true", help="import from all namespaces")
+    help_text = "read Flux's objects from this file, or from the folder of one cluster, in all namespaces; repeatable"
+    parser.add_argument("-f", "--filename", action="append", default=[], metavar="PATH", help=help_text)
+    help_text = "repository with the folders of these Kustomizations (default: the Git checkout of -f, or else .)"
+    parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
+    help_text = "spec.tenant of the objects (default: that of the existing Project)"
+    parser.add_argument("--tenant", default="", help=help_text)
+    add_kubeconfig(parser)
+    parser.add_argument("--no-cluster", action="store_true", help="do not check the cluster for existing objects")
+    help_text = "also adopt resources created by objects of a deleted cluster"
+    parser.add_argument("--take-over", action="store_true", help=help_text)
+    help_text = "write one file per object to this directory (default: print to stdout)"
+    parser.add_argument("--output", default=STDOUT, metavar="DIR", help=help_text)
+    parser.add_argument("--force", action="store_true", help="overwrite existing files")
+    parser.add_argument("--f", dest="force", action="store_true", help=SUPPRESS)  # a released abbreviation
+    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
+    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    keep_abbreviations(parser)
+    help_text = "the release's chart, as for deploy (default: Helm's record, or else Helm's repositories)"
+    parser.add_argument("--chart", help=help_text)
+    parser.add_argument("--plain-http", action="store_true", help="reach the chart's OCI registry without TLS")

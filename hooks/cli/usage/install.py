@@ -1,0 +1,59 @@
+"""The help and options of `install`."""
+
+import re
+from argparse import ArgumentParser, ArgumentTypeError
+
+from hooks.cli.usage.options import BOTH, OPERATORS, add_kubeconfig, add_value_options
+from hooks.common.times import parse_duration
+
+EXAMPLES = """
+%(prog)s --registry registry.example/team
+%(prog)s --operator component --restrict-to shop --restrict-to blog
+%(prog)s --operator aruba --client-id-file client-id --client-secret-file client-secret
+%(prog)s --set aruba.enableGroups.databases=true
+%(prog)s --registry registry.example/team --export > operators.yaml
+"""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    add_installation_options(parser, "operators to install (default: those that the cluster has, or else both)")
+    help_text = "location of the images, such as registry.example/team (default: that of the last run or the release)"
+    parser.add_argument("--registry", type=_parse_registry, default="", help=help_text)
+    help_text = (
+        "allow Components only in this Namespace, as its administrators, and separate it from others; repeatable"
+    )
+    parser.add_argument(
+        "--restrict-to", type=_parse_namespace, action="append", default=[], metavar="NAMESPACE", help=help_text
+    )
+    for part, name in (("id", "ID"), ("secret", "secret")):
+        help_text = f"file with the API key's client {name} (default: $ARUBA_CLIENT_{part.upper()}, or a prompt)"
+        parser.add_argument(f"--client-{part}-file", metavar="FILE", help=help_text)
+    add_value_options(parser)
+    help_text = "overwrite the chart's fields that somebody has changed in the cluster"
+    parser.add_argument("--force-conflicts", action="store_true", help=help_text)
+    help_text = "print the manifests without Secrets, for a GitOps tool, and use no cluster"
+    parser.add_argument("--export", action="store_true", help=help_text)
+    help_text = "how long to wait for the Pods of each operator (default: %(default)s)"
+    parser.add_argument("--timeout", type=parse_duration, default="10m", help=help_text)
+
+
+def add_installation_options(parser: ArgumentParser, operator_help: str) -> None:
+    """Adds the options that `install` and `uninstall` share."""
+    parser.add_argument("--operator", choices=(*OPERATORS, BOTH), help=operator_help)
+    help_text = "namespace of the operators (default: the current one, or else aruba-system and component-system)"
+    parser.add_argument("-n", "--namespace", type=_parse_namespace, help=help_text)
+    add_kubeconfig(parser)
+
+
+def _parse_registry(text: str) -> str:
+    if text and not re.fullmatch(r"[A-Za-z0-9][-.A-Za-z0-9]*(:\d+)?(/[a-z0-9][-._a-z0-9]*)*/?", text):
+        raise ArgumentTypeError(
+            "give a host and an optional path, such as registry.example/team, without a scheme or tag"
+        )
+    return text
+
+
+def _parse_namespace(text: str) -> str:
+    if not re.fullmatch(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?", text):
+        raise ArgumentTypeError(f"{text!r} is not a valid Namespace: use lower-case letters, digits and hyphens")
+    return text

@@ -1,0 +1,40 @@
+"""The help and options of `local`."""
+
+from argparse import ArgumentParser
+from pathlib import Path
+
+from hooks.cli.usage.options import BOTH, OPERATORS
+
+EXAMPLES = """
+aruba-hooks local
+aruba-hooks local --live
+aruba-hooks local --state-dir .local-state --ready-file ready.json 2>log.jsonl
+"""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    operator_help = "operator to run (default: all that are installed, or aruba with --state-dir)"
+    parser.add_argument("--operator", choices=(*OPERATORS, BOTH), help=operator_help)
+    state_help = (
+        "directory for kubeconfig, env and endpoints.json (default: ~/.local/state/aruba-hooks/local, which also "
+        "gets the log)"
+    )
+    parser.add_argument("--state-dir", type=Path, help=state_help)
+    timings_help = "speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)"
+    parser.add_argument("--timings", default="fast", help=timings_help)
+    parser.add_argument("--seed", type=int, default=0, help="seed for the IDs in the simulated cloud (default: 0)")
+    kubernetes_help = "Kubernetes API to use: builtin, or the kubeconfig of an empty test cluster (default: builtin)"
+    parser.add_argument("--kubernetes", default="builtin", help=kubernetes_help)
+    kaas_help = "cluster behind each simulated KaaS: builtin, or the kubeconfig of a test cluster (default: builtin)"
+    parser.add_argument("--kaas", default="builtin", help=kaas_help)
+    parser.add_argument(
+        "--metacontroller",
+        choices=("builtin", "external"),
+        default="builtin",
+        help="Metacontroller to use (default: builtin). With external, run this command, apply Metacontroller's CRDs "
+        "with the kubeconfig, and then start Metacontroller",
+    )
+    parser.add_argument("--ready-file", type=Path, help="write all addresses to this JSON file once they respond")
+    parser.add_argument(
+        "--live", action="store_true", help="serve the live page, print phase changes, and write the log to a file"
+    )

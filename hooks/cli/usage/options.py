@@ -1,0 +1,105 @@
+"""The options that several commands share."""
+
+from argparse import ArgumentParser, ArgumentTypeError
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from hooks.common.times import parse_duration
+
+NAME_FORMS = "NAME, KIND/NAME or KIND NAME"
+COMPONENT_NAME_FORMS = "NAME, component/NAME or component NAME"
+OPERATORS = ("aruba", "component")
+BOTH = "both"
+"""The two operators in one cluster."""
+
+
+def add_kubeconfig(parser: ArgumentParser) -> None:
+    """Adds --kubeconfig, --context and --local. `hooks.__main__` turns the last one into variables."""
+    default = "$KUBECONFIG, then ~/.kube/config, then the pod's service account or a running `local`"
+    parser.add_argument("--kubeconfig", type=Path, help=f"kubeconfig file (default: {default})")
+    parser.add_argument("--context", default="", help="context of the kubeconfig (default: its current context)")
+    parser.add_argument("--local", action="store_true", help="use the cluster of a running `aruba-hooks local`")
+
+
+def add_scope(parser: ArgumentParser) -> None:
+    """Adds the options that choose the cluster and the namespace."""
+    add_kubeconfig(parser)
+    parser.add_argument("-n", "--namespace", default="", help="namespace (default: the context's namespace)")
+    parser.add_argument("-A", "--all-namespaces", action="store_true", help="look in all namespaces")
+
+
+def add_output(parser: ArgumentParser) -> None:
+    help_text = "output format (default: text)"
+    parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help=help_text)
+
+
+def add_timeout(parser: ArgumentParser) -> None:
+    def duration(text: str) -> float:
+        return parse_duration(text).total_seconds()
+
+    parser.add_argument("--timeout", type=duration, default="2m", help="time to wait for the operator (default: 2m)")
+
+
+def add_selection(parser: ArgumentParser) -> None:
+    """Adds the arguments of the commands that send a request to the operator."""
+    selection = parser.add_mutually_exclusive_group(required=True)
+    selection.add_argument("names", nargs="*", default=[], metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
+    help_text = "select all cloud objects in the namespace, or all Components with `kubectl component`"
+    selection.add_argument("--all", action="store_true", help=help_text)
+    parser.add_argument("--no-wait", action="store_true", help="do not wait for the operator")
+    add_timeout(parser)
+    add_scope(parser)
+
+
+def add_operator(parser: ArgumentParser, *extra: str) -> None:
+    help_text = "operator to use (default: %(default)s)"
+    parser.add_argument("--operator", choices=(*OPERATORS, *extra), default="aruba", help=help_text)
+
+
+def add_kind_groups(parser: ArgumentParser) -> None:
+    def parse(text: str) -> tuple[str, ...]:
+        from hooks.aruba.model.groups import parse_groups  # noqa: PLC0415 - only the chosen operator is imported
+
+        try:
+            return parse_groups(text)
+        except ValueError as error:
+            raise ArgumentTypeError(f"{text!r}: {error}") from None
+
+    help_text = "also print these groups of Aruba kinds, such as databases,containers"
+    parser.add_argument("--kind-groups", type=parse, default=(), metavar="GROUPS", help=help_text)
+
+
+def add_value_options(parser: ArgumentParser) -> None:
+    for flags, metavar, text in (
+        (("-f", "--values"), "FILE", "read values from a YAML file, or from stdin with -"),
+        (("--set",), "KEY=VALUE", "set values as in Helm: a.b=1,c[0]=x,d={y,z}"),
+        (("--set-string",), "KEY=VALUE", "like --set, but each value is a string"),
+        (("--set-file",), "KEY=FILE", "like --set, but each value is read from a file"),
+    ):
+        parser.add_argument(*flags, action="append", default=[], metavar=metavar, help=f"{text}; repeatable")
+
+
+def whole_number(minimum: int, maximum: int) -> Callable[[str], int]:
+    """Returns an argparse type for whole numbers within bounds. argparse turns its ValueError into a message."""
+
+    def number(text: str) -> int:
+        if not minimum <= int(text) <= maximum:
+            raise ValueError(text)
+        return int(text)
+
+    return number
+
+
+def keep_abbreviations(parser: ArgumentParser) -> None:
+    """Makes an abbreviation prefer the options that the parser has now to those that are added later.
+
+    Otherwise a script with `--d` for `--diff` would fail once `--devel` exists. argparse has no public way to do this.
+    """
+    earlier, find_all = tuple(parser._actions), parser._get_option_tuples  # noqa: SLF001 - see above
+
+    def find(option_string: str) -> list[Any]:
+        matches = find_all(option_string)
+        return [match for match in matches if match[0] in earlier] or matches
+
+    parser._get_option_tuples = find  # type: ignore[method-assign]  # noqa: SLF001 - see above

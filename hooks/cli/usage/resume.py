@@ -1,0 +1,15 @@
+"""The help and options of `resume`."""
+
+from argparse import ArgumentParser
+
+from hooks.cli.usage.options import add_selection
+
+EXAMPLES = """
+%(prog)s component/shop
+%(prog)s cloudserver/web1
+%(prog)s --all -n shop
+"""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    add_selection(parser)

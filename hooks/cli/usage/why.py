@@ -1,0 +1,17 @@
+"""The help and options of `why`."""
+
+from argparse import ArgumentParser
+
+from hooks.cli.usage.options import NAME_FORMS, add_output, add_scope
+
+EXAMPLES = """
+%(prog)s shop
+%(prog)s component/shop -o json
+%(prog)s subnet/front -n shop
+"""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    parser.add_argument("names", nargs="+", metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
+    add_scope(parser)
+    add_output(parser)
