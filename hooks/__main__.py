@@ -6,24 +6,27 @@ imported only after the arguments are parsed.
 A module may define `uses_cluster(args) -> bool` if some of its options need no cluster.
 """
 
+import atexit
+import gc
 import os
 import re
 import sys
-from argparse import SUPPRESS, ArgumentParser, RawDescriptionHelpFormatter
+from argparse import SUPPRESS, ArgumentParser, Namespace, RawDescriptionHelpFormatter
 from collections.abc import Container, Sequence
 from importlib import import_module
 from io import TextIOWrapper
 from pathlib import Path
 from shutil import get_terminal_size
-from textwrap import dedent, fill, indent
-from types import ModuleType
+from textwrap import fill
 
 from hooks import __version__
-from hooks.cli.completion import complete
-from hooks.cli.usage import COMMAND_GROUPS, COMMANDS, module_name, usage_of
+from hooks.cli.usage import COMMAND_GROUPS, COMMANDS, HIDDEN_COMMANDS, add_usage, module_name, usage_of
+from hooks.cli.usage.options import add_scope
 
-_NOT_FOR_COMPONENTS = ("download", "simulator", "probe", "release", "completion", "generate", "new-kind")
-"""The commands that `kubectl component` lacks."""
+_ONLY_FOR_THE_CLOUD = ("download", "probe")
+"""`kubectl component` runs these commands too, but does not list them."""
+_SHORT_COMMANDS = ("why", "tree", "graph", "history", "reconcile", "suspend", "resume")
+"""They spend most of their time on imports."""
 _PLUGIN_NAME = re.compile(r"kubectl(?P<completes>_complete)?-(?P<name>[a-z]+)")
 """Matches the names under which kubectl calls a plugin or its completion. pyproject.toml lists our plugins."""
 _OPTIONS_WITH_VALUE = ("-n", "--namespace", "--context", "--kubeconfig", "-o", "--output", "--operator")
@@ -38,40 +41,46 @@ def main(argv: Sequence[str] | None = None) -> int:
     plugin = _PLUGIN_NAME.fullmatch(Path(sys.argv[0]).name)
     program = f"kubectl {plugin['name']}" if plugin else "aruba-hooks"
     for_components = program == "kubectl component"
-    available = {name: text for name, text in COMMANDS.items() if not (for_components and name in _NOT_FOR_COMPONENTS)}
+    listed = [name for name in COMMANDS if name not in (*HIDDEN_COMMANDS, *_ONLY_FOR_THE_CLOUD * for_components)]
     headline = (
         "Commands for Components" if for_components else "Kubernetes operators for Aruba Cloud and for Components"
     )
     parser = ArgumentParser(
         prog=program,
         usage="%(prog)s [-h] [--version] COMMAND ...",
-        description=f"{headline}\n\n{_format_overview(available)}",
+        description=f"{headline}\n\n{_format_overview(listed)}",
         epilog="For the options and examples of a command, run: %(prog)s COMMAND --help",
         formatter_class=RawDescriptionHelpFormatter,
     )
     parser.add_argument("--version", action="version", version=f"%(prog)s {__version__}")
     parser.set_defaults(program=program)
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND", prog=program, help=SUPPRESS)
-    subparsers = {name: commands.add_parser(name, description=text) for name, text in available.items()}
+    subparsers = {name: commands.add_parser(name, description=text) for name, text in COMMANDS.items()}
     for_kubectl = bool(plugin and plugin["completes"])
     if for_kubectl or arguments[:1] == ["__complete"]:
-        arguments = arguments if for_kubectl else arguments[1:]
-        arguments = _move_command_first(arguments[:-1]) + arguments[-1:]
-        if arguments[1:] and arguments[0] in available:
-            parser = subparsers[arguments[0]]
-            _load_command(arguments[0], parser)
-        return complete(parser, arguments, for_kubectl=for_kubectl)
-    arguments = _move_command_first(arguments)
-    if not arguments or arguments[0] not in available:
+        words = arguments if for_kubectl else arguments[1:]
+        _complete(words, listed, "component" if for_components else "", for_kubectl=for_kubectl)
+        return 0
+    command, others = _split_command(arguments)
+    if command and command not in COMMANDS:
+        parser.error(f"invalid choice: {command!r} (choose from {', '.join(listed)})")
+    if not command:
         parser.parse_args(arguments)
         return 2
-    usage = _load_command(arguments[0], subparsers[arguments[0]])
+    add_usage(command, subparsers[command])
+    usage_error = int(getattr(usage_of(command), "USAGE_ERROR", 2))
     if for_components:
-        subparsers[arguments[0]].set_defaults(operator="component")
+        subparsers[command].set_defaults(operator="component")
     try:
-        args = parser.parse_args(arguments)
+        args = parser.parse_args([command, *others])
     except SystemExit as error:
-        raise SystemExit(error.code and getattr(usage, "USAGE_ERROR", error.code)) from None
+        raise SystemExit(error.code and usage_error) from None
+    if argv is None and command in _SHORT_COMMANDS:
+        _shorten_start()
+    return _run(args, usage_error)
+
+
+def _run(args: Namespace, usage_error: int) -> int:
     module = import_module(f"hooks.cli.{module_name(args.command)}")
     if hasattr(args, "local") and (not hasattr(module, "uses_cluster") or module.uses_cluster(args)):
         from hooks.cli.shared.formatting import print_stderr  # noqa: PLC0415 - only for commands that use a cluster
@@ -79,8 +88,34 @@ def main(argv: Sequence[str] | None = None) -> int:
 
         if error_message := select_cluster(args, os.environ):
             print_stderr(args.command, error_message)
-            return int(getattr(usage, "USAGE_ERROR", 2))
+            return usage_error
     return int(module.run(args))
+
+
+def _complete(words: list[str], listed: list[str], default_kind: str, *, for_kubectl: bool) -> None:
+    """Prints the candidates for the last word."""
+    from hooks.cli.completion.candidates import find_candidates, print_candidates  # noqa: PLC0415 - not for the help
+
+    *earlier, word = words or [""]
+    command, earlier = _split_command(earlier)
+    parser = ArgumentParser()
+    if command in COMMANDS:
+        add_usage(command, parser)
+        candidates = find_candidates(parser, [*earlier, word], default_kind)
+    elif earlier[-1:] and earlier[-1] in _OPTIONS_WITH_VALUE:
+        add_scope(parser)
+        candidates = find_candidates(parser, [*earlier, word], "")
+    else:
+        candidates = [] if command else ["--help", "--version"] if word.startswith("-") else listed
+    print_candidates(candidates, word, for_kubectl=for_kubectl)
+
+
+def _shorten_start() -> None:
+    from hooks.common.model_config import build_models_on_demand  # noqa: PLC0415 - it imports pydantic
+
+    gc.set_threshold(100_000)  # imports leave little garbage
+    atexit.register(gc.freeze)
+    build_models_on_demand()
 
 
 def _use_utf8() -> None:
@@ -93,7 +128,7 @@ def _use_utf8() -> None:
             stream.reconfigure(encoding=stream.encoding if stream.isatty() else "utf-8", errors="backslashreplace")
 
 
-def _format_overview(available: Container[str]) -> str:
+def _format_overview(listed: Container[str]) -> str:
     """Returns the commands by group. argparse can only list them in one block."""
     width = max(get_terminal_size().columns - 2, 40)
     return "\n\n".join(
@@ -101,31 +136,20 @@ def _format_overview(available: Container[str]) -> str:
         + "\n".join(
             fill(text, width, initial_indent=f"    {name:13}", subsequent_indent=" " * 17)
             for name, text in group.items()
-            if name in available
+            if name in listed
         )
         for title, group in COMMAND_GROUPS.items()
-        if any(name in available for name in group)
     )
 
 
-def _move_command_first(arguments: list[str]) -> list[str]:
-    """Moves the command before the options that precede it: kubectl accepts `-n team get`, so people expect it."""
+def _split_command(arguments: list[str]) -> tuple[str, list[str]]:
+    """Returns the command, if any, and the other arguments. Options may precede it, as in `kubectl -n team get`."""
     for index, argument in enumerate(arguments):
         if argument in ("-h", "--help", "--version"):
             break
         if not argument.startswith("-") and not (index and arguments[index - 1] in _OPTIONS_WITH_VALUE):
-            return [argument, *arguments[:index], *arguments[index + 1 :]]
-    return arguments
-
-
-def _load_command(command: str, parser: ArgumentParser) -> ModuleType:
-    """Imports the usage of a command, and adds its arguments and examples to its parser."""
-    module = usage_of(command)
-    module.add_arguments(parser)
-    if examples := dedent(getattr(module, "EXAMPLES", "")).strip():
-        parser.formatter_class = RawDescriptionHelpFormatter
-        parser.epilog = "examples:\n" + indent(examples.replace(f"aruba-hooks {command}", "%(prog)s"), "  ")
-    return module
+            return argument, [*arguments[:index], *arguments[index + 1 :]]
+    return "", arguments
 
 
 if __name__ == "__main__":

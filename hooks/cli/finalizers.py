@@ -1,6 +1,6 @@
 """`finalizers`: names the objects that could not be deleted without the Component operator, or releases them.
 
-The chart runs it before `helm uninstall`, which stops if the exit code is not 0.
+The chart runs it before `helm uninstall`, which stops if the exit code is not 0. For cloud objects, it calls `release`.
 """
 
 import os
@@ -9,9 +9,10 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.cli import release
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta, path_name, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.formatting import print_message
+from hooks.cli.shared.formatting import print_message, print_stderr
 from hooks.cli.shared.setup.remedies import DELETE_COMPONENTS, KEEP_OPERATOR, REMOVE_FINALIZERS
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw
@@ -47,7 +48,16 @@ class HeldObject(NamedTuple):
 
 
 def run(args: Namespace) -> int:
-    """Returns 0 if no object has our finalizer, 1 if some do or may, 2 for an unusable kubeconfig."""
+    """Returns 0 if no object has our finalizer, 1 if some do or may, 2 for invalid arguments or kubeconfigs."""
+    names_cloud_objects = args.kind is not None or args.all
+    if names_cloud_objects and not args.hand_back:
+        return release.run(Namespace(**vars(args), yes=args.remove), release.CURRENT_WORDS)
+    if names_cloud_objects:
+        print_stderr("finalizers", "--hand-back is only for Components: remove the kind and --cloud")
+        return 2
+    if args.namespace or args.force:
+        print_stderr("finalizers", "--namespace and --force are only for cloud objects: add KIND NAME or --cloud")
+        return 2
 
     async def report(cluster: ApiClient) -> int:
         problem = await process_finalizers(cluster, remove=args.remove, hand_back=args.hand_back, environ=os.environ)
@@ -84,14 +94,14 @@ async def process_finalizers(
 
 def _advise(environ: Mapping[str, str]) -> tuple[Advice, ...]:
     """Returns the choices while the operator is installed."""
-    release, namespace, revision = (environ.get(name) for name in _HOOK_VARIABLES)
-    if not (release and namespace and revision):
+    name, namespace, revision = (environ.get(variable) for variable in _HOOK_VARIABLES)
+    if not (name and namespace and revision):
         first = "uninstall it (docs/operate/uninstall.md)"
         return REMOVE_FINALIZERS.advise(first=first, uninstall=()), DELETE_COMPONENTS.advise()
-    uninstall = ("helm", "uninstall", release, "-n", namespace, "--no-hooks", "&&")
+    uninstall = ("helm", "uninstall", name, "-n", namespace, "--no-hooks", "&&")
     return (
         REMOVE_FINALIZERS.advise(first="", uninstall=uninstall),
-        KEEP_OPERATOR.advise(release=release, namespace=namespace, revision=revision),
+        KEEP_OPERATOR.advise(release=name, namespace=namespace, revision=revision),
         DELETE_COMPONENTS.advise(),
     )
 

@@ -26,7 +26,7 @@ NO_ADVICE = (
 MENTIONS = {
     "hooks/aruba/model/naming.py": ("set another name in",),  # for a manifest that is not applied yet
     "hooks/__main__.py": ("kubectl ", "aruba-hooks "),
-    "hooks/cli/completion.py": ("function __aruba_hooks",),
+    "hooks/cli/completion/__init__.py": ("function __aruba_hooks",),
     "hooks/cli/doctor/installation.py": ("`kubectl get {}` shows only one",),
     "hooks/cli/import_/next_steps.py": ("kubectl create namespace", "kubectl annotate namespace", " -f {}"),
     "hooks/cli/install/manifests.py": ("create secret generic",),

@@ -21,6 +21,7 @@ from starlette.types import Receive, Scope, Send
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.cli.local.stack import serve_app
+from hooks.cli.usage import module_name
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.component.manifests.kinds import crds as component_crds
@@ -80,7 +81,7 @@ async def commands(size: int) -> list[Figure]:
         for shape in SHAPES:
             small, large = [await costs(rig, shape(rig, stack, item)) for item in (size // 10, size)]
             for name, cost in large.items():
-                start = await run(rig.folder, f"{name.partition('_')[0]} --help")
+                start = await run(rig.folder, "", name.partition("_")[0])
                 growth = [(cost[n] - start[n]) / max(small[name][n] - start[n], NOISE[n]) / 10 for n in (0, 1)]
                 found = [
                     Figure("cpu", cost.cpu, "seconds"),
@@ -122,16 +123,22 @@ async def filled(rig: Rig, shape: Shape) -> AsyncIterator[Cluster]:
         yield cluster
 
 
-async def _start(folder: Path, words: str, stdout: int) -> asyncio.subprocess.Process:
+async def _start(folder: Path, words: str, stdout: int, script: str = MEASURED) -> asyncio.subprocess.Process:
     mounts = ["--config-dir=config", "--secret-dir=secret"] if words.startswith(("plan", "import")) else []
     env = os.environ | {"KUBECONFIG": "kubeconfig", "PYTHONPATH": str(Path.cwd())}
-    command = [PYTHON, "-c", MEASURED, *words.split(), *mounts]
+    command = [PYTHON, "-c", script, *words.split(), *mounts]
     return await asyncio.create_subprocess_exec(*command, cwd=folder, env=env, stdout=stdout, stderr=PIPE)
 
 
-async def run(folder: Path, words: str) -> Cost:
+async def run(folder: Path, words: str, only_import: str = "") -> Cost:
+    """With `only_import`, returns the cost of importing that command."""
+    script = (
+        MEASURED.replace("sys.exit(main())", f"import hooks.cli.{module_name(only_import)}")
+        if only_import
+        else MEASURED
+    )
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-    child = await _start(folder, words, DEVNULL)
+    child = await _start(folder, words, DEVNULL, script)
     said, _, status = (await child.communicate())[1].decode().rpartition("Name:")
     expected = int(words == "doctor")  # it misses Metacontroller
     assert (child.returncode, said) == (expected, ""), f"{words} ended with {child.returncode}: {said}"

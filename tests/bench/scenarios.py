@@ -22,6 +22,7 @@ from tests.bench.rest import at_rest
 from tests.bench.restart import restart
 from tests.bench.rivals import go_operator, races
 from tests.bench.stacks import stacks
+from tests.bench.startup import startup
 
 
 class Scenario(NamedTuple):
@@ -55,6 +56,7 @@ SCENARIOS = {
     "rendering": Scenario(rendering),
     "kustomize": Scenario(kustomizing),
     "lookups": Scenario(lookups),
+    "startup": Scenario(startup),
     "commands": Scenario(commands, (10_000,), default=False),
     "chart": Scenario(races.chart, needs=(*REAL, "CHART")),
     "slow_chart": Scenario(races.slow_chart, needs=(*REAL, "CHART")),

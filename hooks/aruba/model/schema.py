@@ -3,17 +3,18 @@
 from datetime import datetime
 from typing import Annotated
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 
 from hooks.aruba.model.marks import AtMeta, CaseInsensitive, Ignored, Inherited, To
 from hooks.aruba.model.tenant import TENANT
 from hooks.common.advice.details import Details
+from hooks.common.model_config import DOCUMENTED
 
 
 class Schema(BaseModel):
     """Base of all parts of a spec or status. The docstring of a field is its description in the CRD."""
 
-    model_config = ConfigDict(frozen=True, extra="ignore", use_attribute_docstrings=True)
+    model_config = DOCUMENTED
 
 
 class Ref(Schema):

@@ -42,17 +42,24 @@ async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], l
         deployments = await cluster.list_items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
         workloads = [Workload("Deployment", item) for item in deployments] if isinstance(deployments, list) else []
     servers = [workload for workload in workloads if serves_components(workload)]
-    advice = "The defaults apply, unless you set variables such as COMPONENT_DEFAULT_SERVICE_ACCOUNT"
+    advice = (
+        "This preview assumes the defaults. If you changed a setting, pass it as a variable, "
+        "such as COMPONENT_DEFAULT_SERVICE_ACCOUNT"
+    )
     if len(servers) != 1:
         cause = f"it has {len(servers)} Deployments" if servers else "its Deployment was not found"
-        return {}, [f"the operator's settings are unknown, because {cause}. {advice}"]
+        return {}, [f"cannot read the settings of the Component operator, because {cause}. {advice}"]
     sources, _ = await read_sources(cluster, servers[0].namespace, servers[0], Settings.PREFIX, ())
     assert sources is not None, "a workload without settings has the defaults"
     files = {Settings.variable(key.removeprefix(Settings.PREFIX)): text for key, text in sources.config.items()}
     unreadable = list(sources.unread_config_maps)
     public = [field.name for field in Settings.all_fields() if field.repr]
     unreadable += [name for name in public if name.replace("_", "-") in sources.unreadable]
-    notes = [f"some settings of the operator are unknown: {list_first(unreadable)}. {advice}"] if unreadable else []
+    notes = (
+        [f"cannot read some settings of the Component operator: {list_first(unreadable)}. {advice}"]
+        if unreadable
+        else []
+    )
     return {**sources.environ, **files}, notes
 
 

@@ -57,6 +57,11 @@ class CredentialPlugin:
         self._failure = ""
         self._paused_until = -inf
 
+    @property
+    def may_interact(self) -> bool:
+        """Whether the kubeconfig allows the plugin to ask a person."""
+        return self._settings.get("interactiveMode") != "Never"
+
     def cached(self) -> Login | None:
         """Returns the last login, unless it has expired."""
         login = self._login
@@ -87,7 +92,7 @@ class CredentialPlugin:
     def _run(self) -> bytes:
         """Returns the plugin's output. It shares stderr and has no time limit, because a person may have to log in."""
         settings, mode = self._settings, self._settings.get("interactiveMode")
-        interactive = mode != "Never" and sys.stdin is not None and sys.stdin.isatty()
+        interactive = self.may_interact and sys.stdin is not None and sys.stdin.isatty()
         if mode == "Always" and not interactive:
             raise KubeconfigError(f"{self._name} has interactiveMode: Always, so run the command in a terminal")
         spec = {"interactive": interactive} | (

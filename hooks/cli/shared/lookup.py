@@ -7,7 +7,7 @@ from hooks.cli.shared.cached_reader import CachedReader, ObjectListing
 from hooks.cli.shared.components import find_component
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.object_tree import sort_owners_first
-from hooks.cli.shared.views import ObjectView, parse_component
+from hooks.cli.shared.views import ObjectKey, ObjectView, parse_component
 from hooks.component.model.resources import COMPONENT
 
 
@@ -20,6 +20,14 @@ async def find_named_objects(
     for kind, name in parse_object_names(reader.objects.catalog, args.names, default_kind):
         if kind == COMPONENT.kind and namespace:
             selected.append(parse_component(await find_component(reader.objects.cluster, [name], namespace)))
+            continue
+        if (
+            kind
+            and namespace
+            and name
+            and isinstance(found := await reader.get_view(ObjectKey(kind, namespace, name)), ObjectView)
+        ):
+            selected.append(found)
             continue
         listing = await list_installed(reader, namespace)
         matches = [obj for obj in listing.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]

@@ -21,7 +21,7 @@ def require_history(raw: Raw) -> Component:
         raise CommandError(
             f"{name} keeps no history. To return to an earlier version, deploy the previous files and values again. "
             "With Git, revert the commit. To keep revisions from now on, set spec.rollback.history, or add "
-            "--history 5 to the command deploy"
+            "--history 5 --no-auto-rollback to the command deploy"
         )
     return component
 

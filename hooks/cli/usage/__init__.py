@@ -3,10 +3,13 @@
 A command has a line in `COMMAND_GROUPS`, a module here, and a module of the same name in `hooks.cli` with `run`.
 The module here has `add_arguments(parser)` and the text `EXAMPLES`, in which `%(prog)s` stands for the program and the
 command. It may set `USAGE_ERROR`, the exit code for invalid arguments. It imports little but the standard library.
+Metavars such as OBJECT and NAMESPACE choose what completion offers. `make generate` writes the help to the reference.
 """
 
+from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from importlib import import_module
 from keyword import iskeyword
+from textwrap import indent
 from types import MappingProxyType, ModuleType
 
 COMMAND_GROUPS = MappingProxyType(
@@ -35,7 +38,6 @@ COMMAND_GROUPS = MappingProxyType(
         "try it on this machine": {
             "demo": "run an example on this machine, from apply to deletion",
             "local": "run the operators on this machine, with a small Kubernetes API",
-            "simulator": "run a simulated Aruba Cloud on this machine",
         },
         "install and operate": {
             "install": "install or upgrade the operators in a cluster, and check that they work",
@@ -43,20 +45,26 @@ COMMAND_GROUPS = MappingProxyType(
             "manifests": "print or write the CRDs, controllers, charts and examples included in this package",
             "doctor": "check an installation and print a fix for each problem",
             "probe": "test the operator's assumptions about Aruba Cloud against your account",
-            "controllers": "print CompositeControllers for webhooks that use TLS or authenticate their callers",
-            "serve": "serve the webhooks that Metacontroller calls",
-            "release": "remove the operator's finalizers from objects, and keep their cloud resources",
-            "finalizers": "list or remove the Component operator's finalizers on Components and Blueprints",
+            "finalizers": "list or remove the operators' finalizers, and keep cloud resources and applications",
             "completion": "print the completion script for bash, zsh or fish",
-        },
-        "for contributors": {
-            "generate": "write the CRDs, controllers, RBAC, samples and reference pages of a checkout",
-            "new-kind": "create the source file of a new resource kind",
         },
     }
 )
-"""Commands with their help."""
-COMMANDS = MappingProxyType({name: text for group in COMMAND_GROUPS.values() for name, text in group.items()})
+"""The commands that the help lists."""
+HIDDEN_COMMANDS = MappingProxyType(
+    {
+        "serve": "serve the webhooks that Metacontroller calls",
+        "controllers": "print CompositeControllers for webhooks that use TLS or authenticate their callers",
+        "simulator": "run a simulated Aruba Cloud on this machine",
+        "generate": "write the CRDs, controllers, RBAC, samples and reference pages of a checkout",
+        "new-kind": "create the source file of a new resource kind",
+        "release": "the older name of `finalizers` for cloud objects",
+    }
+)
+"""For containers, contributors and older scripts. They work, and have a help of their own."""
+COMMANDS = MappingProxyType(
+    {name: text for group in (*COMMAND_GROUPS.values(), HIDDEN_COMMANDS) for name, text in group.items()}
+)
 
 
 def module_name(command: str) -> str:
@@ -66,3 +74,11 @@ def module_name(command: str) -> str:
 
 def usage_of(command: str) -> ModuleType:
     return import_module(f"{__name__}.{module_name(command)}")
+
+
+def add_usage(command: str, parser: ArgumentParser) -> None:
+    """Adds the arguments and the examples of a command to its parser."""
+    usage = usage_of(command)
+    usage.add_arguments(parser)
+    parser.formatter_class = RawDescriptionHelpFormatter
+    parser.epilog = "examples:\n" + indent(usage.EXAMPLES.strip(), "  ")

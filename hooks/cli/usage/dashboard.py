@@ -6,8 +6,8 @@ from argparse import ArgumentParser
 from hooks.cli.usage.options import add_kubeconfig
 
 EXAMPLES = """
-aruba-hooks dashboard
-aruba-hooks dashboard --context production -n shop --port 8090
+%(prog)s
+%(prog)s --context production -n shop --port 8090
 """
 
 

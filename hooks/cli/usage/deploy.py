@@ -17,7 +17,7 @@ EXAMPLES = """
 %(prog)s web example/web                                # after `helm repo add example URL`
 %(prog)s shop https://example.com/shop.git --branch main --path production
 %(prog)s shop overlays/production -n shop --service-account deployer
-%(prog)s web ./chart --history 3 --ready-within 2m
+%(prog)s web ./chart --auto-rollback --ready-within 2m
 %(prog)s shop overlays/production --secret-files
 %(prog)s web web-1.4.0.tgz -o yaml > web.yaml
 """
@@ -26,7 +26,7 @@ DEFAULT_REVISIONS = 5
 
 def add_arguments(parser: ArgumentParser) -> None:
     help_text = "name of the Component, its source and the release"
-    parser.add_argument("name", type=_parse_name, metavar="NAME", help=help_text)
+    parser.add_argument("name", type=_parse_name, metavar="COMPONENT", help=help_text)
     help_text = (
         "the path of a chart (a folder or a .tgz file), a kustomization or plain manifests; a published chart as "
         "oci://HOST/PATH, REPO/CHART or the URL of its archive; or the URL of a Git repository"
@@ -81,11 +81,11 @@ def add_git_options(parser: ArgumentParser) -> None:
 
 def add_history_options(parser: ArgumentParser) -> None:
     help_text = (
-        "keep N revisions (1 to 10) and roll back failed upgrades, or keep none with 0; remembered for later runs "
-        f"(default for a new Component: {DEFAULT_REVISIONS} revisions, without automatic rollback)"
+        f"keep N revisions, up to 10 (default: {DEFAULT_REVISIONS}); remembered for later runs. Above 0, it implies "
+        "--auto-rollback, unless you have chosen --no-auto-rollback"
     )
     parser.add_argument("--history", type=int, choices=range(11), metavar="N", help=help_text)
-    help_text = "whether the operator rolls back a failed upgrade by itself; remembered for later runs"
+    help_text = "whether the operator rolls back a failed upgrade by itself (default: no); remembered for later runs"
     parser.add_argument("--auto-rollback", action=BooleanOptionalAction, help=help_text)
 
 

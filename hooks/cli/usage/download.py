@@ -13,10 +13,10 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="*", metavar="NAME", help="the DBaaSBackup object")
+    parser.add_argument("names", nargs="*", metavar="BACKUP", help="name of the DBaaSBackup object")
     parser.add_argument("-n", "--namespace", default="", help="namespace (default: the context's namespace)")
     add_kubeconfig(parser)
-    help_text = "instead of NAME: ID of the project in the cloud. Without --backup, its backups are listed"
+    help_text = "instead of BACKUP: ID of the project in the cloud. Without --backup, its backups are listed"
     parser.add_argument("--project", default="", metavar="ID", help=help_text)
     parser.add_argument("--backup", default="", metavar="ID", help="ID of the backup in that project")
     parser.add_argument("--tenant", default="", help="tenant whose API key is read from Vault (default: the object's)")

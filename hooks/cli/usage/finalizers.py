@@ -2,16 +2,28 @@
 
 from argparse import ArgumentParser
 
-from hooks.cli.usage.options import add_kubeconfig
+from hooks.cli.usage.options import add_kubeconfig, keep_abbreviations
 
 EXAMPLES = """
-%(prog)s
+%(prog)s                                  # list the Components and Blueprints that have one
 %(prog)s --remove
+%(prog)s vpc shop-net -n shop             # show the changes to a cloud object
+%(prog)s vpc shop-net -n shop --remove    # make them
+%(prog)s --cloud --remove
 """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_kubeconfig(parser)
     actions = parser.add_mutually_exclusive_group()
-    actions.add_argument("--hand-back", action="store_true", help="replace the finalizers with those of SAP's operator")
-    actions.add_argument("--remove", action="store_true", help="remove the finalizers, and keep all dependents")
+    help_text = "replace the finalizers of Components and Blueprints with those of SAP's operator"
+    actions.add_argument("--hand-back", action="store_true", help=help_text)
+    actions.add_argument("--remove", action="store_true", help="remove the finalizers; without it, nothing is changed")
+    keep_abbreviations(parser)
+    cloud = parser.add_argument_group("cloud objects, instead of all Components and Blueprints")
+    cloud.add_argument("kind", metavar="KIND", nargs="?", help="a kind, written as in kubectl")
+    cloud.add_argument("objects", metavar="NAME", nargs="*", help="an object, as NAME or NS/NAME")
+    cloud.add_argument("--cloud", dest="all", action="store_true", help="all objects of KIND, or of all cloud kinds")
+    help_text = "namespace (default: the context's namespace, or all namespaces with --cloud)"
+    cloud.add_argument("-n", "--namespace", default="", help=help_text)
+    cloud.add_argument("--force", action="store_true", help="continue even if an active operator would undo it")

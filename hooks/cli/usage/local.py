@@ -6,9 +6,9 @@ from pathlib import Path
 from hooks.cli.usage.options import BOTH, OPERATORS
 
 EXAMPLES = """
-aruba-hooks local
-aruba-hooks local --live
-aruba-hooks local --state-dir .local-state --ready-file ready.json 2>log.jsonl
+%(prog)s
+%(prog)s --live
+%(prog)s --state-dir .local-state --ready-file ready.json 2>log.jsonl
 """
 
 

@@ -19,7 +19,9 @@ def add_kubeconfig(parser: ArgumentParser) -> None:
     default = "$KUBECONFIG, then ~/.kube/config, then the pod's service account or a running `local`"
     parser.add_argument("--kubeconfig", type=Path, help=f"kubeconfig file (default: {default})")
     parser.add_argument("--context", default="", help="context of the kubeconfig (default: its current context)")
-    parser.add_argument("--local", action="store_true", help="use the cluster of a running `aruba-hooks local`")
+    parser.add_argument(
+        "--local", action="store_true", help="use the cluster that the command `local` runs on this machine"
+    )
 
 
 def add_scope(parser: ArgumentParser) -> None:

@@ -12,7 +12,7 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="NAME", help=f"the Component, as {COMPONENT_NAME_FORMS}")
+    parser.add_argument("names", nargs="+", metavar="COMPONENT", help=f"the Component, as {COMPONENT_NAME_FORMS}")
     parser.add_argument("--dry-run", action="store_true", help="only list what would be deleted and kept")
     help_text = (
         "continue even if objects with data, such as PersistentVolumeClaims, are deleted; protected ones are kept"

@@ -6,6 +6,7 @@ from pathlib import Path
 
 EXAMPLES = """
 %(prog)s -f component.yaml --files chart/
+%(prog)s -f component.yaml --files chart/ --revision 2    # as an upgrade
 """
 KUBE_VERSION = "v1.36.0"
 

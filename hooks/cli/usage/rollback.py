@@ -13,7 +13,7 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="NAME", help=f"the Component, as {COMPONENT_NAME_FORMS}")
+    parser.add_argument("names", nargs="+", metavar="COMPONENT", help=f"the Component, as {COMPONENT_NAME_FORMS}")
     add_scope(parser)
     choice = parser.add_mutually_exclusive_group()
     choice.add_argument(

@@ -11,7 +11,7 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    parser.add_argument("names", nargs="+", metavar="NAME", help=f"the Component, as {COMPONENT_NAME_FORMS}")
+    parser.add_argument("names", nargs="+", metavar="COMPONENT", help=f"the Component, as {COMPONENT_NAME_FORMS}")
     add_scope(parser)
     parser.add_argument("--tail", type=int, default=200, metavar="N", help="lines of each log to print (default: 200)")
     add_timeout(parser)

@@ -5,16 +5,17 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
+from pydantic import BaseModel, Field, ValidationError
 
 from hooks.common.advice.message import Advice, Message, ObjectName
 from hooks.common.kube_types.objects import Raw
+from hooks.common.model_config import DOCUMENTED
 
 
 class _Model(BaseModel):
     """Factories keep the defaults out of the CRD. The stored status must be the one that the operator has sent."""
 
-    model_config = ConfigDict(frozen=True, extra="ignore", use_attribute_docstrings=True)
+    model_config = DOCUMENTED
 
 
 class StoredAdvice(_Model):

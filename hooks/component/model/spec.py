@@ -4,6 +4,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from hooks.common.model_config import DOCUMENTED
 from hooks.component.model.policies import AdoptionPolicy, ComponentDeletePolicy, MissingNamespacesPolicy, UpdatePolicy
 
 DURATION_PATTERN = r"^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$"
@@ -16,7 +17,7 @@ StringMap = Annotated[dict[str, str] | None, Field(json_schema_extra={"nullable"
 class ApiModel(BaseModel):
     """Base of all parts of the API."""
 
-    model_config = ConfigDict(frozen=True, extra="ignore", use_attribute_docstrings=True)
+    model_config = DOCUMENTED
 
 
 class ObjectRef(ApiModel):

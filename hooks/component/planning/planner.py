@@ -350,7 +350,11 @@ class ComponentPlanner:
         if server != LOCAL:
             return f"in cluster {server}"
         account = raw["spec"].get("serviceAccountName") or self._ports.options().default_service_account
-        return f"as ServiceAccount {account}" if account else "with your permissions instead of the operator's"
+        return (
+            f"as ServiceAccount {account}"
+            if account
+            else "previewed with your login (the operator may have other permissions)"
+        )
 
     def _random_value_notes(self, raw: Raw, only_adopts: bool) -> Iterator[str]:
         if raw["metadata"]["resourceVersion"] == "planned" and not only_adopts:

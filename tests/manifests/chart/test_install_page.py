@@ -67,10 +67,10 @@ def test_the_pages_use_the_charts_names():
     assert f"deployment/{NAME}" in PAGE
 
 
-@pytest.mark.parametrize("command", ["doctor", "release", "controllers"])
+@pytest.mark.parametrize("command", ["doctor", "finalizers", "controllers"])
 def test_the_commands_of_page_and_notes_exist(command, capsys):
     texts = PAGE + notes(MODES["token"]) + notes(MODES["off"])
-    assert f"aruba-hooks {command}" in texts
+    assert f"aruba-hooks {command}" in texts or f"kubectl aruba {command}" in texts
     with pytest.raises(SystemExit) as ended:
         main([command, "--help"])
     assert ended.value.code == 0

@@ -1,13 +1,16 @@
-"""The commands `doctor`, `release` and `graph` with a running local cluster."""
+"""The commands `doctor`, `finalizers`, `release` and `graph`, and completion, with a running local cluster."""
 
 from __future__ import annotations
 
+import asyncio
 import json
 from collections.abc import Iterator
 
 import pytest
 
 from hooks.__main__ import main
+from hooks.cli.completion.candidates import NameQuery, look_up
+from hooks.cli.completion.lookup import find_names
 from tests.process.local.command import Local
 from tests.process.local.test_local_command import CONTROLLERS, PROJECT, VPC
 from tests.support import kinds
@@ -55,6 +58,31 @@ def test_graph_shows_the_objects(capsys: pytest.CaptureFixture[str]) -> None:
     assert "n0 -> n1;" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize(
+    ("query", "names"),
+    [
+        (NameQuery("OBJECT"), "project/shop vpc/net-a"),
+        (NameQuery("OBJECT", "n"), "net-a project/shop shop vpc/net-a"),
+        (NameQuery("OBJECT", "aruvpc/"), "aruvpc/net-a"),
+        (NameQuery("OBJECT", first="VPCs.arubacloud.com"), "net-a"),
+        (NameQuery("OBJECT", kind="component"), ""),
+        (NameQuery("OBJECT", namespace="kube-system"), ""),
+    ],
+)
+def test_completion_finds_objects(query: NameQuery, names: str) -> None:
+    assert asyncio.run(find_names(query)) == names.split()
+
+
+def test_completion_finds_namespaces_in_its_own_process(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("hooks.cli.completion.candidates.TIME_LIMIT", None)
+    assert "default" in look_up(NameQuery("NAMESPACE"))
+
+
+def test_why_lists_no_other_kinds_for_an_object_with_its_kind(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("hooks.cli.shared.lookup.list_installed", None)
+    assert main(["why", "vpc/net-a"]) == 0
+
+
 def test_release_accepts_every_name_and_needs_yes(local: Local, capsys: pytest.CaptureFixture[str]) -> None:
     """Must be the last test of this module, since it installs and removes the CompositeControllers."""
     for word in ("VPC", "vpc", "vpcs", "aruvpc", "vpcs.arubacloud.com"):
@@ -73,7 +101,10 @@ def test_release_accepts_every_name_and_needs_yes(local: Local, capsys: pytest.C
     told = capsys.readouterr().out
     assert f"ok    webhooks at {local.endpoints['hooks']} are ready" in told
     assert f"CompositeControllers: {kinds.CRD_COUNT} of {kinds.CRD_COUNT} match this version" in told
-    assert main(["release", "--all", "--yes", "--force", "-n", "default"]) == 0
+    assert main(["finalizers", "vpc", "net-a", "--force"]) == 0
+    assert "Run the command again with --remove" in capsys.readouterr().out
+    assert finalizers(local)
+    assert main(["finalizers", "--cloud", "--remove", "--force", "-n", "default"]) == 0
     assert capsys.readouterr().out.endswith("\nDone.\n")
     assert not finalizers(local)
     assert local.get("admin", "/calls").json() == []

@@ -214,4 +214,4 @@ async def test_operators_and_settings_are_found():
     settings, notes = await read_installed_settings(site.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
     site.paths[usual.DEPLOYMENTS] = usual.status(403)
-    assert "settings are unknown" in (await read_installed_settings(site.cluster))[1][0]
+    assert "cannot read the settings" in (await read_installed_settings(site.cluster))[1][0]

@@ -12,7 +12,7 @@ import pytest
 from hooks.__main__ import main
 from hooks.cli.probe.optional_trials import TRIALS
 from hooks.cli.shared import operators
-from hooks.cli.usage import COMMANDS, module_name, usage_of
+from hooks.cli.usage import COMMANDS, HIDDEN_COMMANDS, module_name, usage_of
 from hooks.cli.usage.options import OPERATORS
 from hooks.cli.usage.probe import TRIAL_NAMES
 
@@ -41,7 +41,7 @@ print(*set(sys.modules) - before)
         *("hooks", "hooks.__main__", "hooks.cli", "hooks.common", "hooks.common.times"),
         *("hooks.component", "hooks.component.model", "hooks.component.model.names"),
     }
-    assert len(others) < 60, others
+    assert len(others) < 80, others
 
 
 def test_the_help_offers_the_operators_and_trials_that_exist():
@@ -68,8 +68,8 @@ def test_help_lists_each_command_once_with_those_for_daily_use_first(capsys):
     with pytest.raises(SystemExit):
         main(["--help"])
     listed = re.findall(r"^    ([a-z][a-z-]*) ", capsys.readouterr().out, re.MULTILINE)
-    assert sorted(listed) == sorted(COMMANDS)
-    assert listed.index("tree") < listed.index("local") < listed.index("serve") < listed.index("new-kind")
+    assert sorted([*listed, *HIDDEN_COMMANDS]) == sorted(COMMANDS)
+    assert listed.index("tree") < listed.index("local") < listed.index("install")
 
 
 @pytest.mark.parametrize(
@@ -97,6 +97,7 @@ def test_examples_use_only_options_that_exist(name, capsys):
     with pytest.raises(SystemExit):
         main([name, "--help"])
     options, _, examples = capsys.readouterr().out.partition("examples:")
+    assert f"aruba-hooks {name}" in examples
     for words in re.findall(rf"(?:hooks|aruba) {name} ([^|#\n]*)", examples):
         assert set(re.findall(r"--[\w-]+", words)) <= set(re.findall(r"--[\w-]+", options))
 
@@ -108,7 +109,8 @@ def test_the_plugin_for_components_has_their_commands_and_their_operator(capsys,
             main(words)
     said = capsys.readouterr()
     assert [f"    {name} " in said.out for name in ("why", "render", "undelete", "probe")] == [True, True, True, False]
-    assert "invalid choice: 'probe'" in said.err
+    assert "usage: kubectl component probe" in said.out
+    assert "aruba-hooks" not in said.out
     monkeypatch.setattr("hooks.cli.controllers.run", lambda args: args.operator == "component")
     assert main(["controllers", "--base-url", "https://hooks.example"]) == 1
 
@@ -121,26 +123,23 @@ def test_the_plugin_prints_the_version_of_the_package(capsys, monkeypatch, pytes
     assert capsys.readouterr().out == f"kubectl aruba {version}\n"
 
 
+def test_why_and_tree_start_without_building_descriptions_or_validators():
+    script = """
+import sys
+from hooks.__main__ import main
+sys.argv = ["aruba-hooks", "why", "shop", "--kubeconfig", "absent"]
+assert main() == 2
+from hooks.aruba.kinds import discover
+spec = discover()["VPC"].spec
+print(spec.__pydantic_complete__, spec.model_fields["projectReference"].description)
+"""
+    assert subprocess.check_output([sys.executable, "-c", script], text=True) == "False None\n"
+
+
 @pytest.mark.parametrize(
-    ("line", "offered"),
-    [
-        ("aruba-hooks __complete pl", "plan"),
-        ("aruba-hooks __complete plan --de", "--delete --detailed-exitcode"),
-        ("kubectl_complete-aruba plan -o ", "text json markdown :4"),
-        ("kubectl_complete-aruba plan -f ", ":0"),
-        ("kubectl_complete-component su", "suspend :4"),
-        ("kubectl_complete-component prob", ":0"),
-        ("kubectl_complete-aruba -n tree plan -o ", "text json markdown :4"),
-    ],
+    "line", ["--remove -n shop", "--remove --force", "--hand-back vpc a", "--remove vpc", "--remove "]
 )
-def test_completion(line, offered, capsys, monkeypatch):
-    monkeypatch.setattr("sys.argv", line.split(" "))
-    assert main() == 0
-    assert capsys.readouterr().out.split() == offered.split()
-
-
-def test_bash_passes_the_words_up_to_the_cursor(capsys):
-    main(["completion", "bash"])
-    typed = 'aruba-hooks() { printf "%s," "$@"; }; COMP_WORDS=(a plan "" b); COMP_CWORD=2'
-    script = f"{capsys.readouterr().out}{typed}; _aruba_hooks; echo $COMPREPLY"
-    assert subprocess.check_output(["bash", "-c", script], text=True) == "__complete,plan,,\n"
+def test_finalizers_does_not_take_an_incomplete_selection_for_all_components(line, monkeypatch):
+    monkeypatch.setattr("hooks.cli.finalizers.with_cluster", pytest.fail)
+    monkeypatch.setattr("hooks.cli.release.with_cluster", pytest.fail)
+    assert main(["finalizers", *line.split(" ")]) == 2

@@ -24,7 +24,7 @@ README_TAIL = """## Good to know
 - The chart generates no secrets. The same values always give the same manifests.
 - `helm uninstall` keeps the CRDs, the objects and the cloud resources. Changes to the objects have no effect until the
   operator is installed again. To remove the operator permanently, first delete the objects, or release them with
-  `aruba-hooks release`.
+  `kubectl aruba finalizers --cloud`.
 - The running operator reads most settings again when they change. Only `rate-limit`, `body-limit`, `in-flight`,
   `log-level`, the number of replicas and `hookAuth.mode` are environment variables of the Deployment, so a change
   replaces the Pods.

@@ -1,0 +1,50 @@
+"""The CPU time of short commands, in multiples of that of an interpreter which imports argparse, asyncio and ssl."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import resource
+from pathlib import Path
+from subprocess import DEVNULL
+
+from tests.bench.commands import filled
+from tests.bench.figures import Figure
+from tests.bench.rig import running_rig
+from tests.bench.shapes import SHAPES, first_stack
+from tests.bench.shipped import PYTHON, ROOT
+
+COMMANDS = {
+    "why_help": (("why", "--help"), 2),
+    "deploy_help": (("deploy", "--help"), 2),
+    "complete_options": (("__complete", "why", "--"), 2),
+    "complete_objects": (("__complete", "why", "-n", "team-0", ""), None),
+    "why": (("why", "-n", "team-0", "cloudserver/shop"), None),
+    "tree": (("tree", "-n", "team-0"), None),
+}
+"""The arguments and the limit."""
+RUNS = 5
+
+
+async def startup() -> list[Figure]:
+    figures = []
+    async with running_rig() as rig, filled(rig, SHAPES[0](rig, await first_stack(rig), 100)) as cluster:
+        baseline = await _least_cpu(rig.folder, "-c", "import argparse, asyncio, ssl")
+        for name, (words, limit) in COMMANDS.items():
+            before = cluster.requests
+            figures.append(Figure(name, await _least_cpu(rig.folder, "-m", "hooks", *words) / baseline, "times", limit))
+            if requests := cluster.requests - before:
+                figures.append(Figure(f"{name}_requests", requests / RUNS, "requests"))
+    return figures
+
+
+async def _least_cpu(folder: Path, *words: str) -> float:
+    """The first run may compile the modules, as an installation does."""
+    env = os.environ | {"KUBECONFIG": "kubeconfig", "PYTHONPATH": str(ROOT), "PYTHONDONTWRITEBYTECODE": ""}
+    seconds = []
+    for _ in range(RUNS):
+        before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+        child = await asyncio.create_subprocess_exec(PYTHON, *words, cwd=folder, env=env, stdout=DEVNULL)
+        assert await child.wait() == 0, words
+        seconds.append(sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before)
+    return min(seconds)

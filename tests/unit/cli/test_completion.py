@@ -1,0 +1,136 @@
+"""Completion offers commands, options and names, and nothing can make it hang or print an error."""
+
+from __future__ import annotations
+
+import json
+import os
+import socket
+import subprocess
+import sys
+
+import pytest
+
+from hooks.__main__ import main
+from hooks.cli.completion import SCRIPTS, candidates
+from hooks.cli.completion.candidates import NameQuery
+from hooks.cli.completion.lookup import find_names
+
+
+@pytest.fixture(autouse=True)
+def _no_other_cluster(tmp_path, monkeypatch):
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "kubeconfig"))
+    monkeypatch.setenv("HOME", str(tmp_path))
+    for name in ("KUBERNETES_SERVICE_HOST", "HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"):
+        monkeypatch.delenv(name, raising=False)
+
+
+@pytest.fixture
+def complete(capfd, monkeypatch):
+    def run(line: str) -> str:
+        monkeypatch.setattr("sys.argv", line.split(" "))
+        assert main() == 0
+        printed = capfd.readouterr()
+        assert printed.err == ""
+        return " ".join(printed.out.split())
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("line", "offered"),
+    [
+        ("aruba-hooks __complete pl", "plan"),
+        ("aruba-hooks __complete g", "graph"),
+        ("aruba-hooks __complete plan --de", "--delete --detailed-exitcode"),
+        ("aruba-hooks __complete plan --output=m", "--output=markdown"),
+        ("kubectl_complete-aruba plan --output=m", "markdown :4"),
+        ("kubectl_complete-aruba plan -o ", "text json markdown :4"),
+        ("kubectl_complete-aruba plan -f ", ":0"),
+        ("kubectl_complete-aruba deploy web ", ":0"),
+        ("kubectl_complete-aruba deploy --atomic --re x ", ":4"),
+        ("kubectl_complete-component su", "suspend :4"),
+        ("kubectl_complete-component prob", ":4"),
+        ("kubectl_complete-aruba -n tree plan -o ", "text json markdown :4"),
+    ],
+)
+def test_commands_options_and_choices(line, offered, complete):
+    assert complete(line) == offered
+
+
+@pytest.mark.parametrize(
+    ("line", "query"),
+    [
+        ("aruba -n ", NameQuery("NAMESPACE")),
+        ("aruba install --context=prod --restrict-to s", NameQuery("NAMESPACE", context="prod")),
+        ("aruba why --kubeconfig ~root --context ", NameQuery("CONTEXT", kubeconfig=os.path.expanduser("~root"))),  # noqa: PTH111
+        ("aruba -nshop why -o json vpc s", NameQuery("OBJECT", "s", first="vpc", namespace="shop")),
+        ("component why -A s", NameQuery("OBJECT", "s", "component", all_namespaces=True)),
+        ("aruba history --local s", NameQuery("OBJECT", "s", "component", local=True)),
+        ("aruba download s", NameQuery("OBJECT", "s", "dbaasbackup")),
+        ("aruba finalizers s", NameQuery("KIND")),
+        ("aruba finalizers vpc s", NameQuery("OBJECT", "s", "vpc")),
+    ],
+)
+def test_names_are_looked_up_where_the_options_say(line, query, complete, monkeypatch):
+    asked = []
+    monkeypatch.setattr(candidates, "look_up", lambda query: asked.append(query) or ["shop", "s;rm", "s $(x)"])
+    assert (complete(f"kubectl_complete-{line}"), asked) == ("shop :4", [query])
+
+
+@pytest.fixture
+def with_plugin(tmp_path):
+    """Writes a kubeconfig with a credential plugin, for a port on which nobody listens."""
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+
+        def write(mode: str, *command: str) -> None:
+            plugin = {"apiVersion": "client.authentication.k8s.io/v1", "interactiveMode": mode}
+            config = {
+                "current-context": "dev",
+                "contexts": [{"name": name, "context": {"cluster": "c", "user": "u"}} for name in ("dev", "prod")],
+                "clusters": [{"name": "c", "cluster": {"server": f"https://127.0.0.1:{closed.getsockname()[1]}"}}],
+                "users": [{"name": "u", "user": {"exec": plugin | {"command": command[0], "args": command[1:]}}}],
+            }
+            (tmp_path / "kubeconfig").write_text(json.dumps(config))
+
+        yield write
+
+
+async def test_a_plugin_that_may_ask_is_not_run(with_plugin, tmp_path):
+    with_plugin("IfAvailable", "touch", str(tmp_path / "ran"))
+    assert await find_names(NameQuery("NAMESPACE")) == []
+    assert await find_names(NameQuery("CONTEXT")) == ["dev", "prod"]
+    assert not (tmp_path / "ran").exists()
+
+
+def test_a_plugin_that_hangs_is_ended_silently(with_plugin, tmp_path, complete, monkeypatch):
+    """The time limit ends once the plugin has started. The pipe is closed only when the plugin has ended."""
+    os.mkfifo(pipe := tmp_path / "pipe")
+    with_plugin("Never", "sh", "-c", f"echo log in >&2; exec sleep 600 > {pipe}")
+    opened = []
+
+    def time_out(process, timeout):
+        opened.append(pipe.open())
+        raise subprocess.TimeoutExpired(process.args, timeout)
+
+    monkeypatch.setattr(subprocess.Popen, "communicate", time_out)
+    assert complete("kubectl_complete-aruba why ") == ":4"
+    with opened[0] as output:
+        assert output.read() == ""
+
+
+def test_the_lookup_does_not_load_the_kinds():
+    script = "import sys, hooks.cli.completion.lookup; print(*sys.modules)"
+    imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
+    assert [name for name in imported if name.startswith(("hooks.aruba", "hooks.component.model.spec"))] == []
+
+
+@pytest.mark.parametrize(
+    ("line", "last", "result"),
+    [("a why ", "", "__complete,why,,"), ("a --context=arn:a", "a", "aws")],
+)
+def test_bash_passes_whole_words_up_to_the_cursor(line, last, result):
+    program = 'aruba-hooks() { [[ $2 == why ]] && printf "%s," "$@" || echo "$2ws"; }'
+    typed = f"COMP_LINE='{line} more'; COMP_POINT={len(line)}; _aruba_hooks a '{last}'"
+    script = f"{SCRIPTS['bash']}\n{program}; {typed}; echo $COMPREPLY"
+    assert subprocess.check_output(["bash", "-c", script], text=True) == f"{result}\n"
