@@ -91,6 +91,7 @@ check: $(VENV)/.test ## lint, and check types, import contracts and generated fi
 generate: $(VENV)/.test ## regenerate crds/, metacontroller/, component-operator/, parts of the charts, samples and reference pages
 	$(RUN) -m hooks generate
 	$(RUN) -m tools.overlays --write
+	$(RUN) -m tools.kubernetes_fields
 	$(RUN) -m tools.docs.derived
 	$(RUN) -m tests.advice.catalog --write
 

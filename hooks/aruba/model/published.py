@@ -31,11 +31,16 @@ PUBLISHED = MappingProxyType(
         "image": Published(_IMAGES.split(), r"\bImage:"),
     }
 )
+_OF_DATABASES = {
+    "engine": Published(["mysql-8.0", *(f"mssql-2022-{edition}" for edition in ("web", "standard", "enterprise"))], ""),
+    "flavorName": Published([f"DBO{size}" for size in _FLAVORS.split()[1:]], "", "engine"),
+}
+"""The kind DBaaS explains their refusals itself."""
 
 
 def unpublished(spec: Raw) -> Iterator[tuple[str, str]]:
     """Yields each field whose value is not in the catalog, with a sentence about it."""
-    for field, (values, _, beside) in PUBLISHED.items():
+    for field, (values, _, beside) in (*PUBLISHED.items(), *_OF_DATABASES.items()):
         given, by_lowercase = str(spec.get(field) or ""), {value.lower(): value for value in values}
         if given and given.lower() not in by_lowercase and (not beside or beside in spec):
             near = [by_lowercase[value] for value in get_close_matches(given.lower(), by_lowercase, n=1)]

@@ -6,7 +6,7 @@ from argparse import Namespace
 from collections.abc import AsyncIterator, Container, Iterable, Iterator, Sequence
 from contextlib import asynccontextmanager
 from functools import partial
-from typing import NamedTuple, Self
+from typing import NamedTuple, Protocol, Self
 
 from hooks.aruba import operator
 from hooks.aruba.kinds import discover
@@ -15,7 +15,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import unpublished
-from hooks.aruba.planning import ShadowCloud, ShadowObjects, simulate
+from hooks.aruba.planning import CloudReader, ShadowCloud, ShadowObjects, simulate
 from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName
 from hooks.aruba.planning.simulation import FinalStatus, PlannedAction, PlanVerb, ShadowClock
 from hooks.aruba.schedules.model import SCHEDULE
@@ -32,6 +32,7 @@ from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import ApiClient, dig, open_client, path_name
 from hooks.cli.shared.formatting import terminal_width
+from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
 from hooks.common.http import clients
 from hooks.common.kube_types.objects import Raw
@@ -39,6 +40,18 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.common.times import format_time
+
+
+class CloudReaders(Protocol):
+    def for_tenant(self, tenant: str, /) -> CloudReader: ...
+
+
+class CloudPlan(NamedTuple):
+    actions: list[PlannedAction]
+    outcomes: list[FinalStatus]
+    notes: list[Message | str]
+    refusals: list[RefusedManifest]
+    objects: ShadowObjects
 
 
 class _UnreadableCloud(CannotPlan):
@@ -140,7 +153,7 @@ def _is_certain(outcome: FinalStatus, objects: ShadowObjects, catalog: Catalog) 
 async def plan_aruba(
     documents: list[tuple[str, Raw]],
     cluster: ApiClient,
-    cloud: RetryingCloud | _NoCloud,
+    cloud: CloudReaders,
     settings: Settings,
     earlier_notes: Sequence[str] = (),
     *,
@@ -148,6 +161,20 @@ async def plan_aruba(
     prune: str | None = None,
     rendered: RenderedObjects = NOTHING_RENDERED,
 ) -> PlanReport:
+    plan = await simulate_manifests(documents, cluster, cloud, settings, delete=delete, prune=prune, rendered=rendered)
+    return build_report(plan.actions, plan.outcomes, [*earlier_notes, *plan.notes], plan.refusals)
+
+
+async def simulate_manifests(
+    documents: list[tuple[str, Raw]],
+    cluster: ApiClient,
+    cloud: CloudReaders,
+    settings: Settings,
+    *,
+    delete: bool = False,
+    prune: str | None = None,
+    rendered: RenderedObjects = NOTHING_RENDERED,
+) -> CloudPlan:
     """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`.
 
     `prune` is the label selector of the other objects that are deleted; an empty one selects all. The API server has
@@ -162,7 +189,7 @@ async def plan_aruba(
     admissible = _without_checked(manifests, unserved, whole)
     notes, refused = await check_admission(cluster, objects, admissible, namespaces, delete=delete)
     refusals, manifests = [*refusals, *refused], _without(manifests, refused)
-    notes = [*earlier_notes, *notes, *_note_kinds(catalog, unserved, foreign)]
+    notes = [*notes, *_note_kinds(catalog, unserved, foreign)]
     clock, absent = ShadowClock(cluster.now()), [] if delete else objects.prune_candidates(in_files, prune or "")
     planner = SchedulePlanner(catalog, cluster, objects, settings)
     if delete:
@@ -185,7 +212,7 @@ async def plan_aruba(
     _check_cloud_reads(resources, [*outcomes, *planner.outcomes], refusals, objects, catalog)
     notes += _warn_of_rejections(manifests, planned, objects)
     all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
-    return build_report(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals)
+    return CloudPlan(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals, objects)
 
 
 def _read_documents(

@@ -72,7 +72,7 @@ def _identify_manifest(catalog: Catalog, item: Raw, file: str, namespace: str) -
     kind = str(item.get("kind"))
     meta = item.get("metadata")
     if kind not in plurals or item["apiVersion"] != API_VERSION:
-        hint = f": use {API_VERSION}" if kind in plurals else _suggest(kind, plurals)
+        hint = f": use {API_VERSION}" if kind in plurals else suggest(kind, plurals)
         if intended_kind(COMPONENT.group, kind):
             hint = f": use {COMPONENT.api_version}"
         raise CannotPlan(f"{file}: {item['apiVersion']} {item.get('kind')} is not a kind of this operator{hint}")
@@ -95,10 +95,12 @@ def _find_unknown_fields(value: Any, schema: Any, path: str = "") -> Iterator[st
         for name, child in value.items():
             field = f"{path}.{name}".removeprefix(".")
             if name not in properties:
-                yield f'unknown field "{field}"{_suggest(name, properties)}'
+                yield f'unknown field "{field}"{suggest(name, properties)}'
             yield from _find_unknown_fields(child, properties.get(name), field)
 
 
-def _suggest(word: str, names: Iterable[str]) -> str:
+def suggest(word: str, names: Iterable[str], cutoff: float = 0.6) -> str:
+    """Returns the end of a message that names the most similar name, or an empty text."""
     by_lower = {name.lower(): name for name in names}
-    return "".join(f": did you mean {by_lower[near]}?" for near in get_close_matches(word.lower(), by_lower, n=1))
+    similar = get_close_matches(word.lower(), by_lower, 1, cutoff)
+    return "".join(f": did you mean {by_lower[near]}?" for near in similar)

@@ -31,6 +31,7 @@ COMMAND_GROUPS = MappingProxyType(
             "graph": "print a diagram of all objects and their references",
         },
         "before you apply": {
+            "check": "find the mistakes in the Components and cloud objects of a repository, without a cluster",
             "plan": "preview what applying manifests would change in Aruba Cloud or in a Component's objects",
             "render": "print the objects that a Component would apply, without a cluster",
             "import": "write manifests that take over from Flux or Helm, or adopt the resources of a cloud project",

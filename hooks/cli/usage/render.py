@@ -19,6 +19,13 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--files", type=Path, metavar="DIR", help="folder to use as the source (default: the Blueprint)"
     )
+    add_cluster_facts(parser)
+    help_text = "revision to render; a number above 1 renders an upgrade (default: 1)"
+    parser.add_argument("--revision", type=_parse_revision, default=1, metavar="N", help=help_text)
+
+
+def add_cluster_facts(parser: ArgumentParser) -> None:
+    """Adds the options for what templates would learn from a cluster."""
     parser.add_argument(
         "--kube-version",
         type=_parse_kube_version,
@@ -34,8 +41,6 @@ def add_arguments(parser: ArgumentParser) -> None:
         metavar="GROUP/VERSION[/KIND],...",
         help="API versions that templates see in addition to the built-in kinds; repeatable",
     )
-    help_text = "revision to render; a number above 1 renders an upgrade (default: 1)"
-    parser.add_argument("--revision", type=_parse_revision, default=1, metavar="N", help=help_text)
 
 
 def _parse_kube_version(text: str) -> str:

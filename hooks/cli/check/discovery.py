@@ -1,0 +1,82 @@
+"""Finds the manifests in a folder that are applied as they are, and the kustomizations that nothing else includes.
+
+The other files count only through a render: those of charts, the bases and patches of kustomizations, and all that is
+in the path of a Component.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import NamedTuple
+
+from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.inputs import KUSTOMIZATIONS, SUFFIXES
+from hooks.common.kube_types.objects import Raw
+from hooks.common.parsing.text import normalize_text
+from hooks.component.archive import CHART_FILE
+from hooks.component.model.resources import COMPONENT
+from hooks.component.render.files import resolve_path
+
+_TYPE_FIELD = re.compile(r"""(?im)(?:^|[{,])[ \t]*["']?(?:apiVersion|kind)["']?[ \t]*:""")
+_PATH = re.compile(r"[\w./@+-]+")
+
+
+class FolderContents(NamedTuple):
+    manifests: list[str]
+    kustomizations: list[str]
+    charts: list[str]
+
+
+def find_contents(files: Mapping[str, bytes], folder: str) -> FolderContents:
+    prefix = f"{folder}/" if folder else ""
+    paths = [path for path in files if path.startswith(prefix) and "/." not in f"/{path.removeprefix(prefix)}"]
+    charts = {posixpath.dirname(path) for path in paths if posixpath.basename(path) == CHART_FILE}
+    paths = [path for path in paths if charts.isdisjoint(parents_of(path))]
+    kustomizations = {posixpath.dirname(path): path for path in paths if posixpath.basename(path) in KUSTOMIZATIONS}
+    included = {path for file in kustomizations.values() for path in _named_paths(file, files[file])}
+    candidates = (path for path in paths if path.endswith(SUFFIXES) and path not in included)
+    plain = (path for path in candidates if posixpath.dirname(path) not in kustomizations)
+    return FolderContents(
+        [path for path in plain if _TYPE_FIELD.search(normalize_text(files[path]))],
+        sorted(kustomizations.keys() - included),
+        sorted(chart for chart in charts if charts.isdisjoint(parents_of(chart))),
+    )
+
+
+def _named_paths(file: str, content: bytes) -> Iterator[str]:
+    """Reads words rather than YAML, because the kustomization of a Component can be a template."""
+    folder, text = posixpath.dirname(file), re.sub(r"(?m)(^|\s)#.*", "", normalize_text(content))
+    paths = (resolve_path(folder, word) for word in _PATH.findall(text))
+    return (path for path in paths if path is not None and path != folder)
+
+
+def parents_of(path: str) -> Iterator[str]:
+    """Yields the folders above a path, up to the top, whose path is empty."""
+    while path:
+        yield (path := posixpath.dirname(path))
+
+
+def is_component(raw: Raw) -> bool:
+    return (raw["apiVersion"], raw["kind"]) == (COMPONENT.api_version, COMPONENT.kind)
+
+
+def path_of_component(raw: Raw) -> str:
+    """Returns `spec.path` in its normal form, unless it leads out of the source."""
+    path = str(dig(raw, "spec", "path") or "")
+    return path if (folder := resolve_path("", path.strip("/"))) is None else folder
+
+
+def outermost(units: Mapping[str, Collection[str]]) -> list[str]:
+    """Returns the files and folders that no Component of another one renders. `units` has the paths that each renders.
+
+    One that is inside its own path counts as outermost, because something else must have applied it.
+    """
+    rendered = {path for paths in units.values() for path in paths}
+    above = {unit: {unit, *parents_of(unit)} for unit in units}
+    return [unit for unit, paths in units.items() if above[unit] & set(paths) or not above[unit] & rendered]
+
+
+def folders_of(paths: Iterable[str]) -> frozenset[str]:
+    return frozenset(folder for path in paths for folder in parents_of(path))

@@ -1,0 +1,162 @@
+"""Finds the file and the line of a finding.
+
+A render does not record where an object came from, so this module searches the text of the files. It only decides what
+is shown, and never whether something is a mistake.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Iterator, Mapping
+from functools import cache
+from typing import Any, NamedTuple
+
+from hooks.cli.check.discovery import is_component, path_of_component
+from hooks.cli.check.findings import CheckedObject, CheckFinding, Origin
+from hooks.cli.shared.inputs import KUSTOMIZATIONS
+from hooks.common.parsing.splitting import split_documents
+from hooks.common.parsing.text import normalize_text
+from hooks.component.archive import CHART_FILE
+from hooks.component.render.files import is_inside
+
+_SUFFIXES = (".yaml", ".yml", ".json", ".tpl")
+_FILE_IN_TEXT = re.compile(r"([\w./@+-]+\.\w+)(?:, document \d+)?(?:(?:, (?:near )?line |:)(\d+))?")
+_FIELD_IN_TEXT = re.compile(r"\b(?:spec|metadata)(?:\.\w+|\[\d+\])+|\b[\w.-]+\.com/[\w-]+")
+_VALUE_IN_TEXT = re.compile(r"at '((?:/[\w-]+)+)'|additional propert\w+ '([\w-]+)'")
+"""How Helm names a value that `values.schema.json` refuses."""
+_OBJECT_IN_TEXT = re.compile(r"([A-Z]\w+) (?:[\w-]+/)?([\w.-]+): ")
+"""How the faults of a render begin."""
+_REFERENCE_IN_TEXT = re.compile(r"\b[A-Z]\w+ [a-z0-9-]+/([a-z0-9.-]*[a-z0-9])")
+_VALUE = re.compile(r"\.Values((?:\.\w+)+)")
+
+
+class Place(NamedTuple):
+    file: str
+    line: int = 1
+
+
+class _Document(NamedTuple):
+    start: Place
+    text: str
+
+    def place_of(self, offset: int) -> Place:
+        return self.start._replace(line=self.start.line + self.text.count("\n", 0, offset))
+
+    def find_keys(self, path: str) -> tuple[int, bool]:
+        """Returns the offset of the deepest key of a path that the text has, and whether that is the last one."""
+        offset, occurrence = 0, 0
+        for step, index in re.findall(r"([^.\[\]]+)|\[(\d+)\]", path):
+            if index:
+                occurrence = int(index)
+                continue
+            pattern = re.compile(rf"""(?<![\w./-])["']?{re.escape(step)}["']?\s*:""")
+            if not (found := list(pattern.finditer(self.text, offset))):
+                return offset, False
+            offset, occurrence = found[min(occurrence, len(found) - 1)].start(), 0
+        return offset, True
+
+    def find(self, field: str) -> int:
+        """Returns the offset of a field, of an annotation or a value, or else of the kind."""
+        if field.split(".", 1)[0] in ("spec", "metadata") or self.find_keys(field)[1]:
+            offset = self.find_keys(field)[0]
+        else:
+            found = list(re.finditer(rf"(?<![\w-]){re.escape(field)}(?![\w-])", self.text))
+            offset = found[-1].start() if field and found else 0
+        return offset or self.find_keys("kind")[0]
+
+
+class Locator:
+    def __init__(self, files: Mapping[str, bytes]) -> None:
+        self._files = files
+        self._documents = cache(self._read_documents)
+
+    def locate(self, finding: CheckFinding) -> list[Place]:
+        """Returns the place of the mistake, and then that of the template or the Component that it affects."""
+        subject, text = finding.subject, finding.text
+        named = [] if finding.field else [*self._named_places(text)][-1:]
+        field = finding.field or next(iter(_FIELD_IN_TEXT.findall(text) or _REFERENCE_IN_TEXT.findall(text)), "")
+        if not isinstance(subject, CheckedObject):
+            return named or [self._place_in_text(subject, text, field)]
+        if (document := self._find_document(subject)) is None:
+            return [self._main_file(subject.origin.path)]
+        own = document.place_of(offset := document.find(field))
+        if is_component(subject.raw) and not finding.field:
+            causes = named or [*self._places_in_source(subject, text, field)][:1]
+            return [*causes, document.place_of(document.find("spec.path"))] if causes else [own]
+        used = None if finding.is_about_name else _VALUE.search(document.text[offset:].partition("\n")[0])
+        value = used and subject.origin.component and self._find_value(used[1][1:], subject.origin.component)
+        return [value, own] if value else [own]
+
+    def _places_in_source(self, component: CheckedObject, text: str, field: str) -> Iterator[Place]:
+        """Yields the value, the object or the chart that the fault of a render is about."""
+        folder = path_of_component(component.raw)
+        steps = (part.strip("/").replace("/", ".") for parts in _VALUE_IN_TEXT.findall(text) for part in parts if part)
+        if (path := ".".join(steps)) and (value := self._find_value(path, component)):
+            yield value
+        if found := _OBJECT_IN_TEXT.match(text):
+            raw = {"apiVersion": "", "kind": found[1], "metadata": {"name": found[2]}}
+            if document := self._find_document(CheckedObject(raw, Origin(folder))):
+                yield document.place_of(document.find(field))
+        if "chart.metadata" in text:
+            yield self._main_file(folder)
+
+    def _named_places(self, text: str) -> Iterator[Place]:
+        """Yields the files that a message names, and those with a line last."""
+        found = (match for match in _FILE_IN_TEXT.finditer(text) if match[1] in self._files)
+        yield from (Place(match[1], int(match[2] or 1)) for match in sorted(found, key=lambda match: bool(match[2])))
+
+    def _place_in_text(self, origin: Origin, text: str, field: str) -> Place:
+        """Finds the object that a message names, if it is too damaged to have a key."""
+        words = set(re.findall(r"[\w.-]+", text))
+        documents = self._documents(origin.path) if origin.path in self._files else []
+        best = max(documents, key=lambda doc: len(words & set(re.findall(r"[\w.-]+", doc.text))), default=None)
+        return best.place_of(best.find(field)) if best else self._main_file(origin.path)
+
+    def _main_file(self, path: str) -> Place:
+        candidates = (posixpath.join(path, name) for name in (CHART_FILE, *KUSTOMIZATIONS))
+        return Place(next((file for file in candidates if file in self._files), path))
+
+    def _find_value(self, path: str, component: CheckedObject) -> Place | None:
+        spec = component.raw["spec"]
+        folder = path_of_component(component.raw)
+        names = [*reversed(spec.get("valuesFiles") or ()), "values.yaml"]
+        files = (posixpath.normpath(posixpath.join(f"/{folder}", name))[1:] for name in names)
+        candidates = [(self._find_document(component), f"spec.values.{path}")]
+        candidates += [(doc, path) for file in files if file in self._files for doc in self._documents(file)]
+        for document, keys in candidates:
+            if document and (found := document.find_keys(keys))[1]:
+                return document.place_of(found[0])
+        return None
+
+    def _find_document(self, obj: CheckedObject) -> _Document | None:
+        """Returns the document of this kind that has most of the object's values. A base can be in any folder."""
+        owner = obj.origin.component
+        kind = re.compile(rf"""kind["']?\s*:\s*["']?{re.escape(obj.key.kind)}\b(?!\s*,?\s*name:)""")
+        pairs = [
+            re.compile(rf"""{re.escape(key)}["']?\s*:\s*["']?{re.escape(text)}(?![\w.-])""")
+            for key, text in _pairs(obj.raw)
+        ]
+        for folder in (obj.origin.path, ""):
+            documents = [doc for doc in self._documents(folder) if kind.search(doc.text)]
+            if documents:
+                return max(documents, key=lambda doc: sum(bool(pair.search(doc.text)) for pair in pairs))
+        return owner and self._find_document(owner)
+
+    def _read_documents(self, path: str) -> list[_Document]:
+        files = (
+            [path]
+            if path in self._files
+            else [name for name in self._files if is_inside(path, name) and name.endswith(_SUFFIXES)]
+        )
+        texts = ((file, normalize_text(self._files[file])) for file in files)
+        return [_Document(Place(file, line), part) for file, text in texts for line, part in split_documents(text)]
+
+
+def _pairs(value: Any, key: str = "", limit: int = 4) -> Iterator[tuple[str, str]]:
+    """Yields the keys and the short values near the top of an object."""
+    if isinstance(value, dict | list) and limit:
+        for name, item in value.items() if isinstance(value, dict) else ((key, item) for item in value):
+            yield from _pairs(item, str(name), limit - 1)
+    elif isinstance(value, str | int) and len(str(value)) < 100:
+        yield key, str(value)

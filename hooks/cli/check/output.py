@@ -1,0 +1,79 @@
+"""Formats the findings of `check` for people, for programs, and for GitHub."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from hooks.cli.check.findings import CheckedObject, CheckFinding, Severity
+from hooks.cli.check.locations import Place
+from hooks.common.text import one_line
+
+MAX_MESSAGE_LENGTH = 2000
+_GITHUB_LEVELS = {Severity.ERROR: "error", Severity.UNCHECKED: "notice"}
+
+
+class LocatedFinding(NamedTuple):
+    """`places` are relative to the working directory. The first is that of the mistake."""
+
+    finding: CheckFinding
+    places: list[Place]
+
+    @property
+    def message(self) -> str:
+        subject = self.finding.subject
+        prefix = f"{subject.key}: " if isinstance(subject, CheckedObject) else ""
+        text = self.finding.text if self.finding.text.startswith(prefix) else prefix + self.finding.text
+        others = "".join(f" (see also {file}:{line})" for file, line in self.places[1:])
+        return one_line(text, MAX_MESSAGE_LENGTH) + others
+
+
+class CheckReport(NamedTuple):
+    findings: Sequence[LocatedFinding]
+    objects: int
+    components: int
+
+    def of(self, severity: Severity) -> list[LocatedFinding]:
+        return sorted(
+            (item for item in self.findings if item.finding.severity is severity), key=lambda item: item.places
+        )
+
+    @property
+    def summary(self) -> str:
+        errors, skipped = (len(self.of(severity)) for severity in Severity)
+        return f"Objects: {self.objects}, Components: {self.components}, errors: {errors}, not checked: {skipped}"
+
+
+def as_text(report: CheckReport) -> Iterator[str]:
+    """Errors come last, where they are seen."""
+    for item in (*report.of(Severity.UNCHECKED), *report.of(Severity.ERROR)):
+        yield f"{one_line(item.places[0].file)}:{item.places[0].line}: {item.finding.severity}: {item.message}"
+    yield report.summary
+
+
+def as_json(report: CheckReport) -> Iterator[str]:
+    def entry(item: LocatedFinding) -> dict[str, object]:
+        subject = item.finding.subject
+        identity = {"object": subject.key._asdict()} if isinstance(subject, CheckedObject) else {}
+        return {**item.places[0]._asdict(), "message": item.message, **identity}
+
+    errors, skipped = (list(map(entry, report.of(severity))) for severity in Severity)
+    counts = {"objects": report.objects, "components": report.components}
+    yield json.dumps({"errors": errors, "notChecked": skipped, **counts}, indent=2, ensure_ascii=False)
+
+
+def as_github(report: CheckReport) -> Iterator[str]:
+    """Yields workflow commands, which GitHub shows as annotations in the pull request."""
+    for severity, level in _GITHUB_LEVELS.items():
+        for item in report.of(severity):
+            file = _escape(item.places[0].file).replace(":", "%3A").replace(",", "%2C")
+            yield f"::{level} file={file},line={item.places[0].line},title={severity}::{_escape(item.message)}"
+    yield report.summary
+
+
+def _escape(text: str) -> str:
+    return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A")
+
+
+FORMATS = {"text": as_text, "json": as_json, "github": as_github}

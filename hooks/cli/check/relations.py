@@ -1,0 +1,134 @@
+"""Checks what only shows between objects, with the rules of the operators: dependencies, owners and the cloud plan."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import Self
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID, SUSPEND
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.published import unpublished
+from hooks.aruba.model.wire import Listing
+from hooks.aruba.planning import FinalStatus
+from hooks.aruba.schedules.model import SCHEDULE
+from hooks.aruba.settings import Settings
+from hooks.cli.check.discovery import is_component
+from hooks.cli.check.findings import CheckedObject, CheckFinding, Origin, error, report_absent, unchecked
+from hooks.cli.plan.cloud import simulate_manifests
+from hooks.cli.plan.manifests import CannotPlan
+from hooks.cli.plan.rendered import RenderedObjects, is_cloud_object
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, path_name
+from hooks.common.clock import SystemClock
+from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, find_cycle, unmet_reason
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import CRD
+from hooks.component.model.names import HOOK, MOVED
+from hooks.component.model.status import Key
+
+_NEEDS_EXISTING = (RESOURCE_ID, ADOPTION_POLICY, MOVED_FROM, MODE, SUSPEND)
+"""With these annotations, the result depends on what the cloud or the cluster has already."""
+
+
+def check_duplicates(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
+    """An object has one owner. Components share CRDs and the objects of hooks, and can hand an object over."""
+    first: dict[tuple[Key, object], CheckedObject] = {}
+    for obj in (obj for obj in objects if obj.key[:2] != CRD and not annotations_of(obj.raw).keys() & {HOOK, MOVED}):
+        owner = obj.origin.component
+        cluster = owner and dig(owner.raw, "spec", "kubeConfig", "secretRef", "name")
+        other = first.setdefault((obj.key, owner and cluster and (owner.key.namespace, cluster)), obj)
+        is_namespace_of_files = obj.key.kind == "Namespace" and not (owner and other.origin.component)
+        if other is not obj and not is_namespace_of_files:
+            place = other.origin.component.key if other.origin.component else other.origin.path or "."
+            advice = "rename one of them. If they are for different clusters, check their folders separately"
+            yield error(f"it is also defined by {place}: {advice}", obj, "metadata.name")
+
+
+def check_dependencies(objects: Sequence[CheckedObject], everything: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
+    """`objects` are valid, while `everything` also has those that are invalid or exist elsewhere."""
+    known = {ComponentName.of(obj.raw) for obj in everything if is_component(obj.raw)}
+    components = {ComponentName.of(obj.raw): obj for obj in objects if is_component(obj.raw)}
+    edges = {name: dependency_names(obj.raw) for name, obj in components.items()}
+    for name, obj in components.items():
+        for missing in (other for other in edges[name] if other not in known):
+            yield error(f"dependency {missing} {unmet_reason(obj.raw, None, None)}", obj, missing.name)
+        if cycle := find_cycle(name, edges):
+            yield error(f"spec.dependencies form a cycle, {' -> '.join(map(str, cycle))}: remove one of them", obj)
+
+
+def check_catalog(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
+    for obj in (obj for obj in objects if is_cloud_object(obj.raw) and isinstance(obj.raw.get("spec"), dict)):
+        for field, text in unpublished(obj.raw["spec"]):
+            yield error(f"{text}. If the value is new, pass --allow-unlisted", obj, f"spec.{field}")
+
+
+class _EmptyCloud:
+    def for_tenant(self, _tenant: str) -> Self:
+        return self
+
+    async def list_resources(self, path: str) -> Listing:
+        return Listing((), True, SystemClock().now())
+
+    async def get_resource(self, path: str, resource_id: str) -> Failure:
+        return Failure(Cause.GONE, f"{path}/{resource_id} does not exist", 404)
+
+
+class _EmptyCluster(AsyncBaseTransport):
+    """Serves all kinds of the cloud, and has only the Namespaces of the files."""
+
+    def __init__(self, namespaces: Sequence[Raw]) -> None:
+        kinds = [{"kind": str(kind)} for kind in (*discover(), SCHEDULE.kind)]
+        self._answers = {f"/api/v1/namespaces/{raw['metadata']['name']}": raw for raw in namespaces}
+        self._answers |= {ARUBA_API: {"resources": kinds}, "/api/v1/namespaces": {"items": list(namespaces)}}
+
+    async def handle_async_request(self, request: Request) -> Response:
+        answer = self._answers.get(request.url.path)
+        return Response(200, json=answer) if answer else Response(404, json={})
+
+
+async def check_cloud(
+    valid: Sequence[CheckedObject], given: Sequence[CheckedObject], invalid: Collection[Key], folder: str
+) -> list[CheckFinding]:
+    """Plans the creation of all cloud objects in an empty account. It reports causes, and not what waits for them."""
+    objects = {(obj.key.kind, path_name(obj.raw)): obj for obj in (*given, *valid)}
+    rendered = RenderedObjects.of((obj.raw for obj in objects.values()), ())
+    if not any(map(is_cloud_object, rendered.applied)):
+        return []
+    secrets = [("", obj.raw) for obj in objects.values() if obj.key[:2] == ("", "Secret")]
+    transport = _EmptyCluster([obj.raw for obj in objects.values() if obj.key[:2] == ("", "Namespace")])
+    try:
+        async with AsyncClient(transport=transport, base_url="http://cluster.invalid") as client:
+            cluster = ApiClient(client, SystemClock())
+            plan = await simulate_manifests(secrets, cluster, _EmptyCloud(), Settings(), rendered=rendered)
+    except CannotPlan as problem:
+        return [error(text, Origin(folder)) for text in problem.args]
+    refused = {(item.manifest["kind"], path_name(item.manifest)): item.message for item in plan.refusals}
+    stuck = {(outcome.kind, outcome.path): outcome for outcome in plan.outcomes if not outcome.done}
+    blocked = {*stuck, *refused, *((key.kind, f"{key.namespace}/{key.name}") for key in invalid)}
+    findings = [error(text, objects[name]) for name, text in refused.items()]
+    findings += (found for name, outcome in stuck.items() for found in _report(outcome, objects[name], blocked))
+    by_key = {
+        plan.objects.key(obj.raw): obj for obj in valid if discover().get(obj.key.kind) and is_cloud_object(obj.raw)
+    }
+    for (namespace, name), users in plan.objects.followed_secrets().items():
+        if ("Secret", f"{namespace}/{name}") not in objects:
+            secret = Key("", "Secret", namespace, name)
+            known = [obj.key for obj in objects.values()]
+            findings += (report_absent(secret, known, by_key[user]) for user in users if user in by_key)
+    return findings
+
+
+def _report(outcome: FinalStatus, obj: CheckedObject, blocked: Collection[tuple[str, str]]) -> Iterator[CheckFinding]:
+    named = {(other.kind, f"{other.namespace}/{other.name}"): other for other in outcome.message.objects}
+    named.pop((outcome.kind, outcome.path), None)
+    missing = [other.name for name, other in named.items() if name not in blocked]
+    if named and not missing and not outcome.is_invalid:
+        return
+    if not outcome.is_invalid and not named and annotations_of(obj.raw).keys() & set(_NEEDS_EXISTING):
+        yield unchecked("it and the objects that refer to it need what exists already: run plan", obj)
+    else:
+        yield error(
+            outcome.message.cause or f"it would stay {outcome.phase or 'Pending'}", obj, next(iter(missing), "")
+        )

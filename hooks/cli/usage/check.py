@@ -1,0 +1,29 @@
+"""The help and the options of `check`."""
+
+from argparse import ArgumentParser
+from pathlib import Path
+
+from hooks.cli.usage.render import add_cluster_facts
+
+EXAMPLES = """
+%(prog)s .
+%(prog)s . -o github                  # annotations for a pull request
+%(prog)s clusters/eu clusters/us      # each folder is one cluster
+%(prog)s envs/prod -f stand-ins.yaml  # with objects that exist elsewhere
+"""
+
+
+def add_arguments(parser: ArgumentParser) -> None:
+    help_text = "folder with the manifests of one cluster (default: .)"
+    parser.add_argument("folders", nargs="*", type=Path, default=[Path()], metavar="FOLDER", help=help_text)
+    help_text = "top folder of the repository (default: the nearest one that has the paths of the Components)"
+    parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
+    help_text = "file with objects that exist elsewhere, such as CRDs, Secrets or a Project; repeatable"
+    parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)
+    help_text = "namespace for objects that have none (default: %(default)s)"
+    parser.add_argument("-n", "--namespace", default="default", help=help_text)
+    help_text = "output format (default: %(default)s)"
+    parser.add_argument("-o", "--output", choices=("text", "json", "github"), default="text", help=help_text)
+    help_text = "accept regions, flavors, images and engines that are newer than this version's catalog"
+    parser.add_argument("--allow-unlisted", action="store_true", help=help_text)
+    add_cluster_facts(parser)
