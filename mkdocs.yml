@@ -120,6 +120,7 @@ nav:
           - reference/component-operator/flux-fields.md
           - reference/component-operator/sap.md
   - Both together:
+      - together/check.md
       - A server and its application: together/environment.md
       - A whole platform: together/platform.md
   - Operate:

@@ -17,10 +17,10 @@ from secrets import token_bytes
 
 from hooks.cli.check import relations
 from hooks.cli.check.discovery import is_component
-from hooks.cli.check.findings import CheckedObject, CheckFinding, Origin, Severity
+from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, Severity
 from hooks.cli.check.locations import Locator, Place
 from hooks.cli.check.output import FORMATS, CheckReport, LocatedFinding
-from hooks.cli.check.rendering import FolderReader, with_namespace
+from hooks.cli.check.rendering import RepositoryReader, with_namespace
 from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.plan.rendered import is_cloud_object
 from hooks.cli.render import SourceFolder
@@ -56,7 +56,7 @@ def run(args: Namespace) -> int:
 
 async def _check_all(args: Namespace) -> CheckReport:
     documents = read_objects(read_named_files(args.filename, lambda note: print_stderr("check", note)))
-    given, faults = with_namespace((raw for _, raw in documents), Origin(""), args.namespace)
+    given, faults = with_namespace((raw for _, raw in documents), FileOrigin(""), args.namespace)
     if faults:
         raise InvalidFileError(*(f"-f: {fault.text}" for fault in faults))
     async with aclosing(WorkerPool([WorkerProcess()])) as pool:
@@ -70,7 +70,7 @@ async def _check_folder(path: Path, given: Sequence[CheckedObject], pool: Worker
     files, schemas = SourceFolder(top), SchemaCheck()
     served = [*args.api_versions, *schemas.own_kinds]
     facts = ClusterFacts(args.kube_version, served, 1, token_bytes(32), SystemClock().now())
-    reader = FolderReader(files, given, args.namespace, facts, pool)
+    reader = RepositoryReader(files, given, args.namespace, facts, pool)
     await reader.read(folder, schemas)
     findings = [*reader.findings, *await _check_objects(reader.objects, given, schemas, folder, args)]
     components = sum(is_component(obj.raw) for obj in reader.objects)

@@ -20,6 +20,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.render.files import resolve_path
 
 _TYPE_FIELD = re.compile(r"""(?im)(?:^|[{,])[ \t]*["']?(?:apiVersion|kind)["']?[ \t]*:""")
+_REMOTE_BASE = re.compile(r"""(?m)^\s*-\s+["']?(\w+://|git@|github\.com/)""")
 _PATH = re.compile(r"[\w./@+-]+")
 
 
@@ -50,6 +51,12 @@ def _named_paths(file: str, content: bytes) -> Iterator[str]:
     folder, text = posixpath.dirname(file), re.sub(r"(?m)(^|\s)#.*", "", normalize_text(content))
     paths = (resolve_path(folder, word) for word in _PATH.findall(text))
     return (path for path in paths if path is not None and path != folder)
+
+
+def has_remote_base(files: Mapping[str, bytes], folder: str) -> bool:
+    """Says whether a kustomization needs the network. kubectl can apply it, although a Component cannot."""
+    contents = (files.get(posixpath.join(folder, name), b"") for name in KUSTOMIZATIONS)
+    return any(_REMOTE_BASE.search(normalize_text(content)) for content in contents)
 
 
 def parents_of(path: str) -> Iterator[str]:

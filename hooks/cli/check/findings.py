@@ -11,7 +11,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.model.status import Key
 
 
-class Origin(NamedTuple):
+class FileOrigin(NamedTuple):
     """Where an object comes from. Paths are relative to the top of the repository."""
 
     path: str
@@ -22,7 +22,7 @@ class Origin(NamedTuple):
 
 class CheckedObject(NamedTuple):
     raw: Raw
-    origin: Origin
+    origin: FileOrigin
 
     @property
     def key(self) -> Key:
@@ -37,18 +37,18 @@ class Severity(StrEnum):
 class CheckFinding(NamedTuple):
     severity: Severity
     text: str
-    subject: CheckedObject | Origin
+    subject: CheckedObject | FileOrigin
     field: str = ""
     """A path such as `spec.ports[0].port`, or a value. Without it, the text decides which line is shown."""
     is_about_name: bool = False
     """The name of the field is wrong, so the origin of its value does not matter."""
 
 
-def error(text: str, subject: CheckedObject | Origin, field: str = "") -> CheckFinding:
+def error(text: str, subject: CheckedObject | FileOrigin, field: str = "") -> CheckFinding:
     return CheckFinding(Severity.ERROR, text, subject, field)
 
 
-def unchecked(text: str, subject: CheckedObject | Origin, field: str = "") -> CheckFinding:
+def unchecked(text: str, subject: CheckedObject | FileOrigin, field: str = "") -> CheckFinding:
     return CheckFinding(Severity.UNCHECKED, text, subject, field)
 
 

@@ -13,7 +13,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from hooks.cli.check.discovery import is_component, path_of_component
-from hooks.cli.check.findings import CheckedObject, CheckFinding, Origin
+from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin
 from hooks.cli.shared.inputs import KUSTOMIZATIONS
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
@@ -96,7 +96,7 @@ class Locator:
             yield value
         if found := _OBJECT_IN_TEXT.match(text):
             raw = {"apiVersion": "", "kind": found[1], "metadata": {"name": found[2]}}
-            if document := self._find_document(CheckedObject(raw, Origin(folder))):
+            if document := self._find_document(CheckedObject(raw, FileOrigin(folder))):
                 yield document.place_of(document.find(field))
         if "chart.metadata" in text:
             yield self._main_file(folder)
@@ -106,7 +106,7 @@ class Locator:
         found = (match for match in _FILE_IN_TEXT.finditer(text) if match[1] in self._files)
         yield from (Place(match[1], int(match[2] or 1)) for match in sorted(found, key=lambda match: bool(match[2])))
 
-    def _place_in_text(self, origin: Origin, text: str, field: str) -> Place:
+    def _place_in_text(self, origin: FileOrigin, text: str, field: str) -> Place:
         """Finds the object that a message names, if it is too damaged to have a key."""
         words = set(re.findall(r"[\w.-]+", text))
         documents = self._documents(origin.path) if origin.path in self._files else []

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -39,6 +40,15 @@ class CheckReport(NamedTuple):
             (item for item in self.findings if item.finding.severity is severity), key=lambda item: item.places
         )
 
+    def for_people(self) -> Iterator[tuple[LocatedFinding, str]]:
+        """Yields the findings with their messages. What is not checked stands once for each reason, and comes first."""
+        by_reason = defaultdict(list)
+        for item in self.of(Severity.UNCHECKED):
+            by_reason[item.finding.text].append(item)
+        for first, *others in by_reason.values():
+            yield first, first.message + f" (and {len(others)} more)" * bool(others)
+        yield from ((item, item.message) for item in self.of(Severity.ERROR))
+
     @property
     def summary(self) -> str:
         errors, skipped = (len(self.of(severity)) for severity in Severity)
@@ -46,9 +56,8 @@ class CheckReport(NamedTuple):
 
 
 def as_text(report: CheckReport) -> Iterator[str]:
-    """Errors come last, where they are seen."""
-    for item in (*report.of(Severity.UNCHECKED), *report.of(Severity.ERROR)):
-        yield f"{one_line(item.places[0].file)}:{item.places[0].line}: {item.finding.severity}: {item.message}"
+    for item, message in report.for_people():
+        yield f"{one_line(item.places[0].file)}:{item.places[0].line}: {item.finding.severity}: {message}"
     yield report.summary
 
 
@@ -65,10 +74,10 @@ def as_json(report: CheckReport) -> Iterator[str]:
 
 def as_github(report: CheckReport) -> Iterator[str]:
     """Yields workflow commands, which GitHub shows as annotations in the pull request."""
-    for severity, level in _GITHUB_LEVELS.items():
-        for item in report.of(severity):
-            file = _escape(item.places[0].file).replace(":", "%3A").replace(",", "%2C")
-            yield f"::{level} file={file},line={item.places[0].line},title={severity}::{_escape(item.message)}"
+    for item, message in report.for_people():
+        (file, line), severity = item.places[0], item.finding.severity
+        file = _escape(file).replace(":", "%3A").replace(",", "%2C")
+        yield f"::{_GITHUB_LEVELS[severity]} file={file},line={line},title={severity}::{_escape(message)}"
     yield report.summary
 
 

@@ -14,7 +14,7 @@ from hooks.aruba.planning import FinalStatus
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
 from hooks.cli.check.discovery import is_component
-from hooks.cli.check.findings import CheckedObject, CheckFinding, Origin, error, report_absent, unchecked
+from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, error, report_absent, unchecked
 from hooks.cli.plan.cloud import simulate_manifests
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.rendered import RenderedObjects, is_cloud_object
@@ -103,7 +103,7 @@ async def check_cloud(
             cluster = ApiClient(client, SystemClock())
             plan = await simulate_manifests(secrets, cluster, _EmptyCloud(), Settings(), rendered=rendered)
     except CannotPlan as problem:
-        return [error(text, Origin(folder)) for text in problem.args]
+        return [error(text, FileOrigin(folder)) for text in problem.args]
     refused = {(item.manifest["kind"], path_name(item.manifest)): item.message for item in plan.refusals}
     stuck = {(outcome.kind, outcome.path): outcome for outcome in plan.outcomes if not outcome.done}
     blocked = {*stuck, *refused, *((key.kind, f"{key.namespace}/{key.name}") for key in invalid)}

@@ -5,8 +5,15 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
-from hooks.cli.check.discovery import find_contents, folders_of, is_component, outermost, path_of_component
-from hooks.cli.check.findings import CheckedObject, CheckFinding, Origin, error, report_absent, unchecked
+from hooks.cli.check.discovery import (
+    find_contents,
+    folders_of,
+    has_remote_base,
+    is_component,
+    outermost,
+    path_of_component,
+)
+from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, error, report_absent, unchecked
 from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.shared.cluster import dig
 from hooks.common.kube_types.objects import Raw
@@ -61,7 +68,7 @@ def _source_of(component: CheckedObject) -> Key | None:
     return None
 
 
-class FolderReader:
+class RepositoryReader:
     """`files` are those of the whole repository. `given` are objects that exist elsewhere, and are not checked."""
 
     def __init__(
@@ -93,9 +100,17 @@ class FolderReader:
             for component in (item for item in batch if item.key not in rendered and schemas.is_valid(item)):
                 rendered.add(component.key)
                 waiting += self._add(*await self._render_component(component, sources))
-        used = {path_of_component(obj.raw) for obj in self.objects if is_component(obj.raw)}
-        unused = (Origin(chart) for chart in contents.charts if chart not in used)
-        self.findings += (unchecked("no Component in the folder uses this chart", origin) for origin in unused)
+        self.findings += self._find_unmatched(contents.charts)
+
+    def _find_unmatched(self, charts: Iterable[str]) -> Iterator[CheckFinding]:
+        """Yields the sources that the files lack, and the charts that no Component uses."""
+        components = [obj for obj in self.objects if is_component(obj.raw)]
+        for component in components:
+            if (source := _source_of(component)) and source not in self._known:
+                yield report_absent(source, self._known, component)
+        used = {path_of_component(obj.raw) for obj in components}
+        for chart in (chart for chart in charts if chart not in used):
+            yield unchecked("no Component in the folder uses this chart", FileOrigin(chart))
 
     def _outermost(self, units: Mapping[str, Loaded]) -> list[str]:
         sources = _Sources([obj for objects, _ in units.values() for obj in objects], self._folders)
@@ -111,10 +126,10 @@ class FolderReader:
 
     def _read_file(self, path: str) -> Loaded:
         objects, faults = find_objects({path: self._files[path]})
-        found, findings = with_namespace((raw for _, raw in objects), Origin(path), self._namespace)
+        found, findings = with_namespace((raw for _, raw in objects), FileOrigin(path), self._namespace)
         if faults and b"{{" in self._files[path]:
-            return [], [unchecked("it looks like a template, but no Component in the folder uses it", Origin(path))]
-        return found, [*(error(fault, Origin(path)) for fault in faults), *findings]
+            return [], [unchecked("it looks like a template, but no Component in the folder uses it", FileOrigin(path))]
+        return found, [*(error(fault, FileOrigin(path)) for fault in faults), *findings]
 
     async def _build(self, folder: str) -> Loaded:
         """Builds a kustomization in the worker, through a Component that stands for `kubectl apply -k`."""
@@ -123,8 +138,9 @@ class FolderReader:
         offline = await load_offline(_manifests([raw]), self._files, self._facts)
         result = await offline.render(Renderer(self._pool))
         if result.fault:
-            return [], [error(result.fault, Origin(folder))]
-        return with_namespace(result.objects, Origin(folder), self._namespace)
+            report = unchecked if has_remote_base(self._files, folder) else error
+            return [], [report(result.fault, FileOrigin(folder))]
+        return with_namespace(result.objects, FileOrigin(folder), self._namespace)
 
     def _inputs(self, component: CheckedObject) -> Iterator[Key]:
         with suppress(ValueError):  # the schema reports it
@@ -138,30 +154,29 @@ class FolderReader:
         return [key for key in self._inputs(component) if key not in self._known]
 
     async def _render_component(self, component: CheckedObject, sources: _Sources) -> Loaded:
-        source, has_blueprint = _source_of(component), dig(component.raw, "spec", "sourceRef", "blueprint")
-        findings = [report_absent(source, self._known, component)] if source and source not in self._known else []
+        has_blueprint = dig(component.raw, "spec", "sourceRef", "blueprint")
         if missing := self._missing_inputs(component):
-            return [], [*findings, report_absent(missing[0], self._known, component, ", so it is not rendered")]
+            return [], [report_absent(missing[0], self._known, component, ", so it is not rendered")]
         if not has_blueprint and not sources.folders_of([component]):
             text = "it is not rendered, because its source is not this repository, or lacks the folder in spec.path"
-            return [], [*findings, unchecked(text, component)]
+            return [], [unchecked(text, component)]
         inputs = [component.raw, *(self._known[key] for key in self._inputs(component)), *self._crds]
         try:
             offline = await load_offline(_manifests(inputs), None if has_blueprint else self._files, self._facts)
         except BadInput as fault:
-            return [], [*findings, error(str(fault).removeprefix(f"{component.key}: "), component)]
+            return [], [error(str(fault).removeprefix(f"{component.key}: "), component)]
         renderer = Renderer(self._pool)
         result = await offline.preview(renderer)
         if isinstance(result, Fault):
             # A template may fail on purpose until its lookup finds something.
             looks_up = any(query[0] in ("object", "list") for query in (await offline.render(renderer)).queries)
             report, cause = (unchecked, "its lookups find nothing here, and ") if looks_up else (error, "")
-            return [], [*findings, *(report(f"{cause}{text}", component) for text in result.details)]
-        origin = Origin(path_of_component(component.raw), component)
-        return [CheckedObject(raw, origin) for raw in result.objects], findings
+            return [], [report(f"{cause}{text}", component) for text in result.details]
+        origin = FileOrigin(path_of_component(component.raw), component)
+        return [CheckedObject(raw, origin) for raw in result.objects], []
 
 
-def with_namespace(objects: Iterable[Raw], origin: Origin, namespace: str) -> Loaded:
+def with_namespace(objects: Iterable[Raw], origin: FileOrigin, namespace: str) -> Loaded:
     """Validates the fields that all objects have, and puts those without a Namespace into the default one."""
     found: Loaded = [], []
     for position, raw in enumerate(objects, 1):

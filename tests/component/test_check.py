@@ -1,0 +1,182 @@
+"""`check` finds the mistakes in a repository, and names their lines."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+
+from hooks.__main__ import main
+from hooks.cli import check
+from hooks.cli.check import schemas
+from tests.support.rendering import InProcess
+from tests.support.shared import shared
+from tools import kubernetes_fields
+
+CLOUD, WEB, PROD = "charts/data/templates/cloud.yaml", "charts/web/templates/web.yaml", "envs/prod/shop.yaml"
+COMPONENT = """apiVersion: core.cs.sap.com/v1alpha1
+kind: Component
+metadata: {name: %s}
+spec: %s
+"""
+VPC = """apiVersion: arubacloud.com/v1alpha1
+kind: VPC
+metadata: {name: main}
+spec:
+  projectReference: {name: shop}
+"""
+PROJECT = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {}}"
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch, capsys):
+    """Writes files into an empty folder, and returns the errors and what is not checked as `FILE:LINE: MESSAGE`."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(check, "WorkerProcess", InProcess)
+
+    def run(files: dict[str, str], *words: str) -> tuple[list[str], list[str]]:
+        for name, text in files.items():
+            Path(name).parent.mkdir(parents=True, exist_ok=True)
+            Path(name).write_text(text)
+        code = main(["check", *words, "-o", "json"])
+        report = json.loads(capsys.readouterr().out)
+        assert code == bool(report["errors"])
+        return tuple(
+            [f"{item['file']}:{item['line']}: {item['message']}" for item in report[part]]
+            for part in ("errors", "notChecked")
+        )
+
+    return run
+
+
+def copy(case: str) -> None:
+    shutil.copytree(shared(f"findings/cases/new-user/{case}"), ".", dirs_exist_ok=True, copy_function=shutil.copyfile)
+
+
+def from_git(name: str, path: str, source: str = "all", **spec) -> str:
+    return COMPONENT % (name, json.dumps({"sourceRef": {"fluxGitRepository": {"name": source}}, "path": path} | spec))
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run, encoding):
+    copy("shop-mistakes")
+    for path in Path().rglob("*.yaml"):
+        path.write_text(path.read_text(), encoding, newline="\r\n")
+    errors, _ = run({})
+    expected = {17: "VPC shop-prod/shpo does not exist", 33: "70000", 48: "postgres-16", 83: "invalid hour"}
+    for line, text in expected.items():
+        assert any(error.startswith(f"{CLOUD}:{line}: ") and text in error for error in errors), errors
+    assert not any("postgres-16" in error for error in run({}, "--allow-unlisted")[0])
+
+
+@pytest.mark.parametrize(
+    ("file", "old", "new", "line", "text"),
+    [
+        (CLOUD, "flavorName", "flavourName", 49, "did you mean flavorName?"),
+        (CLOUD, "  annotations: {aruba", "  anotations: {aruba", 46, "did you mean annotations?"),
+        (CLOUD, "deletion-protection", "deletion-protecton", 46, "did you mean arubacloud.com/deletion-protection?"),
+        (CLOUD, "quote .Values.protect", ".Values.protect", 46, "write the value in quotes"),
+        (CLOUD, "com/v1alpha1\nkind: SecurityRule", "co/v1alpha1\nkind: SecurityRule", 27, "has no kind"),
+        (CLOUD, "key: password}", "key: pasword}", 69, "the key 'pasword'"),
+        (CLOUD, "{name: shop-password, key", "{name: shop-pasword, key", 69, "did you mean shop-password?"),
+        (CLOUD, "      databaseReference: {name: shop}", "      databaseReference: {name: x}", 89, "does not exist"),
+        (WEB, "replicas:", "replica:", 7, "did you mean replicas?"),
+        (WEB, "port: 80", "port: http", 25, "must be of type integer"),
+        (WEB, ".Values.image }}", ".Values.image }", 16, 'unexpected "}"'),
+        (PROD, "sizeGB: 50", "sizeGB: 0", 17, f"greater than or equal to 1 (see also {CLOUD}:50)"),
+        (PROD, "timeout: 1h", "timeout: 1 hour", 16, "should match"),
+        (PROD, "{name: data}]", "{name: date}]", 25, "dependency shop-prod/date is not found"),
+        (PROD, "{name: data}]", "{name: web}]", 25, "form a cycle"),
+        (PROD, "charts/web", "charts/wbe", 24, "no such folder"),
+        (PROD, "name: web,", "name: Web,", 21, "metadata.name is not valid"),
+        (PROD, "  rollback", "   rollback", 26, "did not find expected key"),
+    ],
+)
+def test_one_mistake_gives_one_error_at_its_line(run, file, old, new, line, text):
+    copy("shop")
+    (error,), _ = run({file: Path(file).read_text().replace(old, new, 1)}, "envs/prod")
+    assert error.startswith(f"{file}:{line}: "), error
+    assert text in error
+
+
+def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run):
+    files = {
+        "root.yaml": from_git("root", "apps"),
+        "apps/network.yaml": from_git("network", "network/prod"),
+        "network/base/vpc.yaml": VPC,
+        "network/base/kustomization.yaml": "resources: [vpc.yaml]",
+        "network/prod/kustomization.yaml": "resources: [../base]",
+        "project/kustomization.yaml": "{resources: [../parts/project.yaml], patches: [{path: patch.yaml}]}",
+        "project/patch.yaml": PROJECT.replace("{}}", "{description: patched}}"),
+        "parts/project.yaml": PROJECT,
+        ".github/workflow.yaml": "kind: [",
+        "notes.yaml": "other: tool",
+    }
+    errors, (*skipped,) = run(files)
+    assert (errors, len(skipped)) == ([], 2)
+    (error,), _ = run({"copy.yaml": VPC})
+    assert "it is also defined by copy.yaml" in error
+
+
+def test_what_needs_something_else_is_listed_and_hides_no_other_file(run):
+    lookup = '{{ (mustLookup "v1" "Secret" "default" "a").data }}'
+    adopted = PROJECT.replace(
+        "name: shop", "name: shop, annotations: {arubacloud.com/resource-id: 66a10244f62b99c686572a9f}"
+    )
+    files = {
+        "a.yaml": from_git("a", "a", valuesFrom=[{"name": "values"}]),
+        "b.yaml": from_git("b", "b"),
+        "b/a.yaml": lookup,
+        "c.yaml": from_git("c", "", source="other"),
+        "d.yaml": "{apiVersion: example.com/v1, kind: Widget, metadata: {name: d}, spec: {size: large}}",
+        "e.yaml": f"{adopted}\n---\n{VPC}",
+        "f/Chart.yaml": "{apiVersion: v2, name: f, version: 1.0.0}",
+        "g/kustomization.yaml": "resources:\n- https://git.example/a.yaml",
+    }
+    errors, skipped = run(files)
+    assert errors == []
+    reasons = ("Secret default/values", "lookups find nothing", "not this repository", "no usable schema for Widget")
+    for reason in (*reasons, "need what exists already", "uses this chart", "remote address"):
+        assert any(reason in item for item in skipped), reason
+
+
+def test_objects_that_exist_elsewhere_are_passed_with_f(run):
+    schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": {"size": {"type": "integer"}}}}}
+    spec = {
+        "group": "example.com",
+        "names": {"kind": "Widget"},
+        "versions": [{"name": "v1", "schema": {"openAPIV3Schema": schema}}],
+    }
+    crd = {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": "w"},
+        "spec": spec,
+    }
+    widget = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: d}, spec: {size: large}}"
+    files = {"team/a.yaml": f"{VPC}---\n{widget}", "given.yaml": f"{PROJECT}\n---\n{json.dumps(crd)}"}
+    assert "Project default/shop does not exist" in "".join(run(files, "team")[0])
+    (error,), _ = run(files, "team", "-f", "given.yaml")
+    assert "spec.size" in error
+
+
+def test_the_formats_for_people_and_for_github(run, capsys):
+    run({"a,b.yaml": VPC.replace("projectReference", "100%")})
+    assert main(["check", "-o", "github"]) == 1
+    assert capsys.readouterr().out.startswith(
+        '::error file=a%2Cb.yaml,line=5,title=error::VPC default/main: unknown field "spec.100%25"'
+    )
+    assert main(["check"]) == 1
+    assert capsys.readouterr().out.endswith("\nObjects: 1, Components: 0, errors: 1, not checked: 0\n")
+
+
+@pytest.mark.parametrize(("folder", "text"), [(".", "has no Component and no cloud object"), ("a", "is not a folder")])
+def test_a_folder_with_nothing_to_check_is_no_success(tmp_path, capsys, folder, text):
+    assert main(["check", str(tmp_path / folder)]) == 2
+    assert text in capsys.readouterr().err
+
+
+def test_the_fields_of_kubernetes_are_fresh():
+    assert Path(schemas.__file__).with_name("kubernetes_fields.json").read_text() == kubernetes_fields.generate()
