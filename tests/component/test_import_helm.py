@@ -90,6 +90,14 @@ async def test_a_chart_with_subcharts_must_be_the_installed_one(tmp_path):
         assert [item["name"] for item in (await user.live("Component", "app"))["status"]["inventory"]] == ["db"]
 
 
+@pytest.mark.parametrize("folder", ["crds", "files"])
+async def test_a_chart_with_crds_is_told_that_they_will_be_updated(folder):
+    async with running_user() as user:
+        files = FILES | {f"{folder}/a.yaml": definition("example.org", "Widget")}
+        await as_helm(user, SHOWN, record(1, "deployed", files))
+        assert ("also updates the chart's CRDs" in (await run_import(user)).said) == (folder == "crds")
+
+
 async def test_a_takeover_that_would_change_something_is_suspended():
     async with running_user() as user:
         await as_helm(user, config_map("shown", text="edited"), record(1, "deployed"))

@@ -11,6 +11,7 @@ import yaml
 
 from hooks.component.model.names import OWNER_ID
 from tests.support.component.app import AppUser, confirm, deployment
+from tests.support.component.flux_objects import installed_by_flux
 from tests.support.component.runs import counted, helm, hook_job
 from tests.support.component.scenarios_rendering import until_text
 from tests.support.component.user import Object, User, config_map, secret
@@ -178,3 +179,15 @@ async def test_objects_that_were_restored_from_another_cluster_count() -> None:
         await user.deploy_files(FILES, adoptionPolicy="Always")
         await user.until_ready()
         assert runs.taken() == ["upgrade"]
+
+
+async def test_the_records_are_found_in_the_storage_namespace_of_the_helm_release():
+    async with counted() as (user, runs):
+        await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "records"}})
+        stored = record(1, "deployed")
+        stored["metadata"]["namespace"] = "records"
+        await as_helm(user, SHOWN, stored)
+        await installed_by_flux(user, "HelmRelease", storageNamespace="records")
+        await user.deploy_files(FILES, values={"n": 1})
+        await user.until_ready()
+        assert runs.taken() == []

@@ -17,7 +17,7 @@ from hooks.cli.deploy.secret_scan import find_secrets
 from hooks.cli.deploy.writes import collection_path
 from hooks.cli.import_ import remedies
 from hooks.cli.import_.components import SwitchStep, apply_step, select, write_components
-from hooks.cli.import_.helm_charts import ChartFinder
+from hooks.cli.import_.helm_charts import ChartFinder, FoundChart
 from hooks.cli.import_.helm_records import list_releases, read_record
 from hooks.cli.import_.helm_trial import TakeoverTrial, fit_numbers, try_takeover
 from hooks.cli.render import as_yaml
@@ -38,6 +38,7 @@ from hooks.component.render.pool import Worker
 from hooks.component.render.process import WorkerProcess
 from hooks.kube.transport import path_of
 
+_UPDATES_CRDS = ImportNote("unlike Helm, a Component also updates the chart's CRDs, unless spec.skipCrds is set")
 _HAS_SECRETS = ImportNote(
     "the output has a Secret that may hold passwords, unencrypted: apply it, but do not commit it"
 )
@@ -100,7 +101,7 @@ class _ReleaseImporter:
             except BadInput as error:
                 return ImportedComponent(key, None, (ImportNote(str(error), blocks=True),))
             if trial.differences < inf:
-                return await self._build_result(key, trial, chart.origin)
+                return await self._build_result(key, trial, chart)
             causes.append(f"with the chart from {chart.origin or 'the record'}: {trial.obstacle}")
         meta = record["chart"]["metadata"]
         cause = f"there is no usable copy of the chart {meta['name']} {meta['version']} ({'; '.join(causes)})"
@@ -110,14 +111,16 @@ class _ReleaseImporter:
     async def _try(self, key: Key, source: PackedFiles, values: Raw) -> TakeoverTrial:
         return await try_takeover(_build_objects(key, source, values), self._cluster, self._new_worker())
 
-    async def _build_result(self, key: Key, trial: TakeoverTrial, origin: str) -> ImportedComponent:
+    async def _build_result(self, key: Key, trial: TakeoverTrial, chart: FoundChart) -> ImportedComponent:
         *inputs, component = trial.objects
         for item in inputs:
             if conflict := await self._find_conflict(item):
                 return ImportedComponent(key, None, (ImportNote(conflict, blocks=True),))
         notes = [_HAS_SECRETS] * any(item["kind"] == "Secret" for item in inputs)
-        if origin:
-            notes.append(ImportNote(f"its chart is from {origin}"))
+        if chart.origin:
+            notes.append(ImportNote(f"its chart is from {chart.origin}"))
+        if any("crds" in path.split("/")[:-1] for path in chart.source.files):
+            notes.append(_UPDATES_CRDS)
         if trial.unchecked:
             notes.append(ImportNote(f"only the operator will check the takeover, because of this: {trial.unchecked}"))
         if trial.obstacle:

@@ -14,6 +14,7 @@ from hooks.component.engine.read.ignore_rules import pointer_faults
 from hooks.component.importing.flux_setup import FluxSetup, dependencies_of, source_key
 from hooks.component.importing.result import ImportNote
 from hooks.component.model.flux import HELM_RELEASE, KUSTOMIZATION, FluxObject
+from hooks.component.model.kinds import CRD
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import ComponentDeletePolicy
 from hooks.component.model.spec import IgnoredFields
@@ -25,6 +26,7 @@ RELEASE_TIMEOUT = "5m"
 """The default of a HelmRelease."""
 _SOURCE_FIELDS = {kind.name: kind.field for kind in sources.KINDS}
 _GITOPS_MANAGERS = (KUSTOMIZATION.controller, SAP_OPERATOR_NAME)
+_OPERATIONS = ("install", "upgrade", "rollback", "uninstall")
 _GENERATED_NAME = re.compile(r".+-[2456789bcdfghkmt]{10}")
 """A name with the hash that kustomize appends."""
 
@@ -236,8 +238,6 @@ def release(item: Translated) -> Parts:
         yield {"name": flux.release_name}
     if flux.target_namespace != flux.key.namespace:
         yield {"namespace": flux.target_namespace}
-    if flux.storage_namespace not in (flux.key.namespace, flux.target_namespace):
-        yield ImportNote("spec.storageNamespace: the Component does not find Helm's records, so it runs upgrade hooks")
 
 
 def release_timeout(item: Translated) -> Parts:
@@ -245,7 +245,10 @@ def release_timeout(item: Translated) -> Parts:
 
 
 def post_renderers(item: Translated) -> Parts:
-    yield from ({"postBuild": renderer.get("kustomize") or {}} for renderer in item.flux.get("postRenderers") or ())
+    flux = item.flux
+    yield from ({"postBuild": renderer.get("kustomize") or {}} for renderer in flux.get("postRenderers") or ())
+    if (flux.get("postRenderers") or flux.get("commonMetadata")) and not flux.get("postRenderStrategy"):
+        yield ImportNote("spec.postBuild also changes the chart's hooks, which helm-controller does only since 1.6")
 
 
 def drift_mode(item: Translated) -> Parts:
@@ -260,16 +263,21 @@ def crds(item: Translated) -> Parts:
     upgrade = item.flux.get("upgrade.crds")
     if install == "Skip" and upgrade in (None, "Skip"):
         yield {"skipCrds": True}
-    elif {install, upgrade} - {None} and upgrade != "CreateReplace":
+    elif upgrade != "CreateReplace" and (
+        install or upgrade or any(key[:2] == CRD for key in item.flux.inventory or ())
+    ):
         yield ImportNote("spec.upgrade.crds: a Component also updates the chart's CRDs, unless spec.skipCrds is set")
 
 
 def hooks(item: Translated) -> Parts:
-    disabled = {bool(item.flux.get(f"{step}.disableHooks")) for step in ("install", "upgrade", "rollback", "uninstall")}
-    if any(disabled):
+    """The release is installed already, so a setting for the installation alone must not stop the upgrade hooks."""
+    disabled = {step for step in _OPERATIONS if item.flux.get(f"{step}.disableHooks")}
+    if disabled == {"install"}:
+        yield ImportNote("spec.install.disableHooks: the Component runs install hooks if it installs the chart anew")
+    elif disabled:
         yield {"skipHooks": True}
-    if len(disabled) > 1:
-        yield ImportNote("disableHooks: spec.skipHooks skips the hooks of all operations")
+        if len(disabled) < len(_OPERATIONS):
+            yield ImportNote("disableHooks: spec.skipHooks skips the hooks of all operations")
 
 
 def tests(item: Translated) -> Parts:

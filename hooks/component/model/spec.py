@@ -178,7 +178,7 @@ class PostBuild(ApiModel):
     targetNamespace: Annotated[str, Field(min_length=1, max_length=63)] | None = None
     """Namespace of all objects, also of those that specify another. Needs syntax Flux."""
     commonMetadata: CommonMetadata | None = None
-    """Labels and annotations that all objects get at the end."""
+    """Labels and annotations that all objects get at the end, except the CRDs in a chart's crds folder."""
     syntax: Literal["SAP", "Flux"] | None = None
     """With Flux, building, patching and substitution work as in Flux's kustomize-controller. Default: SAP."""
 

@@ -121,8 +121,18 @@ def _apply_post_build(
         fields = (obj.get(field) for obj in objects if obj.get("kind") == "Secret" for field in ("data", "stringData"))
         context.secrets += [str(value) for data in fields if isinstance(data, dict) for value in data.values()]
         raise
-    kustomize.add_common_metadata(objects, job.changes.get("commonMetadata", {}))
+    # Helm passes the folder `crds` to no post-renderer.
+    kustomize.add_common_metadata(_without_crds(objects, context.crds or []), job.changes.get("commonMetadata", {}))
     return objects
+
+
+def _without_crds(objects: list[dict[str, Any]], names: list[str]) -> list[dict[str, Any]]:
+    named = (obj for obj in objects if isinstance(obj.get("metadata"), dict))
+    return [
+        obj
+        for obj in named
+        if obj.get("kind") != "CustomResourceDefinition" or obj["metadata"].get("name") not in names
+    ]
 
 
 def _render_folder(

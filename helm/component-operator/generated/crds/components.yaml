@@ -317,7 +317,8 @@ spec:
                       minLength: 1
                       maxLength: 63
                     commonMetadata:
-                      description: Labels and annotations that all objects get at the end.
+                      description: Labels and annotations that all objects get at the end, except the CRDs in a chart's
+                        crds folder.
                       type: object
                       properties:
                         labels:

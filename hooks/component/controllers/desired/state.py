@@ -20,10 +20,10 @@ from hooks.component.controllers.desired.rendering import Desired, probe_seed, r
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.helm_release import (
     find_helm_passwords,
-    find_release,
     is_installed,
     takeover_operation,
 )
+from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.decide.operation import last_operation
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component
@@ -88,8 +88,8 @@ async def _render_first_operation(
     files = files_below(inputs.source.files, resolve_path("", (spec.path or "").strip("/")) or "")
     if "Chart.yaml" not in files:
         return await render(None)
-    name, namespaces = spec.name or component.name, (spec.namespace or component.namespace, component.namespace)
-    release = await find_release(name, namespaces, files, target.client, deadline)
+    name = spec.name or component.name
+    release = await ReplacedReader(component, target, ports, deadline).find_release(name, files)
     if isinstance(release, KubeFailure):
         return release
     if release and release.installed:

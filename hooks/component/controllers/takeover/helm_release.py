@@ -7,7 +7,7 @@ import asyncio
 import json
 import zlib
 from base64 import b64decode
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
@@ -62,9 +62,9 @@ class _LastRecord(NamedTuple):
 
 
 async def find_release(
-    name: str, namespaces: tuple[str, str], files: Mapping[str, str | bytes], client: DynamicClient, deadline: Deadline
+    name: str, namespaces: Sequence[str], files: Mapping[str, str | bytes], client: DynamicClient, deadline: Deadline
 ) -> HelmRelease | KubeFailure | None:
-    """Reads the release's last record. `namespaces` are the release's and the Component's, where Flux may store it."""
+    """Reads the release's last record. `namespaces` are the release's, and then those where Flux may store it."""
     found = await _read_last_record(name, namespaces, client, deadline)
     if not isinstance(found, _LastRecord):
         return found
@@ -80,7 +80,7 @@ async def find_release(
 
 
 async def read_release_objects(
-    name: str, namespaces: tuple[str, str], client: DynamicClient, deadline: Deadline
+    name: str, namespaces: Sequence[str], client: DynamicClient, deadline: Deadline
 ) -> list[Key] | KubeFailure:
     """Returns the objects in the release's last record. Those that name no Namespace get that of the release."""
     found = await _read_last_record(name, namespaces, client, deadline)
@@ -93,7 +93,7 @@ async def read_release_objects(
 
 
 async def _read_last_record(
-    name: str, namespaces: tuple[str, str], client: DynamicClient, deadline: Deadline
+    name: str, namespaces: Sequence[str], client: DynamicClient, deadline: Deadline
 ) -> _LastRecord | KubeFailure | None:
     for namespace in dict.fromkeys(namespaces):
         selector = f"owner=helm,name={name}"

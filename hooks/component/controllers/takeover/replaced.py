@@ -16,7 +16,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first, one_line
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.takeover.helm_release import read_release_objects
+from hooks.component.controllers.takeover.helm_release import HelmRelease, find_release, read_release_objects
 from hooks.component.engine.read.component import Component
 from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATION, AppliedKind, FluxObject
 from hooks.component.model.policies import ComponentDeletePolicy
@@ -67,6 +67,17 @@ class ReplacedReader:
             losses += (Loss(flux.key, effect) for effect in effects)
         return losses
 
+    async def find_release(self, name: str, files: Mapping[str, str | bytes]) -> HelmRelease | KubeFailure | None:
+        """Reads the last record of the Component's release, also from the `storageNamespace` of its HelmRelease."""
+        own, found = self._component.namespace, await self._list_installed(HELM_RELEASE)
+        if isinstance(found, KubeFailure):
+            return found
+        target = self._spec.namespace or own
+        stored = (
+            flux.storage_namespace for flux in found if (flux.release_name, flux.target_namespace) == (name, target)
+        )
+        return await find_release(name, (target, *stored, own), files, self._target.client, self._deadline)
+
     async def _get(self, key: Key) -> Raw | KubeFailure | None:
         client = self._ports.client if key.namespace == self._component.namespace else self._target.local_client
         resources = await client.resources(self._deadline)
@@ -77,6 +88,13 @@ class ReplacedReader:
 
     async def _find_similar(self, kind: AppliedKind) -> list[FluxObject] | KubeFailure:
         """Finds the replaced object if no label names it, as when all objects are rendered into another Namespace."""
+        installed = await self._list_installed(kind)
+        if isinstance(installed, KubeFailure):
+            return installed
+        same_name = [flux for flux in installed if flux.key.name == self._component.name]
+        return same_name or [flux for flux in installed if flux.get("suspend") and self._has_same_folder(flux)]
+
+    async def _list_installed(self, kind: AppliedKind) -> list[FluxObject] | KubeFailure:
         client = self._ports.client
         resources = await client.resources(self._deadline)
         if isinstance(resources, KubeFailure):
@@ -85,9 +103,7 @@ class ReplacedReader:
         listed = await client.list(resource, self._deadline, namespace=self._component.namespace) if resource else []
         if isinstance(listed, KubeFailure):
             return [] if listed.permanent else listed
-        installed = [flux for flux in map(FluxObject, listed) if flux.inventory or flux.get("history", "status")]
-        same_name = [flux for flux in installed if flux.key.name == self._component.name]
-        return same_name or [flux for flux in installed if flux.get("suspend") and self._has_same_folder(flux)]
+        return [flux for flux in map(FluxObject, listed) if flux.inventory or flux.get("history", "status")]
 
     def _has_same_folder(self, flux: FluxObject) -> bool:
         namespace = flux.get("sourceRef.namespace") or flux.key.namespace

@@ -58,7 +58,7 @@ def depending(name: str, *dependencies: str, kind: str = KS, **spec):
         (HR, {}, {"sourceRef": {"fluxOciRepository": {"name": "chart"}}, "path": "web", "name": None}, ""),
         (HR, {"targetNamespace": "shop"}, {"name": "shop-app", "namespace": "shop", "timeout": "5m"}, ""),
         (HR, {"releaseName": "a" * 54}, {"name": "a" * 40 + "-a3f01b693925"}, ""),
-        (HR, {"storageNamespace": "other"}, {}, "runs upgrade hooks"),
+        (HR, {"storageNamespace": "other"}, {}, ""),
         (HR, {"values": {"a": None, "b": [{}]}}, {"values": {"a": None, "b": [{}]}}, ""),
         (
             HR,
@@ -71,10 +71,12 @@ def depending(name: str, *dependencies: str, kind: str = KS, **spec):
             HR,
             {"postRenderers": [{"kustomize": {"patches": [{"patch": text}]}} for text in "ab"]},
             {"postBuild": {"patches": [{"patch": "a"}, {"patch": "b"}]}},
-            "",
+            "also changes the chart's hooks",
         ),
         (HR, {"install": {"crds": "Skip"}}, {"skipCrds": True}, ""),
         (HR, {"upgrade": {"crds": "Skip"}}, {"skipCrds": None}, "also updates the chart's CRDs"),
+        (HR, {"commonMetadata": {"labels": {"a": "b"}}, "postRenderStrategy": "combined"}, {}, ""),
+        (HR, {"install": {"disableHooks": True}}, {"skipHooks": None}, "runs install hooks"),
         (HR, {"uninstall": {"disableHooks": True}}, {"skipHooks": True}, "hooks of all operations"),
         (HR, {"test": {"enable": True}}, {"runTests": True}, ""),
         (HR, {"test": {"enable": True, "ignoreFailures": True}}, {"runTests": None}, "spec.runTests is not set"),
@@ -124,6 +126,12 @@ def test_a_component_that_would_differ_takes_nothing_over(kind, spec, error):
     result = imported(flux_object(kind, **spec))["app"]
     assert error in notes(result)
     assert (result.is_blocked, result.takes_over) == (True, False)
+
+
+@pytest.mark.parametrize("kind", ["apiextensions.k8s.io_CustomResourceDefinition", "_Namespace"])
+def test_a_release_with_crds_is_told_that_they_will_be_updated(kind):
+    release = flux_object(HR) | {"status": {"inventory": {"entries": [{"id": f"_a_{kind}"}]}}}
+    assert ("also updates the chart's CRDs" in notes(imported(release)["app"])) == (kind != "_Namespace")
 
 
 def test_the_table_names_only_fields_that_a_component_has():

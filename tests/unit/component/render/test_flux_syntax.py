@@ -9,6 +9,7 @@ import pytest
 from hooks.component.model.names import FLUX_SUBSTITUTE
 from hooks.component.render.fault import BadInput
 from hooks.component.render.flux_substitution import substitute_as_flux
+from tests.support.component.user import definition
 from tests.support.rendering import chart, fault_of, job_of, objects_of, run
 
 K = "kustomization.yaml"
@@ -167,3 +168,9 @@ def test_a_chart_gets_the_common_metadata():
     common = {"labels": {"a": "new"}, "annotations": {"b": "c"}}
     (obj,) = objects_of(chart(a=manifest(labels={"a": "old", "own": "x"})), postBuild={"commonMetadata": common})
     assert obj["metadata"] == {"name": "a", "labels": {"a": "new", "own": "x"}, "annotations": {"b": "c"}}
+
+
+def test_only_the_crds_among_the_templates_get_the_common_metadata():
+    files = chart(a=definition("example.org", "Rendered")) | {"crds/a.yaml": definition("example.org", "Plain")}
+    objects = objects_of(files, postBuild={"commonMetadata": {"labels": {"a": "b"}}})
+    assert [obj["spec"]["names"]["kind"] for obj in objects if "labels" in obj["metadata"]] == ["Rendered"]
