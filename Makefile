@@ -125,8 +125,9 @@ compare-histories: $(VENV)/.test ## compare Helm and a Component on generated ch
 	@$(RUN) -m tests.e2e.programs $(REAL)
 	@$(RUN) -m tests.e2e.histories --seeds $(SEEDS) --first $(FIRST)
 
-compare-takeovers: $(VENV)/.test ## switch from the real Flux and Helm to Components, and back: [FOLDERS=DIRS] [CHARTS=DIRS] [SEEDS=20] [FIRST=1]
-	@$(RUN) -m tests.e2e.programs $(REAL)
+compare-takeovers: SEEDS = 10
+compare-takeovers: $(VENV)/.test ## switch from the real Flux and Helm with import, compare later commits, and go back: [FOLDERS=DIRS] [CHARTS=DIRS] [SEEDS=10] [FIRST=1]
+	@$(RUN) -m tests.e2e.programs $(REAL) flux
 	@$(RUN) -m tests.e2e.switching --folders $(FOLDERS) --charts $(CHARTS) --seeds $(SEEDS) --first $(FIRST)
 
 install-charts: $(VENV)/.test ## install, upgrade and delete charts, and count their hook runs: make install-charts CHARTS=DIR

@@ -11,11 +11,12 @@ from pathlib import Path
 from textwrap import indent
 
 from tests.e2e.controlplane.cluster import Cluster, temporary
+from tests.e2e.flux import controller
 from tests.e2e.installing.absent import WITHOUT_WEBHOOKS
 from tests.e2e.rendering.compare import charts_below
 from tests.e2e.switching.cases import HELM_CLIENT, HELM_CONTROLLER, HELM_SERVER, TOOLS, Case, chart_cases, folder_case
 from tests.e2e.switching.generated import generated_case
-from tests.e2e.switching.stage import staged
+from tests.e2e.switching.stage import CONTROLLERS, staged
 from tests.e2e.switching.switch import Result, Switch, Verdict
 
 AT_ONCE = 4
@@ -32,18 +33,19 @@ def main() -> int:
     charts = {folder: charts_below(folder) for folder in args.charts}
     if wrong := [*(path for path in args.folders if not path.is_dir()), *(path for path in charts if not charts[path])]:
         parser.error(f'"{wrong[0]}" is not a folder with manifests or charts: correct FOLDERS or CHARTS')
-    cases = [folder_case(folder, scaled=number % 2 == 0) for number, folder in enumerate(args.folders)]
+    cases = [folder_case(folder, number) for number, folder in enumerate(args.folders)]
     cases += [generated_case(seed) for seed in range(args.first, args.first + args.seeds)]
-    needed = ["SOURCE_CONTROLLER", *["KUSTOMIZE_CONTROLLER"] * bool(cases)]
-    needed += [f"{name}_CRDS" for name in ("KUSTOMIZE_CONTROLLER", "HELM_CONTROLLER") if os.environ.get(name)]
-    if missing := [name for name in needed if not os.environ.get(name)]:
-        parser.error(f"{missing[0]} is not set: name Flux's programs and CRDs as for make bench")
-    tools = [HELM_CLIENT, HELM_SERVER, *[HELM_CONTROLLER] * bool(os.environ.get("HELM_CONTROLLER"))]
-    if charts and HELM_CONTROLLER not in tools:
-        print("HELM_CONTROLLER is not set, so only Helm installs the charts")
     found = (chart for below in charts.values() for chart in below)
+    tools = [HELM_CLIENT, HELM_SERVER, HELM_CONTROLLER]
     of_charts = [case for number, chart in enumerate(found) for case in chart_cases(chart, tools, number)]
     cases += sorted(of_charts, key=lambda case: case.tool)  # cases of the same chart would wait for each other
+    for side in CONTROLLERS:
+        needing = [case for case in cases if any(obj["kind"] == side.KIND for obj in case.flux_objects)]
+        if needing and not os.environ.get(side.VARIABLE):
+            print(f"{side.VARIABLE} is not set, so the {len(needing)} cases with a {side.KIND} are left out")
+            cases = [case for case in cases if case not in needing]
+    if not controller.BINARY:
+        print("SOURCE_CONTROLLER is not set, so a stand-in publishes the artifacts", flush=True)
     with temporary(*API_SERVER_FLAGS) as cluster:
         results = asyncio.run(_run(cluster, cases))
     _print_counts(results)
@@ -53,11 +55,11 @@ def main() -> int:
 
 async def _run(cluster: Cluster, cases: list[Case]) -> list[Result]:
     results: list[Result] = []
-    waiting = enumerate(cases, 1)
+    waiting = iter(cases)
 
     async def work() -> None:
-        for number, case in waiting:
-            results.append(result := await Switch(stage, case, f"case-{number}").run())
+        for case in waiting:
+            results.append(result := await Switch(stage, case).run())
             print(f"{case.title} ({case.tool}{', scaled' * case.scaled}): {result.verdict}", flush=True)
             if result.text:
                 print(indent(result.text, "    "), flush=True)
@@ -73,7 +75,8 @@ def _print_counts(results: list[Result]) -> None:
         if own := [result for result in results if result.case.tool == tool]:
             counts = Counter(result.verdict for result in own)
             verdicts = ", ".join(f"{counts[verdict]} {verdict}" for verdict in Verdict)
-            print(f"{tool}: {verdicts}; {sum(result.went_back for result in own)} went back unchanged")
+            compared = sum(len(result.case.commits) - 1 for result in own if result.verdict is Verdict.UNCHANGED)
+            print(f"{tool}: {verdicts}; {compared} later commits compared")
 
 
 if __name__ == "__main__":

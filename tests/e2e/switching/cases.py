@@ -8,17 +8,25 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import yaml
+
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
+from tests.bench.rivals.flux import HelmReleases, Kustomizations
+from tests.e2e.flux.controller import LABEL
 
 Object = dict[str, Any]
+Files = dict[str, bytes]
 KUSTOMIZE, HELM_CLIENT, HELM_SERVER, HELM_CONTROLLER = TOOLS = (
     "kustomize-controller",
     "helm client-side",
     "helm server-side",
     "helm-controller",
 )
+APP, REPOSITORY = "app", "repository"
+"""The names of the Kustomization, HelmRelease or Helm release that is compared, and of its GitRepository."""
 VALUES = "takeover-values.yaml"
 """A chart that needs values has them in this file."""
+TIMEOUT = "120s"
 
 _OUTSIDE = re.compile(r"(?m)^[^#\n]*?(\.\./[\w./+-]*)")
 
@@ -32,24 +40,72 @@ class Edit(NamedTuple):
     patch: Object
 
 
+class Commit(NamedTuple):
+    """The content of the Git repository, and the newest version of each chart. The first chart is that of APP."""
+
+    files: Files
+    charts: dict[str, Files]
+    is_forbidden: bool = False
+    """It has an object that the ServiceAccount may not create."""
+
+
 @dataclass(frozen=True)
 class Case:
-    """`files` and `path` describe a folder, and `chart` a chart. `spec` has further fields of a Flux Kustomization."""
-
     title: str
     tool: str
-    files: dict[str, bytes] = field(default_factory=dict)
-    path: str = "."
-    chart: Path | None = None
-    spec: Object = field(default_factory=dict)
-    variables: dict[str, str] = field(default_factory=dict)
-    """The keys of the ConfigMap `variables`, for `substituteFrom`."""
+    home: str
+    """The Namespace of Flux's objects or of Helm's release, and so of the Components."""
+    commits: tuple[Commit, ...]
+    """The first commit is installed before the switch."""
+    applied: tuple[Object, ...] = ()
+    """The Kustomizations or HelmReleases. The first is APP."""
+    parent: Object | None = None
+    """A Kustomization that applies the others from the repository."""
+    provided: tuple[Object, ...] = ()
+    """What the administrator creates beforehand."""
+    values: Object = field(default_factory=dict)
     edits: tuple[Edit, ...] = ()
     scaled: bool = False
     """The workloads get one more replica through /scale, as from an autoscaler."""
 
+    @property
+    def flux_objects(self) -> list[Object]:
+        return [*self.applied, *filter(None, [self.parent])]
 
-def folder_case(folder: Path, scaled: bool) -> Case:
+    @property
+    def spec(self) -> Object:
+        return self.applied[0]["spec"] if self.applied else {}
+
+    @property
+    def target(self) -> str:
+        return self.spec.get("targetNamespace", self.home)
+
+    @property
+    def is_generated(self) -> bool:
+        """Such a case is known to work with its tool, and to need no confirmation."""
+        return len(self.commits) > 1
+
+
+def manifest(api_version: str, kind: str, name: str, namespace: str = "", **fields: object) -> Object:
+    metadata = {"name": name} | ({"namespace": namespace} if namespace else {})
+    return {"apiVersion": api_version, "kind": kind, "metadata": metadata, **fields}
+
+
+def kustomization(name: str, home: str, path: str, **spec: object) -> Object:
+    source = {"sourceRef": {"kind": "GitRepository", "name": REPOSITORY}, "path": path}
+    spec = {"interval": "1h", "timeout": TIMEOUT, "prune": True, **source, **spec}
+    return manifest(Kustomizations.API, Kustomizations.KIND, name, home, spec=spec)
+
+
+def helm_release(name: str, home: str, chart: str, *, from_oci: bool = False, **spec: object) -> Object:
+    reference = {"chart": chart, "sourceRef": {"kind": "HelmRepository", "name": chart}}
+    template = {"chart": {"metadata": {"labels": {LABEL: "true"}}, "spec": reference}}
+    source = {"chartRef": {"kind": "OCIRepository", "name": chart}} if from_oci else template
+    spec = {"interval": "1h", "timeout": TIMEOUT, **source, **spec}
+    return manifest(HelmReleases.API, HelmReleases.KIND, name, home, spec=spec)
+
+
+def folder_case(folder: Path, number: int) -> Case:
     """The source has the folder, and the files outside of it that its kustomizations name."""
     files: list[Path] = []
     pending = [folder.resolve()]
@@ -60,11 +116,19 @@ def folder_case(folder: Path, scaled: bool) -> Case:
                 files.append(file)
                 named = _OUTSIDE.findall(file.read_text()) if file.name in KUSTOMIZATION_FILES else ()
                 pending += [(file.parent / entry).resolve() for entry in named]
-    top = Path(os.path.commonpath([folder.resolve(), *files]))
-    contents = {str(file.relative_to(top)): file.read_bytes() for file in files}
-    return Case(str(folder), KUSTOMIZE, contents, str(folder.resolve().relative_to(top)), scaled=scaled)
+    top, home = Path(os.path.commonpath([folder.resolve(), *files])), f"folder-{number}"
+    commit = Commit({str(file.relative_to(top)): file.read_bytes() for file in files}, {})
+    applied = kustomization(APP, home, str(folder.resolve().relative_to(top)), wait=True)
+    return Case(str(folder), KUSTOMIZE, home, (commit,), (applied,), scaled=number % 2 == 0)
 
 
 def chart_cases(chart: Path, tools: list[str], number: int) -> list[Case]:
     """Scales the workloads in every second case, so that each chart and each tool is tried both ways."""
-    return [Case(str(chart), tool, chart=chart, scaled=(number + index) % 2 == 0) for index, tool in enumerate(tools)]
+    files = {str(file.relative_to(chart)): file.read_bytes() for file in chart.rglob("*") if file.is_file()}
+    name, values = yaml.safe_load(files["Chart.yaml"])["name"], yaml.safe_load(files.get(VALUES, b"")) or {}
+    commits, cases = (Commit({}, {name: files}),), []
+    for index, tool in enumerate(tools):
+        home, scaled = f"chart-{number}-{index}", (number + index) % 2 == 0
+        applied = (helm_release(APP, home, name, values=values),) * (tool == HELM_CONTROLLER)
+        cases.append(Case(str(chart), tool, home, commits, applied, values=values, scaled=scaled))
+    return cases

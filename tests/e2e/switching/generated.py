@@ -1,168 +1,173 @@
-"""Generates GitOps folders with the features on which a switch from Flux can fail."""
+"""Makes a case from a seed: the settings of a Kustomization or HelmRelease, its source, and the later commits."""
 
 from __future__ import annotations
 
 import random
-from collections.abc import Callable
+from collections.abc import Iterator
+from typing import TypeVar
 
 import yaml
 
-from tests.e2e.switching.cases import KUSTOMIZE, Case, Edit, Object
+from tests.e2e.switching import cases
+from tests.e2e.switching.cases import APP, Case, Commit, Object, helm_release, kustomization, manifest
+from tests.e2e.switching.generated_charts import CHART, cluster_role, generated_chart, small_chart, widget_definition
+from tests.e2e.switching.generated_folders import FROM_CONFIG_MAP, RBAC, Folder
 
-FLUX = "kustomize.toolkit.fluxcd.io"
-RBAC = "rbac.authorization.k8s.io/v1"
-STORAGE = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-VARIABLES = {"quote": '"', "ID": "012345", "REPLICAS": "2", "TAG": "v1"}
-FROM_CONFIG_MAP = {"REGION": "eu-\nsouth\n", "TAG": "overridden"}
-
-
-class Folder:
-    """Collects the files of one seed. Each public method adds one feature."""
-
-    def __init__(self, seed: int) -> None:
-        self.chance = random.Random(seed)  # noqa: S311 - repeatable test data
-        self.seed = seed
-        self.objects: list[Object] = []
-        self.files: dict[str, str] = {}
-        self.bases: list[str] = []
-        self.edits: list[Edit] = []
-        self.spec: Object = {"postBuild": {"substitute": VARIABLES}}
-
-    def add_variables(self) -> None:
-        data = {
-            "id": "${quote}${ID}${quote}",
-            "json": '{"path": "C:\\\\tmp", "url": "a\\/b", "tag": "${TAG}"}\n',
-            "region": "in ${REGION:=nowhere}",
-            "literal": "$${HOME} $HOME pa$$word",
-        }
-        self._add("v1", "ConfigMap", "variables-used", data=data)
-        if self.chance.random() < 0.5:
-            self.spec["postBuild"]["substituteFrom"] = [{"kind": "ConfigMap", "name": "variables"}]
-
-    def add_script(self) -> None:
-        script = self._add("v1", "ConfigMap", "script", data={"run.sh": 'echo "${CACHE_DIR}/"\n'})
-        self._mark(script, "substitute", "disabled")
-
-    def add_deployment(self) -> None:
-        replicas = self.chance.choice(({}, {"replicas": 1}, {"replicas": "${REPLICAS}"}))
-        self._add("apps/v1", "Deployment", "web", spec=self._workload("web") | replicas)
-        if self.chance.random() < 0.5:
-            patch = "- {op: add, path: /spec/template/metadata/labels/tag, value: '${TAG}'}"
-            self.spec["patches"] = [{"target": {"kind": "Deployment"}, "patch": patch}]
-            self.spec["images"] = [{"name": "app", "newName": "example.org/app"}]
-
-    def add_stateful_set(self) -> None:
-        claims = {"volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": STORAGE}], "serviceName": "db"}
-        retention = self.chance.choice(({}, {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}}))
-        self._add("apps/v1", "StatefulSet", "db", spec=self._workload("db") | claims | retention)
-        self._add("v1", "Service", "db", spec={"clusterIP": "None", "selector": {"app": "db"}})
-
-    def add_jobs(self) -> None:
-        pod = {"spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "migrate:1"}]}}
-        self._add("batch/v1", "Job", "plain", spec={"template": pod})
-        metadata = self.chance.choice(({"labels": {"job": "yes"}}, {"annotations": {"note": "a"}}, {}))
-        job = self._add("batch/v1", "Job", "with-metadata", spec={"template": pod | {"metadata": metadata}})
-        if self.chance.random() < 0.5:
-            self._mark(job, "force", "enabled")
-
-    def add_claim(self) -> None:
-        claim = self._add("v1", "PersistentVolumeClaim", "uploads", spec=STORAGE)
-        if self.chance.random() < 0.7:
-            self._mark(claim, "prune", "disabled")
-
-    def add_service(self) -> None:
-        kind = self.chance.choice(({}, {"type": "NodePort"}, {"clusterIP": ""}, {"type": "LoadBalancer"}))
-        self._add("v1", "Service", "web", spec={"selector": {"app": "web"}, "ports": [{"port": 80}], **kind})
-
-    def add_aggregated_role(self) -> None:
-        name, rule = f"generated-{self.seed}", {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]}
-        aggregation = {"clusterRoleSelectors": [{"matchLabels": {"part-of": name}}]}
-        self._add(RBAC, "ClusterRole", name, aggregationRule=aggregation, **self.chance.choice(({}, {"rules": []})))
-        self._add(RBAC, "ClusterRole", f"{name}-part", rules=[rule])["metadata"]["labels"] = {"part-of": name}
-
-    def add_secret(self) -> None:
-        data = self.chance.choice(({}, {"data": {"user": "YWRtaW4="}}))
-        self._add("v1", "Secret", "login", stringData={"password": "example-${ID}"}, **data)
-
-    def add_generators(self) -> None:
-        volumes = [{"name": "a", "configMap": {"name": "settings"}}, {"name": "b", "secret": {"secretName": "keys"}}]
-        spec = self._workload("worker")
-        spec["template"]["spec"]["volumes"] = volumes
-        kustomization = {
-            "namePrefix": "sub-",
-            "resources": ["worker.yaml"],
-            "configMapGenerator": [{"name": "settings", "literals": ["tag=tag-${TAG}"]}],
-            "secretGenerator": [{"name": "keys", "literals": ["key=example"]}],
-        }
-        self.bases.append("sub")
-        self.files["sub/kustomization.yaml"] = yaml.safe_dump(kustomization)
-        self.files["sub/worker.yaml"] = yaml.safe_dump(_object("apps/v1", "Deployment", "worker", spec=spec))
-        self.files["sub/unused.yaml"] = yaml.safe_dump(_object("v1", "ConfigMap", "unused"))
-
-    def add_files_that_flux_skips(self) -> None:
-        self.files["extra.json"] = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "from-json"}}'
-        self.files[".sourceignore"] = "drafts/\n"
-        self.files["drafts/draft.yaml"] = "this is: no manifest"
-
-    def add_created_once(self) -> None:
-        self._mark(self._add("v1", "ConfigMap", "once", data={"state": "initial"}), "ssa", "IfNotPresent")
-        self.edits.append(Edit("v1", "ConfigMap", "once", {"data": {"state": "changed"}}))
-
-    def add_merged(self) -> None:
-        self._mark(self._add("v1", "ConfigMap", "merged", data={"from": "git"}), "ssa", "Merge")
-        self.edits.append(Edit("v1", "ConfigMap", "merged", {"data": {"added": "by hand"}}))
-
-    def add_ignored(self) -> None:
-        name, value = self.chance.choice((("ssa", "Ignore"), ("reconcile", "disabled")))
-        self._mark(self._add("v1", "ConfigMap", "never-applied"), name, value)
-
-    def add_paused(self) -> None:
-        self._add("v1", "ConfigMap", "paused", data={"state": "from git"})
-        patch = {"metadata": {"annotations": {f"{FLUX}/reconcile": "disabled"}}, "data": {"state": "hotfix"}}
-        self.edits.append(Edit("v1", "ConfigMap", "paused", patch))
-
-    def _workload(self, name: str) -> Object:
-        container = {
-            "name": "main",
-            "image": "app:${TAG}",
-            "env": [{"name": "ID", "value": "${quote}${ID}${quote}"}],
-            "ports": [{"containerPort": 8080}],
-            "resources": {"requests": {"cpu": self.chance.choice(("0.5", "100m", 1)), "memory": "1024Mi"}},
-        }
-        template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [container]}}
-        return {"selector": {"matchLabels": {"app": name}}, "template": template}
-
-    def _add(self, api_version: str, kind: str, name: str, **fields: object) -> Object:
-        self.objects.append(_object(api_version, kind, name, **fields))
-        return self.objects[-1]
-
-    def _mark(self, obj: Object, name: str, value: str) -> None:
-        obj["metadata"][self.chance.choice(("annotations", "annotations", "labels"))] = {f"{FLUX}/{name}": value}
-
-
-FEATURES: list[Callable[[Folder], None]] = [add for name, add in vars(Folder).items() if name.startswith("add_")]
+T = TypeVar("T")
+PARENT_FOLDER = "cluster"
+_DEPENDENCY, _ACCOUNT = "base", "deployer"
+_NARROW_RULE = {
+    "apiGroups": ["", "apps", "batch"],
+    "resources": [
+        *("configmaps", "secrets", "services", "persistentvolumeclaims", "pods"),
+        *("deployments", "replicasets", "statefulsets", "jobs"),
+    ],
+    "verbs": ["get", "list", "watch", "create", "update", "patch", "delete"],
+}
+_DELETING = ("Delete", "WaitForTermination")
+_OPERATIONS = ("install", "upgrade", "rollback", "uninstall")
 
 
 def generated_case(seed: int) -> Case:
-    folder = Folder(seed)
-    for add in FEATURES:
-        if add is Folder.add_variables or folder.chance.random() < 0.5:
-            add(folder)
-    manifests = {f"{obj['kind']}-{obj['metadata']['name']}.yaml".lower(): yaml.safe_dump(obj) for obj in folder.objects}
-    files = folder.files | manifests
-    if folder.chance.random() < 0.5:
-        files["kustomization.yaml"] = yaml.safe_dump({"resources": [*manifests, *folder.bases]})
-    return Case(
-        f"seed {seed}",
-        KUSTOMIZE,
-        {f"app/{name}": text.encode() for name, text in files.items()},
-        "./app",
-        spec=folder.spec,
-        variables=FROM_CONFIG_MAP,
-        edits=tuple(folder.edits),
-        scaled=folder.chance.random() < 0.5,
-    )
+    """Of five seeds, two have a Kustomization, two a HelmRelease, and one a release of Helm's own command."""
+    generator = _Generator(seed)
+    if seed % 5 == 0:
+        return generator.plain_release()
+    return generator.with_kustomization() if seed % 5 % 2 else generator.with_helm_release()
 
 
-def _object(api_version: str, kind: str, name: str, **fields: object) -> Object:
-    return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, **fields}
+class _Generator:
+    def __init__(self, seed: int) -> None:
+        self._chance = random.Random(seed)  # noqa: S311 - repeatable test data
+        self._seed, self._home = seed, f"seed-{seed}"
+        self._turn = seed // 5 * 2 + (seed % 5 > 2) if seed % 5 else seed // 5 - 1
+        """The number of earlier seeds with the same tool."""
+
+    def with_kustomization(self) -> Case:
+        home, settings = self._home, self._common_settings()
+        deleting = {"prune": self._chance.random() < 0.5, "deletionPolicy": self._chance.choice(_DELETING)}
+        orphaning = {"prune": True, "deletionPolicy": "Orphan"}
+        settings |= self._pick("pruning", {"prune": True}, {"prune": False}, orphaning, deleting)
+        settings |= self._one_of("wait", None, True, False)
+        first, later = (Folder(self._seed, home, settings, later=later) for later in (False, True))
+        base = {f"{_DEPENDENCY}/map.yaml": yaml.safe_dump(manifest("v1", "ConfigMap", _DEPENDENCY, home)).encode()}
+        versions = [first.build(), later.build(cluster_role(home))]
+        versions += [later.build()] * ("serviceAccountName" in settings)
+        applied = [kustomization(APP, home, "./app", **first.spec, **settings)]
+        applied += [kustomization(_DEPENDENCY, home, _DEPENDENCY)] * ("dependsOn" in settings)
+        variables = manifest("v1", "ConfigMap", "variables", home, data=FROM_CONFIG_MAP)
+        commits = [Commit(files | base, {}) for files in versions]
+        return self._flux_case(cases.KUSTOMIZE, commits, applied, [variables], tuple(first.edits))
+
+    def with_helm_release(self) -> Case:
+        home, settings = self._home, self._common_settings()
+        target, is_narrow = settings.get("targetNamespace"), "serviceAccountName" in settings
+        settings |= self._one_of("releaseName", None, "renamed")
+        settings |= self._one_of("storageNamespace", None, None, target, f"{home}-records")
+        settings |= self._one_of("test", None, {"enable": True}) | self._post_renderers() | self._operations()
+        values, provided = self._values()
+        with_crd = not is_narrow
+        if with_crd and settings.get("install", {}).get("crds") == "Skip":
+            provided.append(widget_definition(home, 1))
+        applied = [helm_release(APP, home, CHART, from_oci=self._pick("source", False, True), **settings, **values)]
+        applied += [helm_release(_DEPENDENCY, home, _DEPENDENCY)] * ("dependsOn" in settings)
+        base = {_DEPENDENCY: small_chart(_DEPENDENCY)} if "dependsOn" in settings else {}
+        charts = (self._chart(version, with_crd) for version in range(1, 3 + is_narrow))
+        commits = [Commit({}, {CHART: chart} | base) for chart in charts]
+        return self._flux_case(cases.HELM_CONTROLLER, commits, applied, provided)
+
+    def plain_release(self) -> Case:
+        tool, with_crd = self._pick("tool", cases.HELM_SERVER, cases.HELM_CLIENT), self._pick("crd", False, True)
+        commits = tuple(Commit({}, {CHART: self._chart(version, with_crd)}) for version in (1, 2))
+        values = {"greeting": "hello", "database": {"password": "example-given"}}
+        return Case(
+            f"seed {self._seed}", tool, self._home, commits, values=values, scaled=self._pick("scaled", False, True)
+        )
+
+    def _chart(self, version: int, with_crd: bool) -> cases.Files:
+        return generated_chart(self._seed, self._home, version, with_crd=with_crd, with_role=version == 2)
+
+    def _flux_case(
+        self,
+        tool: str,
+        commits: list[Commit],
+        applied: list[Object],
+        provided: list[Object],
+        edits: tuple[cases.Edit, ...] = (),
+    ) -> Case:
+        """The second commit adds a ClusterRole. If the ServiceAccount may not create it, the third removes it."""
+        spec = applied[0]["spec"]
+        commits[1] = commits[1]._replace(is_forbidden="serviceAccountName" in spec)
+        has_parent, scaled = self._pick("parent", False, True), self._pick("scaled", False, True)
+        parent = kustomization("parent", self._home, PARENT_FOLDER) if has_parent else None
+        objects = (*self._places(spec), *provided)
+        title = f"seed {self._seed}"
+        return Case(
+            title, tool, self._home, tuple(commits), tuple(applied), parent, objects, edits=edits, scaled=scaled
+        )
+
+    def _places(self, spec: Object) -> Iterator[Object]:
+        """Yields the Namespaces, and the ServiceAccount with a Role in each of those that it writes to."""
+        home = self._home
+        for namespace in {spec.get("targetNamespace", home), spec.get("storageNamespace", home), home}:
+            yield manifest("v1", "Namespace", namespace)
+            if "serviceAccountName" in spec:
+                subject, role = {"kind": "ServiceAccount", "name": _ACCOUNT, "namespace": home}, {"kind": "Role"}
+                yield manifest(RBAC, "Role", _ACCOUNT, namespace, rules=[_NARROW_RULE])
+                binding = {"subjects": [subject], "roleRef": role | {"name": _ACCOUNT}}
+                yield manifest(RBAC, "RoleBinding", _ACCOUNT, namespace, **binding)
+        if "serviceAccountName" in spec:
+            yield manifest("v1", "ServiceAccount", _ACCOUNT, home)
+
+    def _common_settings(self) -> Object:
+        metadata = {"labels": {"team": "shop"}, "annotations": {"example.org/owner": "shop"}}
+        return (
+            self._one_of("targetNamespace", None, self._home, f"{self._home}-target", f"{self._home}-target")
+            | self._one_of("serviceAccountName", None, None, _ACCOUNT)
+            | self._one_of("dependsOn", None, None, [{"name": _DEPENDENCY}])
+            | self._one_of("commonMetadata", None, metadata)
+        )
+
+    def _values(self) -> tuple[Object, list[Object]]:
+        """Returns the fields with values, and the objects that they refer to."""
+        files = {"values.yaml": "greeting: from the default key\nreplicas: 2", "other.yaml": "database: {host: other}"}
+        provided = [
+            manifest("v1", "ConfigMap", "values", self._home, data=files),
+            manifest("v1", "Secret", "database", self._home, stringData={"password": "example-123", "port": "5432"}),
+        ]
+        in_map, in_secret = {"kind": "ConfigMap", "name": "values"}, {"kind": "Secret", "name": "database"}
+        references = (
+            in_map,
+            in_map | {"valuesKey": "other.yaml", "optional": True},
+            in_secret | {"valuesKey": "password", "targetPath": "database.password"},
+            in_secret | {"valuesKey": "port", "targetPath": "database.ports[0]"},
+            {"kind": "Secret", "name": "absent", "optional": True},
+        )
+        inline = self._one_of("values", None, {"greeting": "inline", "database": {"password": "example-inline"}})
+        return inline | {"valuesFrom": self._chance.sample(references, self._chance.randint(0, 4))}, provided
+
+    def _post_renderers(self) -> Object:
+        patch = "- {op: add, path: /spec/template/metadata/labels/patched, value: 'yes'}"
+        patches = {"kustomize": {"patches": [{"target": {"kind": "Deployment"}, "patch": patch}]}}
+        images = {"kustomize": {"images": [{"name": "app", "newName": "example.org/app"}]}}
+        return self._one_of("postRenderers", None, [patches], [patches, images])
+
+    def _operations(self) -> Object:
+        without_hooks = self._pick("hooks", (), _OPERATIONS, ("install",), ("upgrade",), (), ())
+        settings: Object = {name: {"disableHooks": True} if name in without_hooks else {} for name in _OPERATIONS}
+        settings["install"] |= self._one_of("crds", None, "Skip", "CreateReplace")
+        settings["upgrade"] |= self._one_of("crds", None, "Skip", "Create", "CreateReplace")
+        settings["install"] |= self._one_of("remediation", None, {"retries": 3})
+        settings["upgrade"] |= self._one_of("remediation", None, {"retries": 1}, {"remediateLastFailure": True})
+        return {name: fields for name, fields in settings.items() if fields}
+
+    def _one_of(self, name: str, *values: object) -> Object:
+        """Returns the field with one of the values. None leaves the field out."""
+        value = self._pick(name, *values)
+        return {} if value is None else {name: value}
+
+    def _pick(self, name: str, *values: T) -> T:
+        """Takes all values in a random order before it repeats one, so that a few seeds have each of them."""
+        cycle, position = divmod(self._turn, len(values))
+        chance = random.Random(f"{name} {len(values)} {cycle} {self._seed % 5 % 2}")  # noqa: S311 - repeatable test data
+        return chance.sample(values, len(values))[position]

@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+import json
+import re
 from collections.abc import Collection, Iterator
+from enum import Enum, auto
 from typing import Any, NamedTuple
 
+from hooks.cli.shared.deployed import is_deployed
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import GROUP, OWNER_ID, SAP_OPERATOR_NAME
 from tests.e2e.switching.cases import Object
@@ -18,6 +22,10 @@ _MARKS = (
     *(f"{tool}.toolkit.fluxcd.io/{part}" for tool in ("kustomize", "helm") for part in ("name", "namespace")),
 )
 _MANAGED_BY = "app.kubernetes.io/managed-by"
+_ASSIGNED = re.compile(
+    r'[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|10\.0\.0\.\d+|(?<="nodePort": )\d+|(?<="creationTimestamp": ")[^"]+'
+)
+"""What the API server chooses anew for each object: UIDs, addresses, ports and the time."""
 
 
 class Key(NamedTuple):
@@ -40,6 +48,21 @@ class Kind(NamedTuple):
         return f"{self.root}{place}/{self.plural}/{name}".removesuffix("/")
 
 
+class Event(Enum):
+    ADDED = auto()
+    CHANGED = auto()
+    LOST = auto()
+
+
+class Difference(NamedTuple):
+    key: Key
+    event: Event
+    text: str
+    is_hook: bool = False
+    existed_earlier: bool = False
+    """The object existed before the commit."""
+
+
 Snapshot = dict[Key, Object]
 Kinds = dict[tuple[str, str], Kind]
 
@@ -59,7 +82,9 @@ async def discover(kube: AsyncClient) -> Kinds:
     return kinds
 
 
-async def take(kube: AsyncClient, home: str, namespaces: Collection[str], described: Collection[Key]) -> Snapshot:
+async def take(
+    kube: AsyncClient, kinds: Kinds, home: str, namespaces: Collection[str], described: Collection[Key]
+) -> Snapshot:
     """Returns all objects in the Namespaces, the described ones, and cluster-scoped ones of the Component in `home`."""
     snapshot: Snapshot = {}
 
@@ -68,20 +93,24 @@ async def take(kube: AsyncClient, home: str, namespaces: Collection[str], descri
         if name in _NOT_COMPARED and not wanted:
             return
         answer = await kube.get(kind.path(namespace), params={} if namespace or wanted else {"labelSelector": OWNER_ID})
-        if answer.status_code in (404, 429) and not wanted:
-            return  # another case is creating or deleting the CRD
+        if answer.status_code == 404 or (answer.status_code == 429 and not wanted):
+            return  # the CRD is absent, or another case is creating it
         for obj in answer.raise_for_status().json()["items"]:
             key = Key(group, name, namespace, obj["metadata"]["name"])
             owned = f"/{home}/" in f"/{obj['metadata'].get('annotations', {}).get(OWNER_ID, '')}"
             if key in wanted or (name not in _NOT_COMPARED and (namespace or owned) and not _is_record(obj)):
                 snapshot[key] = obj
 
-    for (group, name), kind in (await discover(kube)).items():
-        if group != GROUP and not group.endswith(".toolkit.fluxcd.io"):
+    for (group, name), kind in kinds.items():
+        if not is_group_of_tools(group):
             await asyncio.gather(
                 *(read(group, name, kind, place) for place in (namespaces if kind.namespaced else [""]))
             )
     return snapshot
+
+
+def is_group_of_tools(group: str) -> bool:
+    return group == GROUP or group.endswith(".toolkit.fluxcd.io")
 
 
 def is_record_name(name: str) -> bool:
@@ -90,17 +119,52 @@ def is_record_name(name: str) -> bool:
 
 
 def _is_record(obj: Object) -> bool:
-    return "type" in obj and is_record_name(obj["metadata"]["name"])
+    """`import --helm` and `deploy` also store values and files in Secrets."""
+    return "type" in obj and (is_record_name(obj["metadata"]["name"]) or is_deployed(obj))
 
 
-def differences(before: Snapshot, after: Snapshot, *, exact: bool = False) -> dict[Key, str]:
-    """Says what has happened to each object. Unless `exact`, the metadata of the tools may change."""
-    found = {key: f"{key} was deleted" for key in before.keys() - after.keys()}
-    found |= {key: f"{key} was created" for key in after.keys() - before.keys()}
+def is_quiet(snapshot: Snapshot) -> bool:
+    """Says whether all workloads have their replicas, all Jobs have ended, and nothing is being deleted."""
+    workloads = (obj for key, obj in snapshot.items() if key.kind in ("Deployment", "StatefulSet"))
+    jobs = (obj for key, obj in snapshot.items() if key[:2] == ("batch", "Job") and not obj["spec"].get("suspend"))
+    is_deleting = any("deletionTimestamp" in obj["metadata"] for obj in snapshot.values())
+    return (
+        all(map(has_all_replicas, workloads))
+        and all(job["status"].get("conditions") for job in jobs)
+        and not is_deleting
+    )
+
+
+def has_all_replicas(workload: Object) -> bool:
+    status = workload["status"]
+    counts = {status.get(name, 0) for name in ("replicas", "readyReplicas")}
+    return (
+        counts == {workload["spec"]["replicas"]}
+        and status.get("observedGeneration") == workload["metadata"]["generation"]
+    )
+
+
+def without_identity(snapshot: Snapshot) -> Snapshot:
+    """Returns what two installations of the same manifests have in common. Pods have random names, and are left out."""
+    named = {key: obj for key, obj in snapshot.items() if key.kind != "Pod"}
+    return {key: json.loads(_ASSIGNED.sub("0", json.dumps(obj))) for key, obj in named.items()}
+
+
+def belongs_to(key: Key, owners: Collection[Key], known: Snapshot) -> bool:
+    """Says whether an object is one of the owners, or is owned by one of them, directly or indirectly."""
+    references = known.get(key, {}).get("metadata", {}).get("ownerReferences", ())
+    keys = (Key(ref["apiVersion"].rpartition("/")[0], ref["kind"], key.namespace, ref["name"]) for ref in references)
+    return key in owners or any(belongs_to(owner, owners, known) for owner in keys)
+
+
+def differences(before: Snapshot, after: Snapshot, *, exact: bool = False) -> list[Difference]:
+    """Says how each object differs. Unless `exact`, the metadata of the tools may change."""
+    found = [Difference(key, Event.LOST, f"{key} is missing") for key in before.keys() - after.keys()]
+    found += [Difference(key, Event.ADDED, f"{key} is new") for key in after.keys() - before.keys()]
     for key in before.keys() & after.keys():
         if changed := list(_changed(_content(before[key], exact), _content(after[key], exact), "")):
-            found[key] = f"{key} has changed: {', '.join(changed[:4])}"
-    return dict(sorted(found.items()))
+            found.append(Difference(key, Event.CHANGED, f"{key} has changed: {', '.join(changed[:4])}"))
+    return sorted(found, key=lambda difference: difference.key)
 
 
 def _content(obj: Object, exact: bool) -> Object:

@@ -15,18 +15,23 @@ from hooks.kube.transport import MERGE_PATCH
 from tests.bench.process import running
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
 from tests.bench.rivals.stage import Admin, definitions
+from tests.bench.rivals.watched import meanwhile
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
-from tests.e2e.flux.controller import real_flux
+from tests.e2e.flux import controller
+from tests.e2e.flux.definitions import flux_definitions
 from tests.e2e.installing.absent import standing_in
 from tests.e2e.switching.cases import Object
+from tests.e2e.switching.sources import PlayedSources
 from tests.e2e.waiting import PATIENCE
-from tests.support.artifacts import Artifacts, Flux, listening
+from tests.support.artifacts import KINDS, Flux, listening
 
-FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=5s")
+FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=5s", "--requeue-dependency=1s")
 """With these addresses, a controller listens on no socket."""
 CONTROLLERS = {Kustomizations: ("--no-remote-bases", f"--override-manager={SAP_OPERATOR_NAME}"), HelmReleases: ()}
+LASTING_ERROR = 20.0
+"""Seconds after which an error counts as final."""
 EVERYTHING = "*"
 """A case that reserves this runs alone."""
 
@@ -66,7 +71,6 @@ class Stage(NamedTuple):
     kube: AsyncClient
     admin: Admin
     flux: Flux
-    artifacts: Artifacts
     node: Kubelet
     reservations: Reservations
 
@@ -77,16 +81,23 @@ class Stage(NamedTuple):
             raise Failed(answer.text)
         return dict(answer.json())
 
-    async def until(self, path: str, done: Callable[[Object], object]) -> Object:
-        """Waits for a state of an object, which is empty if the object does not exist. Raises Failed."""
-        end = asyncio.get_running_loop().time() + PATIENCE / 2
+    async def until(self, path: str, done: Callable[[Object], object], *, strict: bool = False) -> Object:
+        """Waits for a state of an object, which is empty if the object does not exist. Raises Failed.
+
+        With `strict`, a lasting error of a Component or of one of Flux's objects ends the wait.
+        """
+        clock = asyncio.get_running_loop().time
+        start = healthy = clock()
         while True:
             answer = await self.kube.get(path)
             live = answer.json() if answer.is_success else {}
             if (answer.is_success or answer.status_code == 404) and done(live):
                 return live
-            if asyncio.get_running_loop().time() > end:
-                raise Failed(f"timeout at {path}: {ready_condition(live).get('message', '')}")
+            ready = ready_condition(live)
+            is_failing = live.get("status", {}).get("state") == "Error" or ready.get("reason", "").endswith("Failed")
+            healthy = healthy if strict and is_failing else clock()
+            if clock() > min(start + PATIENCE / 2, healthy + LASTING_ERROR):
+                raise Failed(f"gave up on {path}: {ready.get('reason')}: {ready.get('message', '')[:800]}")
             await asyncio.sleep(0.5)
 
     async def delete(self, path: str) -> None:
@@ -110,8 +121,29 @@ class Stage(NamedTuple):
         ]
 
 
+def path_of(obj: Object) -> str:
+    """Returns the path of a Component, a Kustomization or a HelmRelease."""
+    meta = obj["metadata"]
+    return f"/apis/{obj['apiVersion']}/namespaces/{meta['namespace']}/{obj['kind'].lower()}s/{meta['name']}"
+
+
 def ready_condition(live: Object) -> Object:
     return next((item for item in live.get("status", {}).get("conditions", ()) if item["type"] == "Ready"), {})
+
+
+@asynccontextmanager
+async def _sources(admin: Admin, cluster: Cluster) -> AsyncIterator[Flux]:
+    crds = definitions("SOURCE_CONTROLLER_CRDS") or flux_definitions(*KINDS, "HelmRepository", "ExternalArtifact")
+    async with listening() as artifacts:
+        if controller.BINARY:
+            async with controller.real_flux(admin, artifacts, crds, cluster, cluster.folder) as real:
+                real.interval = "5s"
+                yield await real.install()
+        else:
+            played = PlayedSources(admin, artifacts, crds)
+            await played.install()
+            async with meanwhile(played.follow_charts()):
+                yield played
 
 
 @asynccontextmanager
@@ -120,19 +152,16 @@ async def staged(cluster: Cluster) -> AsyncIterator[Stage]:
     async with AsyncExitStack() as opened:
         kube = await opened.enter_async_context(cluster.client())
         kube.timeout = PATIENCE
-        admin, artifacts = Admin(kube), await opened.enter_async_context(listening())
-        source_crds = definitions("SOURCE_CONTROLLER_CRDS")
-        flux = await opened.enter_async_context(real_flux(admin, artifacts, source_crds, cluster, cluster.folder))
-        flux.interval = "1h"
-        await flux.install()
+        admin = Admin(kube)
+        flux = await opened.enter_async_context(_sources(admin, cluster))
         environ = {"KUBECONFIG": str(cluster.admin), "HOME": str(cluster.folder), "TMPDIR": str(cluster.folder)}
         for side, flags in CONTROLLERS.items():
             if program := os.environ.get(side.VARIABLE):
-                await admin.apply(*definitions(f"{side.VARIABLE}_CRDS"))
+                await admin.apply(*(definitions(f"{side.VARIABLE}_CRDS") or flux_definitions(side.KIND)))
                 await admin.until_served(side.KIND)
                 log = cluster.folder / f"{side.KIND.lower()}.log"
                 await opened.enter_async_context(running([program, *FLAGS, *flags], log, environ=environ))
         node = await opened.enter_async_context(kubelet(cluster))
         await opened.enter_async_context(standing_in(cluster))
         await opened.enter_async_context(real_components(cluster, cluster.folder, processes=True))
-        yield Stage(cluster, kube, admin, flux, artifacts, node, Reservations())
+        yield Stage(cluster, kube, admin, flux, node, Reservations())

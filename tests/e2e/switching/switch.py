@@ -1,24 +1,28 @@
-"""Takes one case from its tool to a Component and back, and judges each step by snapshots of the API server."""
+"""Takes one case from its tool to Components and back, and judges each step by snapshots of the API server.
+
+A case with later commits runs twice: first as a twin that stays with its tool, and then with the switch. The twin is
+removed in between, so both have the same names and their objects can be compared directly.
+"""
 
 from __future__ import annotations
 
-import asyncio
 import re
-from contextlib import suppress
+from collections.abc import Awaitable, Callable, Iterable
 from enum import StrEnum
+from functools import partial
+from itertools import chain
 from typing import NamedTuple
 
-from hooks.component.model.names import API_VERSION, CONFIRM, GROUP, RECONCILE_AT
+from hooks.component.model.names import CONFIRM, RECONCILE_AT
 from hooks.component.model.status import Reason
 from tests.e2e.switching import snapshots
-from tests.e2e.switching.cases import Case, Object
-from tests.e2e.switching.snapshots import Key, Kinds, Snapshot, differences
-from tests.e2e.switching.stage import EVERYTHING, Failed, Stage, ready_condition
-from tests.e2e.switching.tools import BY_NAME
-
-LASTING_ERROR = 20.0
-"""Seconds after which any other Error than a stop counts as final."""
-SYSTEM_NAMESPACES = ("default", "kube-system", "kube-public")
+from tests.e2e.switching.cases import Case, Object, manifest
+from tests.e2e.switching.importing import Imported, run_import
+from tests.e2e.switching.scope import Moment, Scope
+from tests.e2e.switching.snapshots import Key, Snapshot, belongs_to, differences, has_all_replicas, without_identity
+from tests.e2e.switching.stage import Failed, Stage, path_of, ready_condition
+from tests.e2e.switching.tolerated import faults_among
+from tests.e2e.switching.tools import FluxControllers, Helm
 
 
 class Verdict(StrEnum):
@@ -34,231 +38,192 @@ class Result(NamedTuple):
     case: Case
     verdict: Verdict
     text: str = ""
-    went_back: bool = False
 
 
-class Moment(NamedTuple):
-    """The objects, and the positions in the kubelet's runs and in the audit log."""
-
+class AfterCommit(NamedTuple):
     objects: Snapshot
-    runs: int
-    audit: int
+    started: set[Key]
+    """The hooks and workloads of which the commit has started a Pod."""
 
 
 class Switch:
-    def __init__(self, stage: Stage, case: Case, name: str) -> None:
-        self._stage, self._case, self._name = stage, case, name
-        self._tool = BY_NAME[case.tool](stage, case, name)
-        self._component = f"/apis/{API_VERSION}/namespaces/{name}/components/{name}"
+    def __init__(self, stage: Stage, case: Case) -> None:
+        self._stage, self._case = stage, case
+        self._tool = (FluxControllers if case.applied else Helm)(stage, case)
         self._step = "installation"
-        self._kinds: Kinds = {}
-        self._manifests: dict[Key, Object] = {}
-        self._namespaces = {name}
 
     async def run(self) -> Result:
         try:
-            await self._prepare()
+            self._manifests = await self._tool.prepare()
+            kinds, manifests = await snapshots.discover(self._stage.kube), [*chain(*self._manifests)]
+            self._scope = Scope(self._stage, self._case, kinds, manifests)
+            async with self._stage.reservations.holding(self._scope.reserved):
+                try:
+                    return await self._switch(await self._run_twin() if self._case.is_generated else [])
+                finally:
+                    await self._scope.clean_up()
         except Failed as failure:
-            return Result(self._case, Verdict.NOT_INSTALLED, str(failure))
-        shared = {key for key in self._manifests if not key.namespace}
-        # An APIService disturbs the discovery of all clients while it starts and ends.
-        alone = {EVERYTHING for key in shared if key.kind == "APIService"}
-        async with self._stage.reservations.holding(shared | self._namespaces | alone):
-            try:
-                await self._install()
-                return await self._switch()
-            except Failed as failure:
-                verdict = Verdict.NOT_INSTALLED if self._step == "installation" else Verdict.FAULT
-                return Result(self._case, verdict, f"{self._step}: {failure}")
-            finally:
-                await self._clean_up()
+            is_foreign = self._step == "installation" and not self._case.is_generated
+            return Result(
+                self._case, Verdict.NOT_INSTALLED if is_foreign else Verdict.FAULT, f"{self._step}: {failure}"
+            )
 
-    async def _prepare(self) -> None:
-        manifests = await self._tool.prepare()
-        self._kinds = await snapshots.discover(self._stage.kube)
-        for crd in (obj["spec"] for obj in manifests if obj["kind"] == "CustomResourceDefinition"):
-            root = f"/apis/{crd['group']}/{crd['versions'][0]['name']}"
-            kind = snapshots.Kind(root, crd["names"]["plural"], crd["scope"] == "Namespaced")
-            self._kinds[crd["group"], crd["names"]["kind"]] = kind
-        self._manifests = {self._key(obj): obj for obj in manifests}
-        self._namespaces |= {key.name if key.kind == "Namespace" else key.namespace for key in self._manifests} - {""}
+    async def _run_twin(self) -> list[AfterCommit]:
+        await self._install()
+        await self._scale_back()
+        self._step = "commits of the twin"
+        outcomes, moment = [], await self._scope.settled()
+        for commit in range(1, len(self._case.commits)):
+            moment, outcome = await self._play(partial(self._tool.upgrade, commit), moment)
+            outcomes.append(outcome)
+        await self._scope.clean_up()
+        return outcomes
 
     async def _install(self) -> None:
-        for name in self._namespaces - {key.name for key in self._manifests if key.kind == "Namespace"}:
-            await self._stage.admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
+        self._step = "installation"
+        await self._scope.provide()
         await self._tool.install()
         for edit in self._case.edits:
-            key = self._key({"apiVersion": edit.api_version, "kind": edit.kind, "metadata": {"name": edit.name}})
-            await self._stage.patch(self._path(key), edit.patch)
+            key = self._scope.key(manifest(edit.api_version, edit.kind, edit.name))
+            await self._stage.patch(self._scope.path(key), edit.patch)
+        await self._scale(self._manifests[0], by=1)
 
-    async def _switch(self) -> Result:
-        spec = await self._tool.hand_over()
-        await self._scale(by=1)
-        before = await self._settled()
-        self._step = "take-over"
-        stop = await self._create_component(spec)
-        if stop:
-            await self._require_unchanged(before, exact=True)
-            self._step = "deletion after the stop"
-            await self._delete_component()
-            await self._require_unchanged(before, exact=True)
-            if changes := await self._changes_after_confirmation(spec, before):
-                return Result(self._case, Verdict.STOPPED, f"{stop}\nAfter the confirmation: {'; '.join(changes[:6])}")
-        await self._require_unchanged(before)
+    async def _switch(self, twin: list[AfterCommit]) -> Result:
+        await self._install()
+        await self._tool.save_records()
+        before = await self._scope.settled()
+        self._step = "import"
+        imported = await run_import(self._tool)
+        if stop := "; ".join(imported.errors) or await self._follow_steps(imported):
+            if self._case.is_generated:
+                raise Failed(stop)
+            return await self._judge_stop(stop, imported, before)
         self._step = "reapply"
-        await self._tool.retire()
-        await self._change_component({"metadata": {"annotations": {RECONCILE_AT: "now"}}})
+        for component in imported.components:
+            await self._change(component, {"metadata": {"annotations": {RECONCILE_AT: "now"}}})
+        self._step = "switch"
         await self._require_unchanged(before)
-        self._step = "deletion of the Component"
-        await self._delete_component()
-        await self._require_unchanged(before)
+        await self._scale_back()
+        before = await self._compare_commits(twin, imported)
+        self._step = "deletion of the Components"
+        await self._delete_components(imported)
+        before = await self._require_unchanged(before)
         self._step = "way back"
-        await self._go_back()
-        return Result(self._case, Verdict.NEEDLESS if stop else Verdict.UNCHANGED, stop, went_back=True)
+        await self._go_back(before)
+        return Result(self._case, Verdict.UNCHANGED)
 
-    async def _changes_after_confirmation(self, spec: Object, before: Moment) -> list[str]:
-        """Shows whether the stop has prevented anything."""
+    async def _follow_steps(self, imported: Imported) -> str:
+        """Does what `import` has printed. Returns the message of a Component that stops, or nothing."""
+        for number, commands in enumerate(imported.steps, 1):
+            self._step = f"step {number} of the switch"
+            for _, *words in commands:
+                if "wait" in words and (stop := await self._find_stop(imported)):
+                    return stop  # kubectl would wait for its whole timeout
+                await self._tool.run_kubectl(*words)
+            if not commands:
+                await self._tool.replace_manifests(imported.manifests)
+        return ""
+
+    async def _compare_commits(self, twin: list[AfterCommit], imported: Imported) -> Moment:
+        first = moment = await self._scope.settled()
+        for commit, expected in enumerate(twin, 1):
+            self._step = f"commit {commit + 1}, compared with the twin"
+            moment, own = await self._play(partial(self._tool.upgrade_components, commit, imported.components), moment)
+            found = self._scope.differences_from_twin(expected.objects, own.objects, first.objects)
+            faults = faults_among(found, imported.notes)
+            faults += [f"only the twin has started a Pod of {key}" for key in expected.started - own.started]
+            faults += [f"the twin has started no Pod of {key}" for key in own.started - expected.started]
+            _require_none(faults)
+        return moment
+
+    async def _play(self, upgrade: Callable[[], Awaitable[None]], before: Moment) -> tuple[Moment, AfterCommit]:
+        await upgrade()
+        after = await self._scope.settled()
+        return after, AfterCommit(without_identity(after.objects), set(self._scope.started_between(before, after)))
+
+    async def _judge_stop(self, stop: str, imported: Imported, before: Moment) -> Result:
+        """Requires that nothing was written, and shows whether the stop has prevented anything."""
+        await self._require_unchanged(before, exact=True)
+        if not imported.components:
+            return Result(self._case, Verdict.STOPPED, stop)
+        if not imported.errors:
+            self._step = "deletion after the stop"
+            await self._delete_components(imported)
+            await self._require_unchanged(before, exact=True)
         self._step = "confirmation"
-        value = re.search(rf"{re.escape(CONFIRM)}=(\S+)", await self._create_component(spec))
-        if value is None:
-            raise Failed("the same Component has not stopped again with a value to confirm")
+        (component,) = imported.components
+        await self._tool.run_kubectl("apply", "--server-side", "--force-conflicts", "-f", imported.folder)
+        await self._stage.patch(path_of(component), {"spec": {"suspend": False}})
         try:
-            await self._change_component({"metadata": {"annotations": {CONFIRM: value[1]}}})
+            if value := re.search(rf"{re.escape(CONFIRM)}=(\S+)", await self._find_stop(imported)):
+                await self._require_unchanged(before, exact=True)
+                await self._change(component, {"metadata": {"annotations": {CONFIRM: value[1]}}})
+            changes = self._scope.changes_between(before, await self._scope.settled())
         except Failed as failure:
-            return [str(failure)]
-        return await self._changes_since(before)
+            changes = [str(failure)]
+        if not changes:
+            return Result(self._case, Verdict.NEEDLESS, stop)
+        return Result(self._case, Verdict.STOPPED, f"{stop}\nAfter the confirmation: {'; '.join(changes[:6])}")
 
-    async def _go_back(self) -> None:
+    async def _go_back(self, before: Moment) -> None:
         """Allows only the changes that the tool makes in each of its own upgrades."""
-        await self._scale(by=-1, only_with_replicas=True)  # Flux and Helm reset the replicas of a manifest
-        before = await self._settled()
         await self._tool.take_back()
-        after = await self._settled()
-        expected = {self._key(obj) for obj in await self._tool.manifests_of_upgrade()}
-        known = before.objects | after.objects
+        after = await self._scope.settled()
+        expected = set(map(self._scope.key, await self._tool.manifests_of_upgrade()))
+        known, changes = before.objects | after.objects, differences(before.objects, after.objects)
+        _require_none(found.text for found in changes if not belongs_to(found.key, expected, known))
 
-        def is_expected(key: Key) -> bool:
-            owners = known.get(key, {}).get("metadata", {}).get("ownerReferences", ())
-            keys = (
-                Key(ref["apiVersion"].rpartition("/")[0], ref["kind"], key.namespace, ref["name"]) for ref in owners
-            )
-            return key in expected or any(map(is_expected, keys))
+    async def _find_stop(self, imported: Imported) -> str:
+        """Waits until all Components are Ready. Returns the message of the first one that stops instead."""
 
-        if changes := [
-            text for key, text in differences(before.objects, after.objects).items() if not is_expected(key)
-        ]:
-            raise Failed("; ".join(changes[:6]))
+        def has_ended(live: Object) -> bool:
+            state, reason = live.get("status", {}).get("state"), ready_condition(live).get("reason")
+            return state == "Ready" or (state, reason) == ("Error", Reason.TAKEOVER_BLOCKED)
 
-    async def _create_component(self, spec: Object) -> str:
-        """Returns the message of a stop, or nothing if the Component is Ready."""
-        metadata = {"name": self._name, "namespace": self._name}
-        await self._stage.admin.apply(
-            {"apiVersion": API_VERSION, "kind": "Component", "metadata": metadata, "spec": spec}
+        for component in sorted(imported.components, key=lambda obj: "dependencies" in obj["spec"]):
+            ready = ready_condition(await self._stage.until(path_of(component), has_ended, strict=True))
+            if ready["status"] != "True":
+                return str(ready["message"])
+        return ""
+
+    async def _change(self, component: Object, change: Object) -> None:
+        """Returns when the Component is Ready with the change."""
+        previous = (await self._stage.patch(path_of(component), change))["status"]
+
+        def is_ready(live: Object) -> bool:
+            is_new = previous["state"] != "Ready" or live["status"]["processingDigest"] != previous["processingDigest"]
+            return is_new and live["status"]["state"] == "Ready"
+
+        await self._stage.until(path_of(component), is_ready, strict=True)
+
+    async def _delete_components(self, imported: Imported) -> None:
+        """Deletes the parent first, because it would restore the others. A dependency waits for its dependents."""
+        parent = self._case.parent and self._case.parent["metadata"]["name"]
+        order = sorted(
+            imported.components, key=lambda obj: (obj["metadata"]["name"] != parent, "dependencies" not in obj["spec"])
         )
-        ready = await self._outcome(None)
-        return ready["message"] if ready["reason"] == Reason.TAKEOVER_BLOCKED else ""
+        for path in map(path_of, order):
+            await self._stage.patch(path, {"spec": {"deletePolicy": "Orphan"}})
+            await self._stage.delete(path)
 
-    async def _change_component(self, change: Object) -> None:
-        live = await self._stage.patch(self._component, change)
-        ready = await self._outcome(live["status"])
-        if ready["status"] != "True":
-            raise Failed(ready["message"])
+    async def _scale_back(self) -> None:
+        """Flux and Helm reset the replicas that a manifest has, while a Component keeps them."""
+        await self._scale((obj for obj in self._manifests[0] if "replicas" in (obj.get("spec") or ())), by=-1)
 
-    async def _outcome(self, previous: Object | None) -> Object:
-        """Waits until the status is Ready or shows a stop, and returns the condition. Raises Failed."""
-        clock = asyncio.get_running_loop().time
-        healthy = clock()
-
-        def ended(live: Object) -> bool:
-            nonlocal healthy
-            status, ready = live.get("status", {}), ready_condition(live)
-            healthy = healthy if status.get("state") == "Error" else clock()
-            if clock() > healthy + LASTING_ERROR:
-                raise Failed(f"Error/{ready['reason']}: {ready['message']}")
-            stopped = (status.get("state"), ready.get("reason")) == ("Error", Reason.TAKEOVER_BLOCKED)
-            if previous is None:
-                return stopped or status.get("state") == "Ready"
-            is_new = previous["state"] != "Ready" or status.get("processingDigest") != previous["processingDigest"]
-            return is_new and status.get("state") == "Ready"
-
-        return ready_condition(await self._stage.until(self._component, ended))
-
-    async def _delete_component(self) -> None:
-        await self._stage.patch(self._component, {"spec": {"deletePolicy": "Orphan"}})
-        await self._stage.delete(self._component)
-
-    async def _scale(self, by: int, only_with_replicas: bool = False) -> None:
-        for key, manifest in self._manifests.items() if self._case.scaled else ():
-            if key.kind in ("Deployment", "StatefulSet") and (not only_with_replicas or "replicas" in manifest["spec"]):
-                path = self._path(key)
+    async def _scale(self, manifests: Iterable[Object], by: int) -> None:
+        for key in map(self._scope.key, manifests if self._case.scaled else ()):
+            if key.kind in ("Deployment", "StatefulSet"):
+                path = self._scope.path(key)
                 replicas = (await self._stage.kube.get(path)).json()["spec"]["replicas"] + by
                 await self._stage.patch(f"{path}/scale", {"spec": {"replicas": replicas}}, "kube-controller-manager")
-                await self._stage.until(path, _has_all_replicas)
+                await self._stage.until(path, has_all_replicas)
 
-    async def _require_unchanged(self, before: Moment, *, exact: bool = False) -> None:
-        if changes := await self._changes_since(before, exact=exact):
-            raise Failed("; ".join(changes[:6]))
-
-    async def _changes_since(self, before: Moment, *, exact: bool = False) -> list[str]:
-        """Also finds what has come and gone between two snapshots, as a hook does."""
-        changes = list(differences(before.objects, (await self._settled()).objects, exact=exact).values())
-        runs = self._stage.node.runs[before.runs :]
-        changes += [f"a Pod of {run.owner} has started" for run in runs if run.namespace in self._namespaces]
-        cluster_scoped = {(self._kinds[key[:2]].plural, key.name) for key in self._served() if not key.namespace}
-        for event in self._stage.writes_since(before.audit):
-            target = event["objectRef"]
-            resource, name = target["resource"], target.get("name", "")
-            is_ours = target.get("namespace") in self._namespaces or (resource, name) in cluster_scoped
-            is_record = target.get("apiGroup") == GROUP or resource in ("events", "leases")
-            creates_or_deletes = event["verb"] == "delete" or event["responseStatus"]["code"] == 201
-            if is_ours and not (is_record or snapshots.is_record_name(name)) and (exact or creates_or_deletes):
-                changes.append(f"the operator has sent {event['verb']} for {resource} {name}")
-        return changes
-
-    async def _settled(self) -> Moment:
-        """Waits until two snapshots in a row are equal."""
-        earlier = None
-        for _ in range(30):
-            objects = await snapshots.take(self._stage.kube, self._name, self._namespaces, self._manifests)
-            if earlier is not None and not differences(earlier, objects, exact=True):
-                return Moment(objects, len(self._stage.node.runs), self._stage.audit_position())
-            earlier = objects
-            await asyncio.sleep(1)
-        raise Failed("the objects continue to change")
-
-    async def _clean_up(self) -> None:
-        """Removes all that another case could use, without the help of the operator or the tool."""
-        stage, free = self._stage, {"metadata": {"finalizers": None}}
-        managers = [key for key in self._kinds if key[1] in ("Component", "Kustomization", "HelmRelease")]
-        for path in (self._kinds[key].path(self._name, self._name) for key in managers):
-            with suppress(Failed):
-                await stage.patch(path, {"spec": {"suspend": True}})
-                await stage.kube.delete(path)
-                await stage.patch(path, free)
-        namespaces = [f"/api/v1/namespaces/{name}" for name in self._namespaces - {self._name, *SYSTEM_NAMESPACES}]
-        shared = [self._path(key) for key in self._served() if key.namespace in ("", *SYSTEM_NAMESPACES)]
-        for path in shared:
-            await stage.kube.delete(path)
-            with suppress(Failed):
-                if "/customresourcedefinitions/" in path or "/apiservices/" in path:
-                    await stage.patch(path, free)
-        await stage.kube.delete(f"/api/v1/namespaces/{self._name}")
-        with suppress(Failed):
-            for path in (*shared, *namespaces):
-                await stage.delete(path)
-
-    def _served(self) -> list[Key]:
-        return [key for key in self._manifests if key[:2] in self._kinds]
-
-    def _key(self, manifest: Object) -> Key:
-        group, kind, meta = manifest["apiVersion"].rpartition("/")[0], manifest["kind"], manifest["metadata"]
-        namespaced = (group, kind) not in self._kinds or self._kinds[group, kind].namespaced
-        return Key(group, kind, (meta.get("namespace") or self._name) if namespaced else "", meta["name"])
-
-    def _path(self, key: Key) -> str:
-        return self._kinds[key[:2]].path(key.namespace, key.name)
+    async def _require_unchanged(self, before: Moment, *, exact: bool = False) -> Moment:
+        after = await self._scope.settled()
+        _require_none(self._scope.changes_between(before, after, exact=exact))
+        return after
 
 
-def _has_all_replicas(workload: Object) -> bool:
-    counts = {workload["status"].get(name, 0) for name in ("replicas", "readyReplicas")}
-    return counts == {workload["spec"]["replicas"]}
+def _require_none(faults: Iterable[str]) -> None:
+    if texts := list(faults):
+        raise Failed("; ".join(texts[:6]))

@@ -1,26 +1,28 @@
-"""Installs a case with Flux or Helm, hands it over, and takes it back, as the guides in docs/apps say."""
+"""What a user of Flux or Helm does: install a case, publish a commit, and take the case back as docs/apps says."""
 
 from __future__ import annotations
 
 import asyncio
 import json
+import sys
 from abc import ABC, abstractmethod
+from collections.abc import Container
+from copy import deepcopy
+from functools import partial
 from pathlib import Path
+from typing import ClassVar
 
 import yaml
 
+import hooks
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
 from hooks.component.render.sandbox import kubectl_path
-from tests.bench.rivals.flux import HelmReleases, Kustomizations
-from tests.e2e.flux.controller import LABEL
 from tests.e2e.installing.expected import capabilities
 from tests.e2e.programs import binary
-from tests.e2e.switching.cases import HELM_CLIENT, HELM_CONTROLLER, HELM_SERVER, KUSTOMIZE, VALUES, Case, Object
-from tests.e2e.switching.stage import Failed, Stage, ready_condition
-from tests.support.artifacts import GROUP, digest_of, pack
-from tests.support.component.user import secret
-
-TIMEOUT = "120s"
+from tests.e2e.switching.cases import APP, HELM_SERVER, REPOSITORY, TIMEOUT, Case, Files, Object
+from tests.e2e.switching.generated import PARENT_FOLDER
+from tests.e2e.switching.stage import Failed, Stage, path_of, ready_condition
+from tests.support.artifacts import Repository, pack
 
 
 class _Loader(yaml.CSafeLoader):
@@ -43,201 +45,218 @@ def _resources(path: Path) -> list[Path]:
     return [resource for inner in sorted(path.iterdir()) for resource in _resources(inner)]
 
 
+def _write(folder: Path, files: Files) -> Path:
+    for path, content in files.items():
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (folder / path).write_bytes(content)
+    return folder
+
+
 class Tool(ABC):
-    """`name` is that of the Namespace, and also of the release or Kustomization in it."""
+    IMPORT_OPTION: ClassVar[str]
 
-    def __init__(self, stage: Stage, case: Case, name: str) -> None:
-        self.stage, self.case, self.name = stage, case, name
-        self.folder = stage.cluster.folder / name
+    def __init__(self, stage: Stage, case: Case) -> None:
+        self.stage, self.case = stage, case
+        self.folder = stage.cluster.folder / case.home
         self.folder.mkdir()
+        self.commit = 0
+        """The index of the newest published commit."""
+        self._archives: list[dict[str, Path]] = []
+        self._records: list[Object] = []
 
-    @abstractmethod
-    async def prepare(self) -> list[Object]:
-        """Returns the manifests that the tool may apply. It writes nothing to the cluster."""
+    async def prepare(self) -> list[list[Object]]:
+        """Returns the manifests of APP in each commit, without variables and patches. It changes no object."""
+        (self.folder / "values.yaml").write_text(yaml.safe_dump(self.case.values))
+        for index, commit in enumerate(self.case.commits):
+            self._archives.append({})
+            for name, files in commit.charts.items():
+                folder = self.folder / str(index) / name
+                await self._helm("package", _write(folder / name, files), f"--destination={folder}")
+                (self._archives[-1][name],) = folder.glob("*.tgz")
+        return [await self._render(index) for index in range(len(self.case.commits))]
 
     @abstractmethod
     async def install(self) -> None:
-        """Returns when the objects are ready."""
+        """Installs the first commit, and returns when the tool reports success."""
 
     @abstractmethod
-    async def hand_over(self) -> Object:
-        """Takes the steps before the Component is created, and returns the spec of the Component."""
+    async def upgrade(self, commit: int) -> None:
+        """Lets the tool apply a later commit, and returns when the tool has finished."""
 
     @abstractmethod
-    async def retire(self) -> None:
-        """Takes the steps after the Component is Ready."""
+    async def upgrade_components(self, commit: int, components: list[Object]) -> None:
+        """Does the same after the switch."""
+
+    async def replace_manifests(self, imported: list[Object]) -> None:
+        """Replaces Flux's objects in Git, and returns when that is applied."""
+        raise Failed("import has printed a step without a command")
 
     @abstractmethod
     async def take_back(self) -> None:
-        """Takes the steps after the Component is deleted."""
+        """Takes the steps after the Components are deleted."""
+
+    async def save_records(self) -> None:
+        path = f"/api/v1/namespaces/{self.case.spec.get('storageNamespace', self.case.home)}/secrets"
+        for place in {path, f"/api/v1/namespaces/{self.case.home}/secrets"}:
+            self._records += (await self.stage.kube.get(place, params={"labelSelector": "owner=helm"})).json()["items"]
 
     async def manifests_of_upgrade(self) -> list[Object]:
-        """Returns the manifests with which the tool itself changes objects on the way back."""
-        return []
+        """Returns the manifests with which Helm itself changes objects in each upgrade.
 
-    async def _run(self, *command: str | Path) -> str:
+        These are the hooks, and the manifests with random values or with the type of the operation.
+        """
+        if not self._archives[self.commit]:
+            return []
+        installed, upgraded = await self._render(self.commit), await self._render(self.commit, "--is-upgrade")
+        return [obj for obj in upgraded if is_hook(obj) or obj not in installed]
+
+    async def run_kubectl(self, *words: str | Path) -> str:
+        return await self._run(kubectl_path(), *words)
+
+    async def run_ours(self, *words: str | Path, exit_codes: Container[int] = (0,)) -> str:
+        """Runs a command of `kubectl component`, and returns its messages."""
+        command = sys.executable, "-m", "hooks", *words, f"--namespace={self.case.home}"
+        return await self._run(*command, exit_codes=exit_codes, returns_stderr=True)
+
+    async def _restore_records(self) -> None:
+        for record in self._records:
+            metadata = {name: record["metadata"][name] for name in ("name", "labels")}
+            path = f"/api/v1/namespaces/{record['metadata']['namespace']}/secrets"
+            (await self.stage.kube.post(path, json=record | {"metadata": metadata})).raise_for_status()
+
+    async def _render(self, commit: int, *flags: str) -> list[Object]:
+        spec = self.case.spec
+        if self._archives[commit]:
+            release = spec.get("releaseName") or "-".join(filter(None, (spec.get("targetNamespace"), APP)))
+            flags = (*flags, "--include-crds", *await capabilities(self.stage.kube))
+            return objects_in(await self._helm("template", release, *self._chart_and_values(commit), *flags))
+        manifests = []
+        for path in _resources(_write(self.folder / str(commit), self.case.commits[commit].files) / spec["path"]):
+            command = "kustomize", "--load-restrictor=LoadRestrictionsNone", path
+            manifests += objects_in(path.read_bytes() if path.is_file() else await self.run_kubectl(*command))
+        if not any("namespace" in obj["metadata"] for obj in manifests):
+            spec.setdefault("targetNamespace", self.case.home)  # Flux has no default Namespace
+        for obj in manifests if "targetNamespace" in spec else ():
+            obj["metadata"]["namespace"] = spec["targetNamespace"]
+        return manifests
+
+    def _chart_and_values(self, commit: int) -> tuple[Path, str]:
+        return next(iter(self._archives[commit].values())), f"--values={self.folder / 'values.yaml'}"
+
+    async def _helm(self, *words: str | Path) -> str:
+        return await self._run(binary("helm"), f"--namespace={self.case.target}", *words)
+
+    async def _run(self, *command: str | Path, exit_codes: Container[int] = (0,), returns_stderr: bool = False) -> str:
         # Without git in the PATH, kustomize cannot clone a remote base.
         environ = {"HOME": str(self.folder), "KUBECONFIG": str(self.stage.cluster.admin), "PATH": ""}
-        pipe = asyncio.subprocess.PIPE
-        process = await asyncio.create_subprocess_exec(*command, env=environ, stdout=pipe, stderr=pipe)
+        pipe, top = asyncio.subprocess.PIPE, Path(hooks.__file__).parents[1]
+        process = await asyncio.create_subprocess_exec(*command, env=environ, cwd=top, stdout=pipe, stderr=pipe)
         printed, error = await process.communicate()
-        if process.returncode:
+        if process.returncode not in exit_codes:
             raise Failed(error.decode().strip()[-600:])
-        return printed.decode()
+        return (error if returns_stderr else printed).decode()
 
 
-class FluxObject:
-    """A Kustomization or a HelmRelease."""
-
-    def __init__(self, stage: Stage, side: type[Kustomizations | HelmReleases], name: str) -> None:
-        self._stage = stage
-        self._head = {"apiVersion": side.API, "kind": side.KIND, "metadata": {"name": name, "namespace": name}}
-        self._path = f"/apis/{side.API}/namespaces/{name}/{side.KIND.lower()}s/{name}"
-
-    async def create(self, spec: Object) -> Object:
-        """Returns the object when it is Ready. Raises Failed."""
-
-        def ended(live: Object) -> bool:
-            ready = ready_condition(live)
-            return ready.get("status") == "True" or ready.get("reason", "").endswith("Failed")
-
-        await self._stage.admin.apply(self._head | {"spec": {"interval": "1h", "timeout": TIMEOUT, **spec}})
-        live = await self._stage.until(self._path, ended)
-        if ready_condition(live)["status"] != "True":
-            raise Failed(ready_condition(live)["message"][:600])
-        return live
-
-    async def suspend(self) -> None:
-        await self._stage.patch(self._path, {"spec": {"suspend": True}})
-
-    async def delete(self) -> None:
-        await self._stage.delete(self._path)
-
-
-class KustomizeController(Tool):
-    async def prepare(self) -> list[Object]:
-        for path, content in self.case.files.items():
-            (self.folder / "source" / path).parent.mkdir(parents=True, exist_ok=True)
-            (self.folder / "source" / path).write_bytes(content)
-        self._manifests = []
-        for path in _resources(self.folder / "source" / self.case.path):
-            command = kubectl_path(), "kustomize", "--load-restrictor=LoadRestrictionsNone", path
-            self._manifests += objects_in(path.read_bytes() if path.is_file() else await self._run(*command))
-        self._object = FluxObject(self.stage, Kustomizations, self.name)
-        return self._manifests
-
-    async def install(self) -> None:
-        if self.case.variables:
-            metadata = {"name": "variables", "namespace": self.name}
-            variables = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": self.case.variables}
-            await self.stage.admin.apply(variables)
-        self._source = await self.stage.flux.publish(self.name, pack(self.case.files), namespace=self.name)
-        await self.take_back()
-
-    async def hand_over(self) -> Object:
-        await self._object.suspend()
-        changes = {name: self.case.spec[name] for name in ("patches", "images") if name in self.case.spec}
-        post_build = self.case.spec.get("postBuild", {}) | changes | {"syntax": "Flux"}
-        return {"sourceRef": self._source, "path": self.case.path, "skipTemplates": True, "postBuild": post_build}
-
-    async def retire(self) -> None:
-        await self._object.delete()
-
-    async def take_back(self) -> None:
-        source = {"sourceRef": {"kind": "GitRepository", "name": self.name}, "path": self.case.path}
-        # Flux has no default Namespace, so it needs this field for manifests that name none.
-        placed = any("namespace" in obj["metadata"] for obj in self._manifests)
-        target = {} if placed else {"targetNamespace": self.name}
-        await self._object.create(source | target | self.case.spec | {"prune": True, "wait": True})
+def is_hook(obj: Object) -> bool:
+    return "helm.sh/hook" in (obj["metadata"].get("annotations") or {})
 
 
 class Helm(Tool):
-    async def prepare(self) -> list[Object]:
-        assert self.case.chart is not None
-        await self._helm("package", self.case.chart, f"--destination={self.folder}")
-        (self._archive,) = self.folder.glob("*.tgz")
-        self._chart = yaml.safe_load((self.case.chart / "Chart.yaml").read_text())["name"]
-        self._values = self.folder / "values.yaml"
-        given = self.case.chart / VALUES
-        self._values.write_bytes(given.read_bytes() if given.is_file() else b"{}")
-        self._manifests = await self._template()
-        return self._manifests
+    IMPORT_OPTION = "--helm"
 
     async def install(self) -> None:
+        self.commit = 0
         await self._release("install", f"--server-side={json.dumps(self.case.tool == HELM_SERVER)}")
 
-    async def hand_over(self) -> Object:
-        values = await self._helm("get", "values", self.name, "--output=yaml")
-        metadata = {"name": "takeover-values", "namespace": self.name}
-        await self.stage.admin.apply(secret("", **{"values.yaml": values}) | {"metadata": metadata})
-        data = self._archive.read_bytes()
-        url = self.stage.artifacts.put(f"/{self.name}.tgz", data, ETag=digest_of(data))
-        source = {"sourceRef": {"httpRepository": {"url": url}}, "path": self._chart}
-        return source | {"valuesFrom": [{"name": metadata["name"]}]}
+    async def upgrade(self, commit: int) -> None:
+        self.commit = commit
+        await self._release("upgrade")
 
-    async def retire(self) -> None:
-        path, params = f"/api/v1/namespaces/{self.name}/secrets", {"labelSelector": f"owner=helm,name={self.name}"}
-        self._records = (await self.stage.kube.get(path, params=params)).json()["items"]
-        (await self.stage.kube.delete(path, params=params)).raise_for_status()
+    async def upgrade_components(self, commit: int, components: list[Object]) -> None:
+        self.commit = commit
+        await self.run_ours("deploy", APP, self._chart_and_values(commit)[0], "--reuse-values", "--delete-data")
 
     async def take_back(self) -> None:
         await self._restore_records()
         await self._release("upgrade", "--take-ownership", "--server-side=false")
 
-    async def manifests_of_upgrade(self) -> list[Object]:
-        """These are the hooks, and the manifests with random values or with the type of the operation."""
-        upgraded = await self._template("--is-upgrade")
-        hooks = [obj for obj in upgraded if "helm.sh/hook" in (obj["metadata"].get("annotations") or {})]
-        return hooks + [obj for obj in upgraded if obj not in self._manifests]
-
-    async def _restore_records(self) -> None:
-        for record in self._records:
-            metadata = {name: record["metadata"][name] for name in ("name", "labels")}
-            path = f"/api/v1/namespaces/{self.name}/secrets"
-            (await self.stage.kube.post(path, json=record | {"metadata": metadata})).raise_for_status()
-
-    async def _template(self, *flags: str) -> list[Object]:
-        flags = (*flags, "--include-crds", "--skip-tests", *await capabilities(self.stage.kube))
-        return objects_in(await self._helm("template", self.name, self._archive, f"--values={self._values}", *flags))
-
     async def _release(self, verb: str, *flags: str) -> None:
         waiting = "--wait", "--wait-for-jobs", f"--timeout={TIMEOUT}"
-        await self._helm(verb, self.name, self._archive, f"--values={self._values}", *waiting, *flags)
-
-    async def _helm(self, *words: str | Path) -> str:
-        return await self._run(binary("helm"), f"--namespace={self.name}", *words)
+        await self._helm(verb, APP, *self._chart_and_values(self.commit), *waiting, *flags)
 
 
-class HelmController(Helm):
+class FluxControllers(Tool):
+    IMPORT_OPTION = "--flux"
+
     async def install(self) -> None:
-        data = self._archive.read_bytes()
-        self._source = await self.stage.flux.publish(self._chart, data, kind="HelmChart", namespace=self.name)
-        self._object = FluxObject(self.stage, HelmReleases, self.name)
-        self._status = (await self._object.create(self._spec()))["status"]
+        self.commit = 0
+        await self._create(self.case.applied)
 
-    async def hand_over(self) -> Object:
-        await self._object.suspend()
-        return {"sourceRef": self._source, "path": self._chart, "values": self._spec()["values"]}
+    async def upgrade(self, commit: int) -> None:
+        self.commit = commit
+        await self._publish()
+        await self._until_applied(self.case.flux_objects)
 
-    async def retire(self) -> None:
-        await self._object.delete()
-        namespace, name = self._status["helmChart"].split("/")
-        await self.stage.delete(f"/apis/{GROUP}/v1/namespaces/{namespace}/helmcharts/{name}")
-        await super().retire()
+    async def upgrade_components(self, commit: int, components: list[Object]) -> None:
+        self.commit = commit
+        await self._publish()
+        await self._until_applied(components)
+
+    async def replace_manifests(self, imported: list[Object]) -> None:
+        if self.case.parent:
+            name = self.case.parent["metadata"]["name"]
+            self._in_git = [obj for obj in imported if obj["metadata"]["name"] != name]
+            await self._publish()
+            await self._until_applied([obj for obj in imported if obj["kind"] == "Component"])
 
     async def take_back(self) -> None:
         await self._restore_records()
-        await self._object.create(self._spec() | {"upgrade": {"serverSideApply": "disabled"}})
+        applied = deepcopy(self.case.applied)
+        for release in (obj for obj in applied if obj["kind"] == "HelmRelease"):
+            release["spec"].setdefault("upgrade", {})["serverSideApply"] = "disabled"
+        await self._create(applied)
 
-    def _spec(self) -> Object:
-        chart = {"chart": self._chart, "sourceRef": {"kind": "HelmRepository", "name": self._chart}}
-        template = {"metadata": {"labels": {LABEL: "true"}}, "spec": chart}
-        return {"chart": template, "values": yaml.safe_load(self._values.read_text())}
+    async def _create(self, applied: tuple[Object, ...]) -> None:
+        self._in_git = list(applied) if self.case.parent else []
+        await self._publish()
+        await self.stage.admin.apply(*([self.case.parent] if self.case.parent else applied))
+        await self._until_applied(self.case.flux_objects)
 
+    async def _publish(self) -> None:
+        """Publishes the present commit, with the manifests that the parent applies."""
+        publish, tag = partial(self.stage.flux.publish, namespace=self.case.home), f"v{self.commit + 1}"
+        children = {f"{PARENT_FOLDER}/children.yaml": yaml.safe_dump_all(self._in_git)} if self._in_git else {}
+        if files := self.case.commits[self.commit].files | children:
+            await publish(REPOSITORY, pack(files), tag)
+            self._revision = self.stage.flux.revision(Repository(REPOSITORY, namespace=self.case.home), tag)
+        for number, (name, archive) in enumerate(self._archives[self.commit].items()):
+            kind = "OCIRepository" if "chartRef" in self.case.applied[number]["spec"] else "HelmChart"
+            await publish(name, archive.read_bytes(), tag if number == 0 else "v1", kind)
+            if number == 0:
+                self._chart_revision = self.stage.flux.revision(Repository(name, kind, self.case.home), tag)
 
-BY_NAME: dict[str, type[Tool]] = {
-    KUSTOMIZE: KustomizeController,
-    HELM_CLIENT: Helm,
-    HELM_SERVER: Helm,
-    HELM_CONTROLLER: HelmController,
-}
+    async def _until_applied(self, objects: list[Object]) -> None:
+        """Waits for Kustomizations, HelmReleases or Components. APP must fail with a forbidden commit."""
+        for obj in sorted(objects, key=lambda obj: obj["metadata"]["name"] != APP):
+            is_app = obj["metadata"]["name"] == APP
+            is_forbidden = is_app and self.case.commits[self.commit].is_forbidden
+            await self.stage.until(path_of(obj), partial(self._has_applied, is_forbidden=is_forbidden), strict=True)
+            if is_forbidden:
+                return
+
+    def _has_applied(self, live: Object, is_forbidden: bool) -> bool:
+        status, ready = live.get("status", {}), ready_condition(live)
+        if is_forbidden and "forbidden" in ready.get("message", ""):
+            return True
+        if ready.get("status") != "True" or status.get("observedGeneration") != live["metadata"]["generation"]:
+            return False
+        if live["kind"] == "Kustomization" or "fluxGitRepository" in live["spec"].get("sourceRef", {}):
+            return status["lastAppliedRevision"] == self._revision
+        if live["metadata"]["name"] != APP:
+            return True  # its chart never changes
+        if live["kind"] == "Component":
+            return status["lastAppliedRevision"] == self._chart_revision
+        chart = yaml.safe_load(next(iter(self.case.commits[self.commit].charts.values()))["Chart.yaml"])
+        versions = status["history"][0]["chartVersion"], str(chart["version"])
+        is_busy = any(condition["type"] == "Reconciling" for condition in status["conditions"])
+        return len({version.removeprefix("v").partition("+")[0] for version in versions}) == 1 and not is_busy
