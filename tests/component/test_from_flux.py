@@ -5,15 +5,18 @@ from __future__ import annotations
 import pytest
 import yaml
 
+from hooks.cli.import_.flux_cluster import read_cluster
+from hooks.cli.shared.cluster import ApiClient
+from hooks.component.importing.switch import import_flux
 from hooks.component.model.names import OWNER_ID
 from tests.component.test_takeover import FILES, SHOWN, as_helm, record
 from tests.support.artifacts import Artifacts, Flux, pack
 from tests.support.component.app import confirm
-from tests.support.component.flux_objects import installed_by_flux
+from tests.support.component.flux_objects import GROUPS, flux_object, installed_by_flux
 from tests.support.component.running import running_components, running_user
 from tests.support.component.runs import counted
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import component, config_map, secret
+from tests.support.component.user import blueprint, component, config_map, definition, secret
 from tests.support.rendering import chart, showing
 
 BLOCKED = "Error/TakeoverBlocked"
@@ -176,3 +179,30 @@ async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_
         assert "example" not in await user.until_shown("Error", "(hidden)")
         await user.deploy_files(FILES, valuesFrom=[refs[0] | {"targetPath": "a=b"}])
         await user.until_shown("Error", 'the targetPath "a=b", which cannot be set')
+
+
+async def test_import_knows_a_parent_that_is_a_component_already() -> None:
+    child = flux_object("Kustomization", "child", postBuild={"substitute": {"A": "${PASSWORD}"}})
+    async with running_user() as user:
+        await user.install(definition(GROUPS["Kustomization"], "Kustomization"))
+        await user.apply(secret("variables", PASSWORD="example"))
+        await user.deploy(yaml.safe_dump(child), postBuild={"substituteFrom": [{"name": "variables"}]})
+        await user.until_ready()
+        setup = await read_cluster(ApiClient(user.client, user.clock), "")
+        (result,) = import_flux(setup, setup.applied)
+        assert "values from a Secret in plain text" in result.notes[0].text
+
+
+@pytest.mark.parametrize("kind", GROUPS)
+async def test_a_parent_prunes_an_active_object_of_flux_only_if_no_component_has_replaced_it(kind) -> None:
+    async with running_user() as user:
+        await installed_by_flux(user, kind, config_map("a"), name="child")
+        await user.apply(blueprint("child", config_map("a")), component("child"))
+        await user.until_state("Ready", "child")
+        await user.deploy(config_map("b"), *(yaml.safe_dump(flux_object(kind, name)) for name in ("child", "other")))
+        await user.until_ready()
+        await user.patch(kind, "child", {"spec": {"suspend": False}})
+        await user.provide(config_map("b"))
+        await user.until_shown("Processing", "Flux would delete the objects of Component default/child")
+        await user.until_gone(kind, "other")
+        assert await user.get(kind, "child")

@@ -54,22 +54,22 @@ def _fail(text: str) -> int:
 def _steps(setup: FluxSetup, results: Sequence[ImportedComponent], args: Namespace) -> Iterator[SwitchStep]:
     groups = switch_order(setup, {result.origin for result in results if result.takes_over})
 
-    def in_order(verb: str, *options: str) -> list[Command]:
-        return [command for group in groups for command in commands_for(group, verb, *options)]
-
-    text = (
-        "Suspend Flux's objects, dependents first. If one is deleted while it is not suspended, Flux deletes its data"
-    )
-    yield SwitchStep(text, in_order("patch", *_SUSPEND))
+    suspend = [command for group in groups for command in commands_for(group, "patch", *_SUSPEND)]
+    warning = "If one is deleted while it is not suspended, Flux deletes its data"
+    yield SwitchStep(f"Suspend Flux's objects, dependents first. {warning}", suspend)
     yield apply_step(results, args)
     yield SwitchStep(
         "In Git, or wherever else they are defined, replace the manifests of these Kustomizations and HelmReleases "
         "with those of their Components. If another cluster reads the same files, do steps 1 and 2 there first"
     )
-    yield SwitchStep("When that change is applied, delete those that remain", in_order("delete", "--ignore-not-found"))
+    # A parent would create its child again, and without the suspension.
+    tops = ([key for key in group if key not in setup.parents] for group in groups)
+    delete = [command for group in tops for command in commands_for(group, "delete", "--ignore-not-found")]
+    text = "Wait until that change is applied. A parent then prunes the objects that it has applied"
+    yield SwitchStep(text + ". After that, delete those without a parent" * bool(delete), delete)
     releases = [setup.applied[key] for group in groups for key in group if key.kind == HELM_RELEASE.kind]
     if commands := list(_delete_records(flux for flux in releases if not flux.get("kubeConfig"))):
-        yield SwitchStep("When you are sure that you will not return to Flux, delete Helm's records", commands)
+        yield SwitchStep("Delete Helm's records, and save them first if you may want to return to Flux", commands)
 
 
 def _delete_records(releases: Iterator[FluxObject]) -> Iterator[Command]:

@@ -10,6 +10,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.importing.conversions import optional_references
 from hooks.component.importing.flux_setup import ARTIFACT_GENERATOR, FluxSetup
 from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION, FluxObject
+from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
 from hooks.component.sources import flux as sources
@@ -46,10 +47,18 @@ async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
             return f"cannot list the objects of the kind {kind[1]}: {listed.text}"
         objects |= {} if isinstance(listed, KubeFailure) else {Key.of(raw): raw for raw in listed}
     applied = {key: raw for key, raw in objects.items() if key[:2] in APPLIED_KINDS}
-    parents = {key: parent for key, raw in applied.items() if (parent := KUSTOMIZATION.applier_of(raw))}
+    parents = {key: parent for key, raw in applied.items() if (parent := _parent_of(raw))}
     optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
     absent = [key for key in optional if namespace in ("", key.namespace) and await _is_absent(cluster, key)]
     return FluxSetup(objects, parents, frozenset(absent))
+
+
+def _parent_of(live: Raw) -> Key | None:
+    """Returns the Kustomization that applies an object, also if a Component with its name has replaced it."""
+    match (live["metadata"].get("annotations") or {}).get(OWNER_ID, "").split("/"):
+        case [_, namespace, name]:
+            return KUSTOMIZATION.applier_of(live) or Key(KUSTOMIZATION.group, KUSTOMIZATION.kind, namespace, name)
+    return KUSTOMIZATION.applier_of(live)
 
 
 async def _list(cluster: ApiClient, resource: ApiResource, namespace: str) -> list[Raw] | KubeFailure:

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from pydantic import ValidationError
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.managed_fields import KUBECTL_PREFIX
 from hooks.component.engine.read.ignore_rules import pointer_faults
 from hooks.component.importing.flux_setup import FluxSetup, dependencies_of, source_key
 from hooks.component.importing.result import ImportNote
@@ -72,12 +73,19 @@ def _reference(key: Key, namespace: str) -> Raw:
 def suspension(item: Translated) -> Parts:
     """Copies a suspension that is part of the manifest. One by hand is usually the first step of the switch."""
     flux, meta = item.flux, item.flux.raw["metadata"]
-    entries = (entry for entry in meta.get("managedFields") or () if entry.get("manager") in _GITOPS_MANAGERS)
-    is_applied = any("f:suspend" in entry.get("fieldsV1", {}).get("f:spec", {}) for entry in entries)
+    entries = meta.get("managedFields") or ()
+    managers = {entry["manager"] for entry in entries if "f:suspend" in entry.get("fieldsV1", {}).get("f:spec", {})}
+    is_applied = not managers.isdisjoint(_GITOPS_MANAGERS)
+    is_reverted = (
+        managers and flux.key in item.setup.parents and all(name.startswith(KUBECTL_PREFIX) for name in managers)
+    )
     in_manifest = is_applied or "uid" not in meta
     if flux.get("suspend") and in_manifest:
         yield {"suspend": True}
         yield ImportNote("spec.suspend is in its manifest, so the Component is suspended too, and takes nothing over")
+    elif flux.get("suspend") and is_reverted:
+        advice = "set spec.suspend to false, and import again. The steps then suspend it with another field manager"
+        yield ImportNote(f"kubectl has suspended it in a way that its parent undoes: {advice}", blocks=True)
     elif flux.get("suspend"):
         yield ImportNote("spec.suspend was set by hand, and is not copied: the Component will apply the source")
     elif flux.get("suspend") is False and (is_applied or (in_manifest and flux.key in item.setup.parents)):

@@ -25,7 +25,7 @@ class FluxSetup:
     objects: Mapping[Key, Raw]
     """Kustomizations, HelmReleases, sources, ArtifactGenerators, Flux's Deployments, and existing Components."""
     parents: Mapping[Key, Key] = field(default_factory=dict)
-    """The Kustomization that applies an object."""
+    """The Kustomization that applies an object. A Component may have replaced it already."""
     absent: frozenset[Key] = frozenset()
     """The optional Secrets and ConfigMaps that are known not to exist."""
     notes: Mapping[Key, list[ImportNote]] = field(default_factory=dict)
@@ -36,8 +36,11 @@ class FluxSetup:
         """The Kustomizations and HelmReleases."""
         return {key: FluxObject(raw) for key, raw in sorted(self.objects.items()) if key[:2] in APPLIED_KINDS}
 
-    def parent_of(self, flux: FluxObject) -> FluxObject | None:
-        return self.applied.get(self.parents[flux.key]) if flux.key in self.parents else None
+    def post_build_above(self, key: Key) -> Raw:
+        """Returns `spec.postBuild` of what applies an object. A Component has the same fields for variables."""
+        parent = self.parents.get(key)
+        raw = parent and (self.objects.get(parent) or self.objects.get(self.component_key(parent)))
+        return dict((raw or {}).get("spec", {}).get("postBuild") or {})
 
     def waits_for_parent(self, dependency: Key, key: Key) -> bool:
         """Says whether a dependency is, or depends on, a Kustomization that applies `key` directly or indirectly."""

@@ -45,7 +45,7 @@ def translate(item: Translated) -> ImportedComponent:
             notes.append(ImportNote(f"{field} of the Component would not be valid: {first['msg']}", blocks=True))
         return ImportedComponent(flux.key, None, tuple(dict.fromkeys(notes)))
     head = {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "metadata": _metadata(item, spec)}
-    notes += _notes_for_git(item)
+    notes += _notes_for_git(item, spec)
     return ImportedComponent(flux.key, head | {"spec": spec}, tuple(dict.fromkeys(notes)), tuple(inputs))
 
 
@@ -98,24 +98,34 @@ def _leaves(value: Any, path: str, rows: dict[str, FluxField]) -> Iterator[tuple
 
 def _metadata(item: Translated, spec: Raw) -> Raw:
     """Keeps the user's labels and annotations, because some protect the object from the Kustomization above it."""
-    key, parent = item.setup.component_key(item.flux.key), item.setup.parent_of(item.flux)
+    key = item.setup.component_key(item.flux.key)
     parts = {part: item.flux.get(part, "metadata") or {} for part in ("labels", "annotations")}
     kept = {
         part: {name: values[name] for name in values if not name.startswith(_GENERATED_KEYS)}
         for part, values in parts.items()
     }
-    is_substituted = not any(note.blocks for note in item.setup.notes.get(item.flux.key, ()))
-    if parent and parent.get("postBuild") and is_substituted and "${" in json.dumps(spec):
-        kept["annotations"][FLUX_SUBSTITUTE] = "disabled"  # in Git, what was escaped would be substituted
+    if _has_escaped_variables(item, spec):
+        kept["annotations"][FLUX_SUBSTITUTE] = "disabled"
     return {"name": key.name, "namespace": key.namespace} | {part: values for part, values in kept.items() if values}
 
 
-def _notes_for_git(item: Translated) -> Iterator[ImportNote]:
+def _has_escaped_variables(item: Translated, spec: Raw) -> bool:
+    """Says whether the parent would substitute text of the Component that its manifest has escaped."""
+    post_build = item.setup.post_build_above(item.flux.key)
+    is_substituted = not any(note.blocks for note in item.setup.notes.get(item.flux.key, ()))
+    has_variables = bool(post_build.get("substitute") or post_build.get("substituteFrom"))
+    return has_variables and is_substituted and "${" in json.dumps(spec)
+
+
+def _notes_for_git(item: Translated, spec: Raw) -> Iterator[ImportNote]:
     """Yields what to observe when the Component takes the place of the manifest."""
-    parent = item.setup.parent_of(item.flux)
-    if parent == item.flux:
+    key = item.flux.key
+    if item.setup.parents.get(key) == key:
         yield ImportNote("it applies itself, which a Component cannot: keep the Component's manifest in another folder")
     # A live object does not show where a variable was.
-    refs = (parent and parent.get("postBuild.substituteFrom")) or ()
-    if "uid" in item.flux.raw["metadata"] and any(ref.get("kind") == "Secret" for ref in refs):
+    refs = item.setup.post_build_above(key).get("substituteFrom") or ()
+    if "uid" in item.flux.raw["metadata"] and any(ref.get("kind") != "ConfigMap" for ref in refs):
         yield ImportNote("it can contain values from a Secret in plain text: put the variables back before you commit")
+    if _has_escaped_variables(item, spec):
+        advice = "Before you put a variable into it, write $${ for each ${ that it has now, and remove that annotation"
+        yield ImportNote(f"it contains ${{, so it has the annotation {FLUX_SUBSTITUTE}: disabled. {advice}")

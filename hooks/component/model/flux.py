@@ -88,6 +88,15 @@ class FluxObject(NamedTuple):
         entries = self.get("inventory.entries", "status")
         return None if entries is None else frozenset(_parse_entry(entry["id"]) for entry in entries)
 
+    def shares_objects_with(self, component: Raw) -> bool:
+        """Says whether a live Component has one of its objects, or has taken over its release."""
+        items = (component.get("status") or {}).get("inventory") or ()
+        keys = {Key(*(item.get(name) or "" for name in Key._fields)) for item in items}
+        if self.kind is KUSTOMIZATION:
+            return not keys.isdisjoint(self.inventory or ())
+        names = (component["spec"].get(name) or component["metadata"][name] for name in ("namespace", "name"))
+        return bool(keys) and tuple(names) == (self.target_namespace, self.release_name)
+
 
 def _parse_entry(text: str) -> Key:
     """Reads `namespace_name_group_kind`. Two underscores in the name stand for a colon."""

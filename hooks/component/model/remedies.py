@@ -1,6 +1,7 @@
 """The advice of the Component operator. `Advisor` fills it in for a Component."""
 
 from hooks.common.advice import Remedy, Tool
+from hooks.common.kube_types.tool_keys import FLUX_KEPT_MANAGER
 from hooks.component.model.names import CLUSTER, CONFIRM, DELETE_POLICY, MOVED, RESTORED_PREFIX, ROLLBACK
 
 _MERGE = "kubectl patch {object} --type=merge -p {patch}"
@@ -177,6 +178,12 @@ ORPHAN = Remedy(
     "To keep {target} and stop managing it",
     annotations={DELETE_POLICY: "orphan"},
     shown_for=(Tool.HAND,),  # no manifest has the object any more
+)
+SUSPEND_FLUX = Remedy(
+    "suspend-flux",
+    "Flux would delete the objects of a Component",
+    "To suspend {target}, so that it is removed without them",
+    f"kubectl patch {{object}} --type=merge --field-manager={FLUX_KEPT_MANAGER} -p {{patch}}",
 )
 ALLOW_DELETION = Remedy(
     "allow-deletion",

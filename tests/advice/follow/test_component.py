@@ -27,7 +27,7 @@ from tests.support.component import deploying
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
 from tests.support.component.cloud_objects import cloud
 from tests.support.component.commands import Commands
-from tests.support.component.flux_objects import installed_by_flux
+from tests.support.component.flux_objects import flux_object, installed_by_flux
 from tests.support.component.runs import helm, hook_job
 from tests.support.component.scenarios_protection import namespace
 from tests.support.component.scenarios_transitions import as_flux, lose_lease, marked
@@ -399,6 +399,16 @@ async def kustomization_that_keeps_objects(problem: Problem) -> None:
     await problem.edit({"spec": {"sourceRef": source | {"blueprint": None}}})
 
 
+async def resumed_kustomization(problem: Problem) -> None:
+    user = problem.user
+    await installed_by_flux(user, "Kustomization", OLD, name="child")
+    await user.apply(blueprint("child", OLD), component("child"))
+    await user.until_state("Ready", "child")
+    await problem.install(config_map("b"), json.dumps(flux_object("Kustomization", "child")))
+    await user.patch("Kustomization", "child", {"spec": {"suspend": False}})
+    await problem.provide(config_map("b"))
+
+
 async def apply_output(problem: Problem, line: str) -> None:
     await run_line(f"{line} | kubectl apply --server-side --force-conflicts -f -", problem.user.client)
 
@@ -646,6 +656,7 @@ CASES = as_cases(
         Row(remedies.ADOPT, unowned_object, solved=has_text("new")),
         Row(remedies.ADOPT, object_of_a_deleted_component, solved=has_text("new")),
         Row(remedies.MATCH_RELEASE, takeover, provides(OLD)),
+        Row(remedies.SUSPEND_FLUX, resumed_kustomization),
         Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),
         Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
         Row(remedies.CONFIRM_TAKEOVER, password_of_flux),

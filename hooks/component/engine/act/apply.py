@@ -12,7 +12,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.ports import PassClock
 from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, RefusalExplainer, RefusedWrite
-from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_namespace
+from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
 from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement, has_removed_version
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.exclusive_fields import without_displaced
@@ -24,6 +24,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import Kinds
+from hooks.component.model.flux import APPLIED_KINDS, FluxObject
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DIGEST, FINALIZERS, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, UPDATE_POLICY
@@ -262,6 +263,9 @@ class DependentWriter:
                 return dry_run._replace(text=text)
         if item.managedTypes:
             return await check_crd(item, live, self._resources, self._advisor, self._client, self._deadline)
+        if item.key[:2] in APPLIED_KINDS:
+            flux = FluxObject(live)
+            return await check_flux_object(flux, self._resources, self._advisor, self._client, self._deadline)
         if item.key[:2] != NAMESPACE:
             return None
         found = await check_namespace(live, self._owner, self._kinds, self._advisor, self._client, self._deadline)

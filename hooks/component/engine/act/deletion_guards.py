@@ -1,4 +1,4 @@
-"""Checks whether deleting a Namespace, CRD or APIService would also delete objects that must be kept."""
+"""Checks whether deleting a Namespace, a CRD, an APIService or an object of Flux would delete what must be kept."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from hooks.component.engine.read.described import find_switch
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import Kinds
+from hooks.component.model.flux import FluxObject
 from hooks.component.model.kinds import CRD, STATEFUL_SET
 from hooks.component.model.names import HOOK_RUN, OWNER_ID
 from hooks.component.model.policies import DeletePolicy
@@ -120,3 +121,23 @@ def _may_have_objects(crd: Raw) -> bool:
     """False for a CRD that was never established, or whose objects Kubernetes is deleting anyway."""
     established = conditions_by_type((crd.get("status") or {}).get("conditions")).get("Established", {})
     return established.get("status") == "True" and not crd["metadata"].get("deletionTimestamp")
+
+
+async def check_flux_object(
+    flux: FluxObject, resources: ApiResources, advisor: Advisor, client: DynamicClient, deadline: Deadline
+) -> Blocked | KubeFailure | None:
+    """Returns None unless Flux would delete the objects of a Component together with this Kustomization or HelmRelease.
+
+    During a switch, the object may have been resumed or created again after a Component has replaced it.
+    """
+    if flux.get("suspend") or not flux.deletes or resources.find(COMPONENT.group, COMPONENT.kind) is None:
+        return None
+    components = await client.as_itself().list(COMPONENT, deadline, namespace=flux.key.namespace)
+    if isinstance(components, KubeFailure):
+        return components
+    successor = next(filter(flux.shares_objects_with, components), None)
+    if successor is None:
+        return None
+    cause = f"it is not suspended, so Flux would delete the objects of {Key.of(successor)} with it"
+    suspend = advisor.for_dependent(remedies.SUSPEND_FLUX, flux.key, {"spec": {"suspend": True}})
+    return Blocked(f"{flux.key} is kept, because {cause}", suspend)

@@ -188,19 +188,26 @@ def test_the_component_keeps_what_protects_the_object_from_its_parent():
         flux_object(HR, values={"a": "${B}"}),
     )
     child["metadata"]["labels"] = {f"kustomize.toolkit.fluxcd.io/{name}": "disabled" for name in ("name", "prune")}
-    metadata = imported(parent, child, parents=[(child, parent)])["app"].component["metadata"]
+    result = imported(parent, child, parents=[(child, parent)])["app"]
+    metadata = result.component["metadata"]
+    assert "remove that annotation" in notes(result)
     assert metadata["labels"] == {"kustomize.toolkit.fluxcd.io/prune": "disabled"}
     assert metadata["annotations"] == {"kustomize.toolkit.fluxcd.io/substitute": "disabled"}
 
 
 @pytest.mark.parametrize(
     ("manager", "suspend", "takes_over"),
-    [("flux", True, True), ("kustomize-controller", True, False), ("kustomize-controller", False, False)],
+    [
+        ("flux", True, True),
+        ("kubectl-patch", True, False),
+        ("kustomize-controller", True, False),
+        ("kustomize-controller", False, False),
+    ],
 )
 def test_a_suspension_counts_only_if_git_sets_it(manager, suspend, takes_over):
     live = flux_object(KS, suspend=suspend)
     live["metadata"] |= {"uid": "1", "managedFields": [{"manager": manager, "fieldsV1": {"f:spec": {"f:suspend": {}}}}]}
-    result = imported(live)["app"]
+    result = imported(live, parents=[(live, flux_object(KS, "parent"))])["app"]
     assert (result.takes_over, "suspend" in notes(result)) == (takes_over, True)
 
 
