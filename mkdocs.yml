@@ -150,7 +150,6 @@ nav:
           - operate/sizing.md
           - operate/performance.md
       - Reference:
-          - Commands: reference/commands.md
           - reference/advice.md
           - reference/installation.md
           - reference/security.md
@@ -165,6 +164,10 @@ nav:
               - Helm values: repository/helm/component-operator/README.md
               - Metrics: reference/component-operator/metrics.md
               - reference/component-operator/notifications.md
+  - Commands:
+      - Overview: reference/commands.md
+      - reference/commands/common-options.md
+      - reference/commands/*
   - Troubleshooting: troubleshooting.md
   - Project:
       - Changelog: repository/CHANGELOG.md

@@ -31,7 +31,7 @@ def test_a_translation_follows_its_original(name):
     assert untranslated(DOCS / "it" / name) == untranslated(DOCS / ORIGINALS[name])
 
 
-def test_pictures_are_up_to_date():
+def test_pictures_and_derived_pages_are_up_to_date():
     assert [name for name, text in generate_files().items() if (DOCS / name).read_text() != text] == [], (
         "run `make generate`"
     )

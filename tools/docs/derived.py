@@ -1,4 +1,4 @@
-"""Writes the pictures in both languages, and the reference of Flux's fields. `make generate` runs it."""
+"""Writes the pictures and the references of Flux's fields and of the commands. `make generate` runs it."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from pathlib import Path
 
 import yaml
 
-from tools.docs import flux_fields
+from tools.docs import commands, flux_fields
 from tools.docs.pictures import architecture, cascade, component, draw_pictures, life
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -28,7 +28,7 @@ def generate_files() -> dict[str, str]:
     """Returns the contents by their paths below docs/."""
     italian = draw_pictures(architecture, cascade, translate=to_italian)
     pictures = draw_pictures(architecture, cascade, component, life)
-    pages = {flux_fields.PATH: flux_fields.flux_fields_page()}
+    pages = {flux_fields.PATH: flux_fields.flux_fields_page()} | commands.command_pages(DOCS)
     return pictures | {f"it/{name}": text for name, text in italian.items()} | pages
 
 

@@ -11,7 +11,7 @@ _INTRO = """\
 # What the operator needs from the cloud
 
 The operator has not run against the live cloud, so it relies on few members of the cloud's responses. If a GET lacks
-one of these, the step that needs it waits, and the message names the member. [`probe`](commands.md#probe) checks each
+one of these, the step that needs it waits, and the message names the member. [`probe`](commands/probe.md) checks each
 row with your account. [Krateo](../background/aruba-api.md#14-reports-from-the-live-cloud) is another operator, which
 publishes the logs of its live tests. The first two rows do not apply to databases, users, grants, keys and KMIP
 endpoints.

@@ -78,7 +78,7 @@ _INDEX_INTRO = (
     "**No kind has run against the live cloud.** *OpenAPI* means Aruba's published files. *Clients* are its Go SDK and"
     " its Terraform provider, whose code we read. *Reports* are"
     " [what others saw in the live cloud](../../background/aruba-api.md#14-reports-from-the-live-cloud)."
-    " [`probe`](../commands.md#probe) can try each kind with your account."
+    " [`probe`](../commands/probe.md) can try each kind with your account."
 )
 _UNSUPPORTED_TYPES = """## Types that are left out
 

@@ -10,5 +10,5 @@ source <(%(prog)s zsh)     # in ~/.zshrc, after compinit
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "the shell to print the script for; the kubectl plugins need only kubectl's own completion"
+    help_text = "the shell to print the script for; the plugins use kubectl's completion"
     parser.add_argument("shell", choices=("bash", "zsh", "fish"), help=help_text)

@@ -13,12 +13,9 @@ EXAMPLES = """
 %(prog)s web ./chart --values production.yaml --diff    # preview the changes
 %(prog)s web ./chart --reuse-values --set image.tag=1.5
 %(prog)s web oci://registry.example.com/charts/web --version 1.4.0
-%(prog)s web web --repo https://charts.example.com --version 1.x
 %(prog)s web example/web                                # after `helm repo add example URL`
 %(prog)s shop https://example.com/shop.git --branch main --path production
-%(prog)s shop overlays/production -n shop --service-account deployer
 %(prog)s web ./chart --auto-rollback --ready-within 2m
-%(prog)s shop overlays/production --secret-files
 %(prog)s web web-1.4.0.tgz -o yaml > web.yaml
 """
 DEFAULT_REVISIONS = 5

@@ -1,9 +1,8 @@
 """The help and options of `download`."""
 
 from argparse import ArgumentParser
-from pathlib import Path
 
-from hooks.cli.usage.options import add_kubeconfig
+from hooks.cli.usage.options import add_kubeconfig, add_settings
 
 EXAMPLES = """
 %(prog)s shop-year-end --output shop.backup
@@ -24,5 +23,4 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("-o", "--output", default=".", metavar="PATH", help=help_text)
     parser.add_argument("--force", action="store_true", help="overwrite an existing file")
     parser.add_argument("--allow-http", action="store_true", help="also follow a link to a server without TLS")
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    add_settings(parser)

@@ -18,7 +18,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     actions = parser.add_mutually_exclusive_group()
     help_text = "replace the finalizers of Components and Blueprints with those of SAP's operator"
     actions.add_argument("--hand-back", action="store_true", help=help_text)
-    actions.add_argument("--remove", action="store_true", help="remove the finalizers; without it, nothing is changed")
+    actions.add_argument("--remove", action="store_true", help="remove the listed finalizers")
     keep_abbreviations(parser)
     cloud = parser.add_argument_group("cloud objects, instead of all Components and Blueprints")
     cloud.add_argument("kind", metavar="KIND", nargs="?", help="a kind, written as in kubectl")

@@ -3,7 +3,7 @@
 from argparse import SUPPRESS, ArgumentParser
 from pathlib import Path
 
-from hooks.cli.usage.options import add_kubeconfig, keep_abbreviations
+from hooks.cli.usage.options import add_kubeconfig, add_settings, keep_abbreviations
 
 EXAMPLES = """
 %(prog)s --flux --all-namespaces --output components/
@@ -45,8 +45,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--output", default=STDOUT, metavar="DIR", help=help_text)
     parser.add_argument("--force", action="store_true", help="overwrite existing files")
     parser.add_argument("--f", dest="force", action="store_true", help=SUPPRESS)  # a released abbreviation
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    add_settings(parser)
     keep_abbreviations(parser)
     help_text = "the release's chart, as for deploy (default: Helm's record, or else Helm's repositories)"
     parser.add_argument("--chart", help=help_text)

@@ -8,7 +8,6 @@ from hooks.cli.usage.options import BOTH, OPERATORS
 EXAMPLES = """
 %(prog)s
 %(prog)s --live
-%(prog)s --state-dir .local-state --ready-file ready.json 2>log.jsonl
 """
 
 

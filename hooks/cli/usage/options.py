@@ -31,6 +31,11 @@ def add_scope(parser: ArgumentParser) -> None:
     parser.add_argument("-A", "--all-namespaces", action="store_true", help="look in all namespaces")
 
 
+def add_settings(parser: ArgumentParser) -> None:
+    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
+    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+
+
 def add_output(parser: ArgumentParser) -> None:
     help_text = "output format (default: text)"
     parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help=help_text)

@@ -3,14 +3,13 @@
 from argparse import ArgumentParser
 from pathlib import Path
 
-from hooks.cli.usage.options import add_kubeconfig
+from hooks.cli.usage.options import add_kubeconfig, add_settings
 
 EXAMPLES = """
 %(prog)s -f shop.yaml
 %(prog)s -f shop.yaml --delete           # what would deleting these objects delete?
 %(prog)s -f shop/ --prune                # also show what a prune would delete
 %(prog)s -f shop/ -o markdown            # a comment for a pull request
-%(prog)s -f shop/ --detailed-exitcode    # 0: no changes, 1: error, 2: changes
 %(prog)s -k overlays/prod --context prod
 """
 USAGE_ERROR = 1
@@ -34,5 +33,4 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--detailed-exitcode", action="store_true", help="exit with 2 if the plan has changes")
     parser.add_argument("--files", type=Path, metavar="DIR", help="a folder to use as the source of the Components")
     add_kubeconfig(parser)
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    add_settings(parser)

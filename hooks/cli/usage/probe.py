@@ -3,14 +3,13 @@
 from argparse import ArgumentParser
 from pathlib import Path
 
+from hooks.cli.usage.options import add_settings
 from hooks.common.times import parse_duration
 
 EXAMPLES = """
 %(prog)s
 %(prog)s --network
-%(prog)s --managed
 %(prog)s --trial peering keys
-%(prog)s --all
 %(prog)s --cleanup probe-journal.json
 """
 MAX_PROJECTS = 5
@@ -62,5 +61,4 @@ def add_arguments(parser: ArgumentParser) -> None:
     upgrade = "later version to which --managed schedules an upgrade (default: %(default)s)"
     parser.add_argument("--upgrade-version", default="1.34.1", help=upgrade)
     parser.add_argument("--tenant", default="", help="tenant whose API key is read from Vault")
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    add_settings(parser)

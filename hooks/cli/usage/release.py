@@ -5,17 +5,13 @@ from argparse import ArgumentParser
 from hooks.cli.usage.options import add_kubeconfig
 
 EXAMPLES = """
-%(prog)s vpc shop-net -n shop          # shows the changes
-%(prog)s vpc shop-net -n shop --yes    # makes them
-%(prog)s --all -n shop
+%(prog)s vpc shop-net -n shop --yes
 """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_kubeconfig(parser)
-    parser.add_argument(
-        "kind", metavar="KIND", nargs="?", help="a kind, written as in kubectl: VPC, vpc, vpcs or aruvpc"
-    )
+    parser.add_argument("kind", metavar="KIND", nargs="?", help="a kind, written as in kubectl")
     parser.add_argument("objects", metavar="NAME", nargs="*", help="an object, as NAME or NS/NAME")
     parser.add_argument(
         "--all", action="store_true", help="release all objects of KIND, or of all kinds if it is omitted"

@@ -6,7 +6,6 @@ from hooks.cli.usage.options import add_selection
 
 EXAMPLES = """
 %(prog)s component/shop
-%(prog)s cloudserver/web1
 %(prog)s --all -n shop
 """
 

@@ -3,11 +3,10 @@
 from argparse import ArgumentParser
 from pathlib import Path
 
-from hooks.cli.usage.options import add_operator, whole_number
+from hooks.cli.usage.options import add_operator, add_settings, whole_number
 
 EXAMPLES = """
 %(prog)s --config-dir config/ --secret-dir secret/ --kubeconfig ~/.kube/config
-%(prog)s --host 0.0.0.0 --tls-dir tls/ --metrics-port 9090
 """
 COMPONENT_FLAGS = ("events-address", "default-service-account")
 """Settings that SAP's operator has as flags. Each flag acts like the environment variable of its setting."""
@@ -23,8 +22,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--metrics-port", type=parse_port, help=help_text)
     parser.add_argument("--tls-dir", type=Path, help="serve with TLS, using tls.crt and tls.key in this directory")
     parser.add_argument("--client-ca-file", type=Path, help="accept only callers with a certificate from this CA")
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    add_settings(parser)
     parser.add_argument("--kubeconfig", type=Path, help="kubeconfig file; needed only outside a cluster")
     for key in COMPONENT_FLAGS:
         help_text = f"value of the Component operator's setting {key}; a settings file takes precedence"

@@ -7,7 +7,6 @@ from hooks.cli.usage.options import NAME_FORMS, add_scope, add_timeout
 EXAMPLES = """
 %(prog)s component/shop
 %(prog)s blockstorage/web1-data
-%(prog)s project/shop -n shop
 """
 
 

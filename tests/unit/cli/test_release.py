@@ -23,7 +23,7 @@ from tests.support.system import KUBE, System
 from tests.unit.cli.installed import DEPLOYMENTS, Installed, go_operator, status
 
 Object = dict[str, Any]
-COMMANDS = Path(__file__).parents[3] / "docs" / "reference" / "commands.md"
+COMMANDS = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
 KINDS = discover()
 VPC = KINDS["VPC"]
 PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
@@ -275,7 +275,7 @@ def test_invalid_arguments_end_with_2_and_one_line(
 
 
 def test_the_page_of_commands_lists_every_annotation_that_release_removes() -> None:
-    section = COMMANDS.read_text().split("## release\n")[1].split("\n## ")[0]
+    section = COMMANDS.read_text().split("## Cloud objects\n")[1]
     assert [name for name in OPERATOR_ANNOTATIONS if f"`{name.partition('/')[2]}`" not in section] == []
 
 
