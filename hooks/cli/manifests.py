@@ -13,6 +13,7 @@ from hooks.cli.usage.manifests import IMAGE_PART
 from hooks.cli.usage.options import BOTH
 from hooks.common.text import list_first
 
+SHOP_EXAMPLE = "examples/shop"
 PRINTED_FILES = MappingProxyType(
     {
         "crds": {"aruba": "crds/*.yaml", "component": "component-operator/crds/*.yaml"},
@@ -33,7 +34,7 @@ WRITTEN_FILES = MappingProxyType(
             "aruba": "hooks/cli/first-steps.yaml hooks/cli/demo/shop.yaml docs/reference/samples/*",
             "component": "hooks/cli/first-component.yaml hooks/cli/demo/environment.yaml hooks/cli/demo/component.yaml "
             "hooks/cli/demo/platform.yaml hooks/cli/demo/wordpress.yaml "
-            "hooks/cli/demo/chart/**/* docs/reference/component-operator/samples/*",
+            f"hooks/cli/demo/chart/**/* docs/reference/component-operator/samples/* {SHOP_EXAMPLE}/**/*",
         },
     }
 )

@@ -2,8 +2,10 @@
 
 from collections.abc import AsyncIterator, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
+from functools import partial
 from typing import Any
 
+from hooks.cli.local.repository import serve_repository
 from hooks.cli.local.stack import LocalOptions, install_operator, load_settings, open_cluster
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import clients
@@ -11,6 +13,7 @@ from hooks.component.manifests import crds, names
 from hooks.component.model.names import GROUP
 from hooks.component.operator import METRICS, assemble, worker_pool
 from hooks.component.settings import Settings
+from hooks.fakes import source_controller
 from hooks.server import assembly
 
 
@@ -36,5 +39,8 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
             telemetry=assembly.start_telemetry(settings, clock, METRICS),
             workers=workers,
         )
-        yield await install_operator(stack, cluster, operator, crds(), names, options)
+        if options.repository:
+            await serve_repository(stack, cluster, options.repository, options.state_dir)
+        names_of = partial(names, flux_plurals=(source_controller.PLURAL,) if options.repository else ())
+        yield await install_operator(stack, cluster, operator, crds(), names_of, options)
         await operator.limiter.drain(2.0)

@@ -17,7 +17,7 @@ import uvloop
 
 from hooks.cli.local.stack import LocalOptions, publish_endpoints
 from hooks.cli.shared.local_cluster import Variables, default_state_dir
-from hooks.cli.shared.operators import BOTH_INFO, OPERATORS
+from hooks.cli.shared.operators import BOTH_INFO, OPERATORS, OperatorInfo
 from hooks.cli.usage.options import BOTH
 from hooks.common.clock import SystemClock
 from hooks.kube import connect
@@ -39,7 +39,14 @@ LIVE_PAGE_HINT = "For a live page:  restart with --live, or run `aruba-hooks das
 
 def run_until_stopped(operator: str, state: Path, args: Namespace, announce: Callable[[Variables], None]) -> int:
     options = LocalOptions(
-        state, args.timings, args.seed, args.kubernetes, args.metacontroller, args.ready_file, args.kaas
+        state,
+        args.timings,
+        args.seed,
+        args.kubernetes,
+        args.metacontroller,
+        args.ready_file,
+        args.kaas,
+        args.repository,
     )
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         return runner.run(_serve(operator, options, args.live, announce))
@@ -63,7 +70,7 @@ async def _serve(operator: str, options: LocalOptions, live: bool, announce: Cal
         if live:
             endpoints["dashboard"] = await exit_stack.enter_async_context(_run_dashboard(endpoints))
         publish_endpoints(endpoints, options)
-        sys.stdout.write(_format_welcome(operator, endpoints, state, is_default_dir))
+        sys.stdout.write(_format_welcome(operator, endpoints, state, is_default_dir, options.repository))
         sys.stdout.flush()
         await stop.wait()
     return 0
@@ -118,14 +125,23 @@ def _link_commands(folder: Path) -> Path:
     return folder
 
 
-def _format_welcome(operator: str, endpoints: dict[str, Any], state: Path, is_default_dir: bool) -> str:
-    info = BOTH_INFO if operator == BOTH else OPERATORS[operator]
+def _first_steps(info: OperatorInfo, repository: Path | None) -> list[str]:
+    """Returns the commands for a first try: with the repository if it is laid out like the example."""
+    if repository and (file := repository.absolute() / "cluster.yaml").is_file():
+        return [f"kubectl apply -f {quote(str(file))}", "kubectl get components --all-namespaces --watch"]
     folder = quote(str(Path(__file__).parents[1]))
+    return [command.format(folder=folder) for command in info.first_steps]
+
+
+def _format_welcome(
+    operator: str, endpoints: dict[str, Any], state: Path, is_default_dir: bool, repository: Path | None = None
+) -> str:
+    info = BOTH_INFO if operator == BOTH else OPERATORS[operator]
     page = f"Live page:        {endpoints['dashboard']}\n" if "dashboard" in endpoints else LIVE_PAGE_HINT
     return WELCOME.format(
         env=quote(str(state / "env")),
         kubeconfig=quote(endpoints["kubeconfig"]),
-        first_steps="\n".join(f"  {command}" for command in info.first_steps).format(folder=folder),
+        first_steps="\n".join(f"  {command}" for command in _first_steps(info, repository)),
         live=page + f"Log:              {state / 'log'}\n" * ("dashboard" in endpoints or is_default_dir),
         hints=AUTO_DETECT_HINT * is_default_dir,
         also_runs=info.extra_banner.format(**endpoints),

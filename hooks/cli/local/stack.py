@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Coroutine, Mapping
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from pathlib import Path
@@ -49,6 +49,8 @@ class LocalOptions:
     ready_file: Path | None = None
     kaas: str = "builtin"
     """The cluster that each simulated KaaS leads to: `builtin`, or the path of a kubeconfig."""
+    repository: Path | None = None
+    """The folder that is the content of every GitRepository. Without it, the cluster does not have that kind."""
 
 
 class LocalCluster(NamedTuple):
@@ -206,7 +208,7 @@ async def _apply_controllers(
         else:
             log.info("the CompositeControllers are applied")
 
-    stack.push_async_callback(_cancel, asyncio.get_running_loop().create_task(apply_later()))
+    start_task(stack, apply_later())
 
 
 async def _are_served(kube: AsyncClient, objects: list[dict[str, Any]]) -> bool:
@@ -223,8 +225,7 @@ async def _start_metacontroller(
     kube = await stack.enter_async_context(_metacontroller_client(cluster))
     webhooks = await stack.enter_async_context(LeanClient(timeout=None, trust_env=False))
     engine = Metacontroller(controllers, kube=kube, hooks=webhooks, clock=cluster.clock)
-    task = asyncio.get_running_loop().create_task(engine.run())
-    stack.push_async_callback(_cancel, task)
+    task = start_task(stack, engine.run())
     await engine.started()
     if task.done():
         task.result()
@@ -237,6 +238,13 @@ def _metacontroller_client(cluster: LocalCluster) -> AsyncClient:
         return connect(cluster.kubeconfig, manager)
     net = Loopback({"kubernetes": cluster.builtin.app})
     return LeanClient(transport=net, base_url="http://kubernetes", headers={"User-Agent": manager}, timeout=None)
+
+
+def start_task(stack: AsyncExitStack, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+    """Runs the work in the background until the stack is closed."""
+    task = asyncio.get_running_loop().create_task(work)
+    stack.push_async_callback(_cancel, task)
+    return task
 
 
 async def _cancel(task: asyncio.Task[None]) -> None:

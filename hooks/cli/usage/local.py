@@ -8,12 +8,22 @@ from hooks.cli.usage.options import BOTH, OPERATORS
 EXAMPLES = """
 %(prog)s
 %(prog)s --live
+%(prog)s --example shop
+%(prog)s --repository .
 """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
     operator_help = "operator to run (default: all that are installed, or aruba with --state-dir)"
     parser.add_argument("--operator", choices=(*OPERATORS, BOTH), help=operator_help)
+    source = parser.add_mutually_exclusive_group()
+    repository_help = (
+        "serve this folder as the content of every GitRepository, whatever its URL and ref. Saving a file acts as a "
+        "commit, unless the .gitignore at the top of the folder lists it"
+    )
+    source.add_argument("--repository", type=Path, metavar="DIR", help=repository_help)
+    example_help = "copy the example shop to this folder unless it is there, and serve it as --repository does"
+    source.add_argument("--example", type=Path, metavar="DIR", help=example_help)
     state_help = (
         "directory for kubeconfig, env and endpoints.json (default: ~/.local/state/aruba-hooks/local, which also "
         "gets the log)"

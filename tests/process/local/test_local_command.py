@@ -142,7 +142,9 @@ def test_a_cluster_with_crds_of_another_installation_is_rejected(local: Local, t
     assert "use an empty cluster" in other.errors
 
 
-@pytest.mark.parametrize("words", [("--timings", "fastest"), ("--timings", "/nowhere.yaml")])
+@pytest.mark.parametrize(
+    "words", [("--timings", "fastest"), ("--timings", "/nowhere.yaml"), ("--repository", "/nowhere")]
+)
 def test_invalid_options_are_reported(tmp_path: Path, words: tuple[str, ...]) -> None:
     failed = Local(tmp_path, *words)
     assert failed.ended() == 2

@@ -1,0 +1,15 @@
+apiVersion: core.cs.sap.com/v1alpha1
+kind: Component
+metadata:
+  name: shop
+  namespace: shop-prod
+  annotations: {component-operator.cs.sap.com/restart-policy: on-config-change}  # for a new password
+spec:
+  sourceRef: {fluxGitRepository: {name: shop, namespace: default}}
+  path: chart
+  timeout: 30m
+  rollback: {history: 5}
+  values:
+    image: nginx:1.28
+    replicas: 2
+    database: {flavor: DBO2A4, backups: 14, protected: true}

@@ -1,0 +1,41 @@
+"""Serves a folder of this machine as the content of every GitRepository."""
+
+import errno
+from contextlib import AsyncExitStack
+from functools import partial
+from pathlib import Path
+
+from hooks.cli.deploy.folder import MAX_READ_BYTES
+from hooks.cli.local.stack import LocalCluster, serve_app, start_task
+from hooks.cli.render import SourceFolder
+from hooks.cli.shared.cluster_guard import CRDS_PATH
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import apply_ignore_file
+from hooks.fakes.source_controller import SourceController, git_repository_crd
+
+_GITIGNORE = ".gitignore"
+
+
+async def serve_repository(stack: AsyncExitStack, cluster: LocalCluster, folder: Path, state_dir: Path) -> None:
+    """Plays Flux's source controller until the stack is closed. A cluster that has Flux's own CRD keeps it."""
+    response = await cluster.kube.post(CRDS_PATH, json=git_repository_crd())
+    if response.status_code not in (201, 409):
+        raise ValueError(f"the CRD of GitRepository was rejected: {response.text[:500]}")
+    controller = SourceController(partial(read_repository, folder, state_dir), cluster.kube, cluster.clock)
+    start_task(stack, controller.run(await serve_app(stack, controller)))
+
+
+def read_repository(folder: Path, state_dir: Path) -> dict[str, bytes]:
+    """Returns the files that a commit of the whole folder would have, without those of local mode. Raises OSError."""
+    source, top, state = SourceFolder(folder), folder.resolve(), state_dir.resolve()
+    own = (f"{state.relative_to(top).as_posix()}/",) if top in state.parents else ()
+    rules = {_GITIGNORE: source.get(_GITIGNORE, b"")}
+    try:
+        kept = apply_ignore_file(dict.fromkeys(source, b"") | rules, _GITIGNORE)
+    except BadInput as error:
+        raise OSError(errno.EINVAL, str(error), str(folder)) from None
+    names = [name for name in source if name in kept and not name.startswith(own)]
+    if sum((folder / name).stat().st_size for name in names) > MAX_READ_BYTES:
+        advice = f"it has more than {MAX_READ_BYTES >> 20} MiB: list the large files in its {_GITIGNORE}"
+        raise OSError(errno.EFBIG, advice, str(folder))
+    return {name: source[name] for name in names}
