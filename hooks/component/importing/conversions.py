@@ -277,21 +277,26 @@ def crds(item: Translated) -> Parts:
         yield ImportNote("spec.upgrade.crds: a Component also updates the chart's CRDs, unless spec.skipCrds is set")
 
 
-def hooks(item: Translated) -> Parts:
+def _skips_hooks(flux: FluxObject) -> bool:
     """The release is installed already, so a setting for the installation alone must not stop the upgrade hooks."""
-    disabled = {step for step in _OPERATIONS if item.flux.get(f"{step}.disableHooks")}
-    if disabled == {"install"}:
-        yield ImportNote("spec.install.disableHooks: the Component runs install hooks if it installs the chart anew")
-    elif disabled:
+    return any(flux.get(f"{step}.disableHooks") for step in _OPERATIONS if step != "install")
+
+
+def hooks(item: Translated) -> Parts:
+    if _skips_hooks(item.flux):
         yield {"skipHooks": True}
-        if len(disabled) < len(_OPERATIONS):
+        if not all(item.flux.get(f"{step}.disableHooks") for step in _OPERATIONS):
             yield ImportNote("disableHooks: spec.skipHooks skips the hooks of all operations")
+    elif item.flux.get("install.disableHooks"):
+        yield ImportNote("spec.install.disableHooks: the Component runs install hooks if it installs the chart anew")
 
 
 def tests(item: Translated) -> Parts:
     flux = item.flux
     ignores_failures = flux.get("test.ignoreFailures") or flux.get("upgrade.remediation.ignoreTestFailures")
-    if flux.get("test.enable") and (ignores_failures or flux.get("test.filters")):
+    if flux.get("test.enable") and _skips_hooks(flux):
+        yield ImportNote("spec.test: spec.skipHooks also skips the chart's tests")
+    elif flux.get("test.enable") and (ignores_failures or flux.get("test.filters")):
         yield ImportNote("spec.test: a Component would run all tests and fail with them, so spec.runTests is not set")
     elif flux.get("test.enable"):
         yield {"runTests": True}

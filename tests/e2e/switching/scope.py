@@ -9,9 +9,9 @@ from typing import NamedTuple
 from hooks.component.model.names import API_VERSION
 from tests.e2e.switching import snapshots
 from tests.e2e.switching.cases import Case, Object
-from tests.e2e.switching.snapshots import Difference, Key, Kinds, Snapshot, differences
+from tests.e2e.switching.snapshots import Difference, Event, Key, Kinds, Snapshot, differences
 from tests.e2e.switching.stage import CONTROLLERS, EVERYTHING, Failed, Stage, path_of
-from tests.e2e.switching.tools import is_hook
+from tests.e2e.switching.tools import hook_events
 
 SYSTEM_NAMESPACES = ("default", "kube-system", "kube-public")
 _DERIVED_KINDS = ("Namespace", "Pod", "ReplicaSet", "ControllerRevision", "PersistentVolumeClaim", "Secret")
@@ -26,6 +26,12 @@ class Moment(NamedTuple):
     audit: int
 
 
+class AfterCommit(NamedTuple):
+    objects: Snapshot
+    started: set[Key]
+    """The hooks and workloads of which the commit has started a Pod."""
+
+
 class Scope:
     def __init__(self, stage: Stage, case: Case, kinds: Kinds, manifests: list[Object]) -> None:
         """`manifests` are those of all commits."""
@@ -35,7 +41,7 @@ class Scope:
             kind = snapshots.Kind(root, crd["names"]["plural"], crd["scope"] == "Namespaced")
             kinds[crd["group"], crd["names"]["kind"]] = kind
         self._keys = {self.key(obj) for obj in manifests}
-        self._hooks = {self.key(obj) for obj in manifests if is_hook(obj)}
+        self._hooks = {self.key(obj): hook_events(obj) for obj in manifests}
         places = (key.name if key.kind == "Namespace" else key.namespace for key in self._keys)
         provided = (obj["metadata"]["name"] for obj in case.provided if obj["kind"] == "Namespace")
         self._namespaces = {case.home, *places, *provided} - {""}
@@ -103,10 +109,12 @@ class Scope:
                 found.append(f"the operator has sent {event['verb']} for {key}")
         return found
 
-    def differences_from_twin(self, twin: Snapshot, own: Snapshot, earlier: Snapshot) -> list[Difference]:
+    def differences_from_twin(self, twin: AfterCommit, own: AfterCommit, earlier: Snapshot) -> list[Difference]:
+        found = differences(twin.objects, own.objects)
+        found += [Difference(key, Event.NOT_RUN, f"only the twin has run {key}") for key in twin.started - own.started]
+        found += [Difference(key, Event.ALSO_RUN, f"the twin has not run {key}") for key in own.started - twin.started]
         return [
-            found._replace(is_hook=found.key in self._hooks, existed_earlier=found.key in earlier)
-            for found in differences(twin, own)
+            item._replace(hook=self._hooks.get(item.key, ""), existed_earlier=item.key in earlier) for item in found
         ]
 
     async def clean_up(self) -> None:

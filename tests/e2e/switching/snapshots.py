@@ -52,13 +52,17 @@ class Event(Enum):
     ADDED = auto()
     CHANGED = auto()
     LOST = auto()
+    NOT_RUN = auto()
+    """Only the twin has started a Pod of this hook or workload."""
+    ALSO_RUN = auto()
 
 
 class Difference(NamedTuple):
     key: Key
     event: Event
     text: str
-    is_hook: bool = False
+    hook: str = ""
+    """The events, if the object is a Helm hook."""
     existed_earlier: bool = False
     """The object existed before the commit."""
 

@@ -18,8 +18,8 @@ from hooks.component.model.status import Reason
 from tests.e2e.switching import snapshots
 from tests.e2e.switching.cases import Case, Object, manifest
 from tests.e2e.switching.importing import Imported, run_import
-from tests.e2e.switching.scope import Moment, Scope
-from tests.e2e.switching.snapshots import Key, Snapshot, belongs_to, differences, has_all_replicas, without_identity
+from tests.e2e.switching.scope import AfterCommit, Moment, Scope
+from tests.e2e.switching.snapshots import belongs_to, differences, has_all_replicas, without_identity
 from tests.e2e.switching.stage import Failed, Stage, path_of, ready_condition
 from tests.e2e.switching.tolerated import faults_among
 from tests.e2e.switching.tools import FluxControllers, Helm
@@ -38,12 +38,6 @@ class Result(NamedTuple):
     case: Case
     verdict: Verdict
     text: str = ""
-
-
-class AfterCommit(NamedTuple):
-    objects: Snapshot
-    started: set[Key]
-    """The hooks and workloads of which the commit has started a Pod."""
 
 
 class Switch:
@@ -129,11 +123,8 @@ class Switch:
         for commit, expected in enumerate(twin, 1):
             self._step = f"commit {commit + 1}, compared with the twin"
             moment, own = await self._play(partial(self._tool.upgrade_components, commit, imported.components), moment)
-            found = self._scope.differences_from_twin(expected.objects, own.objects, first.objects)
-            faults = faults_among(found, imported.notes)
-            faults += [f"only the twin has started a Pod of {key}" for key in expected.started - own.started]
-            faults += [f"the twin has started no Pod of {key}" for key in own.started - expected.started]
-            _require_none(faults)
+            found = self._scope.differences_from_twin(expected, own, first.objects)
+            _require_none(faults_among(found, imported.notes))
         return moment
 
     async def _play(self, upgrade: Callable[[], Awaitable[None]], before: Moment) -> tuple[Moment, AfterCommit]:

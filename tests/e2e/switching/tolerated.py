@@ -26,7 +26,8 @@ TOLERANCES = (
         "also updates the chart's CRDs",
         lambda found: found.event is Event.CHANGED and found.key.kind == "CustomResourceDefinition",
     ),
-    Tolerance("also changes the chart's hooks", lambda found: found.event is Event.CHANGED and found.is_hook),
+    Tolerance("also changes the chart's hooks", lambda found: found.event is Event.CHANGED and bool(found.hook)),
+    Tolerance("also skips the chart's tests", lambda found: found.event is Event.NOT_RUN and found.hook == "test"),
 )
 
 

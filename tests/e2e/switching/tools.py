@@ -108,7 +108,7 @@ class Tool(ABC):
         if not self._archives[self.commit]:
             return []
         installed, upgraded = await self._render(self.commit), await self._render(self.commit, "--is-upgrade")
-        return [obj for obj in upgraded if is_hook(obj) or obj not in installed]
+        return [obj for obj in upgraded if hook_events(obj) or obj not in installed]
 
     async def run_kubectl(self, *words: str | Path) -> str:
         return await self._run(kubectl_path(), *words)
@@ -157,8 +157,8 @@ class Tool(ABC):
         return (error if returns_stderr else printed).decode()
 
 
-def is_hook(obj: Object) -> bool:
-    return "helm.sh/hook" in (obj["metadata"].get("annotations") or {})
+def hook_events(obj: Object) -> str:
+    return str((obj["metadata"].get("annotations") or {}).get("helm.sh/hook", ""))
 
 
 class Helm(Tool):

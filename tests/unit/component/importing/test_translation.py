@@ -78,6 +78,12 @@ def depending(name: str, *dependencies: str, kind: str = KS, **spec):
         (HR, {"commonMetadata": {"labels": {"a": "b"}}, "postRenderStrategy": "combined"}, {}, ""),
         (HR, {"install": {"disableHooks": True}}, {"skipHooks": None}, "runs install hooks"),
         (HR, {"uninstall": {"disableHooks": True}}, {"skipHooks": True}, "hooks of all operations"),
+        (
+            HR,
+            {"test": {"enable": True}, "upgrade": {"disableHooks": True}},
+            {"runTests": None},
+            "skips the chart's tests",
+        ),
         (HR, {"test": {"enable": True}}, {"runTests": True}, ""),
         (HR, {"test": {"enable": True, "ignoreFailures": True}}, {"runTests": None}, "spec.runTests is not set"),
         (HR, {"upgrade": {"remediation": {"retries": 2}}}, {"rollback": {"history": 5, "retries": 2}}, ""),
