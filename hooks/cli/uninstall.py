@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from argparse import Namespace
 from typing import TYPE_CHECKING
 
@@ -32,16 +33,34 @@ _KEPT_FOR_COMPONENTS = (
 
 
 def run(args: Namespace) -> int:
-    """Returns 0 if the operators are no longer installed, 1 if one cannot be removed, and 130 after Ctrl-C."""
-    return run_with_helm(
-        "uninstall", args, lambda: with_cluster("uninstall", args, lambda cluster: _uninstall(cluster, args))
-    )
+    """Returns 0 if the operators are no longer installed, 1 if one is not removed, and 130 after Ctrl-C."""
+    return run_with_helm("uninstall", args, lambda: _run(args))
 
 
-async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
+def _run(args: Namespace) -> int:
+    found: list[ChartInstallation] = []
+
+    async def preview(cluster: ApiClient) -> int:
+        found.extend(await _find_installed(cluster, args))
+        for item in found:
+            _describe(item, "This would uninstall the {what}. These would be kept:")
+        return 0
+
+    if args.dry_run or (not args.yes and sys.stdin and sys.stdin.isatty() and sys.stderr.isatty()):
+        if (code := with_cluster("uninstall", args, preview)) or args.dry_run or not found:
+            return code
+        # Outside the event loop, in which Ctrl-C would not end the wait for an answer.
+        print("Uninstall? [y/N] ", end="", file=sys.stderr, flush=True)
+        if sys.stdin.readline().strip().lower() not in ("y", "yes"):
+            raise CommandError("nothing was uninstalled")
+    return with_cluster("uninstall", args, lambda cluster: _uninstall(cluster, args))
+
+
+async def _find_installed(cluster: ApiClient, args: Namespace) -> list[ChartInstallation]:
+    """Returns what to uninstall, in order, and writes nothing. Raises `CommandError` if it must not be removed."""
     from hooks.cli.install.checks import check_cluster  # noqa: PLC0415 - they need the extra
     from hooks.cli.install.helm import Helm  # noqa: PLC0415
-    from hooks.cli.install.installations import find_installation, save_values  # noqa: PLC0415
+    from hooks.cli.install.installations import find_installation  # noqa: PLC0415
 
     print_message(f"Cluster: {cluster.server}, Kubernetes {await check_cluster(cluster)}")
     helm, charts = Helm(cluster_access(args)), requested_charts(args) or tuple(CHARTS.values())
@@ -53,23 +72,34 @@ async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
         if item.release and args.namespace not in (None, item.namespace):
             raise CommandError(f"the {item.chart.title} is in the Namespace {item.namespace}: correct --namespace")
     await _check_safe(cluster, installed)
+    if not installed:
+        print_message("Nothing to uninstall.")
+    return installed
+
+
+async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
+    from hooks.cli.install.helm import Helm  # noqa: PLC0415 - they need the extra
+    from hooks.cli.install.installations import save_values  # noqa: PLC0415
+
+    installed = await _find_installed(cluster, args)
     for item in installed:
         await save_values(cluster, item, item.values, "uninstall")
         await _stop_controllers(cluster, item)
-        await helm.uninstall(item.name, item.namespace)
+        await Helm(cluster_access(args)).uninstall(item.name, item.namespace)
+        _describe(item, "Uninstalled the {what}. These are kept:")
+    if installed:
         print_message(
-            f"Uninstalled the {item.chart.title}{' and Metacontroller' * _has_metacontroller(item)}. These are kept:"
+            "`install` continues with all of this. An object that you delete until then waits for its operator, which "
+            "then deletes its resources. To remove more, see docs/operate/uninstall.md."
         )
-        for text in _KEPT_FOR_ARUBA if item.chart is ARUBA else _KEPT_FOR_COMPONENTS:
-            print_message(f"  - {text.format(namespace=item.namespace)}")
-        print_message(f"  - the chart's values, in the Secret {item.namespace}/{item.values_secret}")
-    print_message(
-        "`install` continues with all of this. An object that you delete until then waits for its operator, which then "
-        "deletes its resources. To remove more, see docs/operate/uninstall.md."
-        if installed
-        else "Nothing to uninstall."
-    )
     return 0
+
+
+def _describe(item: ChartInstallation, heading: str) -> None:
+    print_message(heading.format(what=item.chart.title + " and Metacontroller" * _has_metacontroller(item)))
+    for text in _KEPT_FOR_ARUBA if item.chart is ARUBA else _KEPT_FOR_COMPONENTS:
+        print_message(f"  - {text.format(namespace=item.namespace)}")
+    print_message(f"  - the chart's values, in the Secret {item.namespace}/{item.values_secret}")
 
 
 async def _stop_controllers(cluster: ApiClient, installation: ChartInstallation) -> None:

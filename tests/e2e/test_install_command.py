@@ -141,6 +141,8 @@ async def test_install_again_uninstall_and_install(tmp_path: Path) -> None:
         assert (await here.sh(PODS), await secrets(here)) == (pods, stored)
 
         assert "still need" in await here.sh("aruba-hooks uninstall --operator aruba", fails=True)
+        assert "would uninstall" in await here.sh("aruba-hooks uninstall --dry-run")
+        assert len((await here.sh(RELEASES)).split()) == 2
         assert "all cloud resources" in await here.sh("aruba-hooks uninstall")
         assert await here.sh(RELEASES) == ""
         await here.sh(f"{READY} && kubectl wait pods -A --all --for=delete --timeout=90s")

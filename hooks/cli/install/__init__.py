@@ -38,9 +38,12 @@ def run(args: Namespace) -> int:
     if args.restrict_to and args.operator == "aruba":
         print_stderr("install", "--restrict-to applies only to Components: remove it, or change --operator")
         return 2
+    if args.databases_in and args.operator == "component":
+        print_stderr("install", "--databases-in applies only to the Aruba operator: remove it, or change --operator")
+        return 2
     try:
         values = merge_values(args.values, args.set, args.set_string, args.set_file)
-        choices = Choices(values, args.registry, tuple(args.restrict_to))
+        choices = Choices(values, args.registry, tuple(args.restrict_to), tuple(args.databases_in))
         return run_with_helm("install", args, lambda: (_export if args.export else _install)(args, choices))
     except InvalidFileError as error:
         print_stderr("install", *error.args)
@@ -107,7 +110,7 @@ def _export(args: Namespace, choices: Choices) -> int:
     ]
     for chart, _, values in chosen:
         check_image(chart, values)
-    text, findings = export_manifests(chosen, choices.restrict_to)
+    text, findings = export_manifests(chosen, choices.restrict_to, choices.databases_in)
     print_stderr("install", *_as_sentences(findings))
     sys.stdout.write(text)
     return 0

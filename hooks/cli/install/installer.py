@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from hooks.aruba.credentials.credential import Credential
 from hooks.cli.doctor.memory import estimate_memory
-from hooks.cli.install import api, metacontroller, team_namespaces
+from hooks.cli.install import api, metacontroller, secret_access, team_namespaces
 from hooks.cli.install.api_key import choose_key, from_secret, to_secret
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
 from hooks.cli.install.helm import Helm, chart_metadata, effective_values, render_chart
@@ -30,7 +30,7 @@ from hooks.cli.install.values import (
     with_closed,
 )
 from hooks.cli.shared.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient, dig, path_name
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.setup import find_workload_setup
 from hooks.cli.shared.workloads import Workload, list_workloads
@@ -88,11 +88,7 @@ class Installer:
             await find_installation(self._cluster, self._helm, chart, request.namespace) for chart in CHARTS.values()
         ]
         chosen = select_installations(found, request.charts)
-        if request.choices.restrict_to and all(item.chart is not COMPONENT for item in chosen):
-            raise CommandError(
-                "--restrict-to applies only to the Component operator, which this cluster does not have. "
-                "To install it, add --operator component"
-            )
+        _check_options_apply(request.choices, chosen)
         workloads = await list_workloads(self._cluster)
         if not isinstance(workloads, list):
             raise CommandError(f"cannot list the workloads: {workloads.text if workloads else 'they are not served'}")
@@ -117,7 +113,9 @@ class Installer:
         objects = [
             obj for item, values in targets for obj in render_chart(item.chart, item.name, item.namespace, values)
         ]
-        for _, values in targets:
+        for item, values in targets:
+            protected = _operator_namespaces(PlannedInstallation(item, values), found)
+            secret_access.check_secret_namespaces(request.choices.databases_in, protected)
             listed = dig(values, "rbac", "namespaces") or ()
             await team_namespaces.check_namespaces_exist(self._cluster, listed, request.choices.restrict_to)
         await metacontroller.check_crd(self._cluster)
@@ -144,8 +142,7 @@ class Installer:
         """Checks `--restrict-to`, and closes the options for teams, unless the operator has run with them before."""
         installation, values = target
         closing = [] if installation.version else missing_team_options(values)
-        protected = {other.namespace for other in found}
-        protected.add(dig(effective_values(installation.chart, values), "metacontroller", "namespace"))
+        protected = _operator_namespaces(target, found)
         await check_restriction(self._cluster, values["rbac"]["namespaces"], protected, closing)
         return with_closed(values, closing)
 
@@ -197,6 +194,16 @@ class Installer:
             self._report(f"Stored the API key in the Secret {namespace}/{api_key_secret(values)}")
         if installation.chart is COMPONENT:
             await self._prepare_teams(target)
+        elif self._request.choices.databases_in:
+            await self._allow_secrets(target)
+
+    async def _allow_secrets(self, target: PlannedInstallation) -> None:
+        installation, values = target
+        rendered = render_chart(ARUBA, installation.name, installation.namespace, values)
+        for item in secret_access.access_objects(self._request.choices.databases_in, installation.namespace, rendered):
+            await self._create(item)
+            if item["kind"] == "RoleBinding" and await secret_access.add_missing_subject(self._cluster, item):
+                self._report(f"Added the Aruba operator to the RoleBinding {path_name(item)}")
 
     async def _prepare_teams(self, target: PlannedInstallation) -> None:
         installation, values = target
@@ -240,6 +247,22 @@ def select_installations(
         return [item for item in found if item.chart in charts]
     present = [item for item in found if item.release or item.unfinished]
     return present or [item for item in found if item.saved_values is not None] or list(found)
+
+
+def _operator_namespaces(target: PlannedInstallation, found: Sequence[ChartInstallation]) -> set[str]:
+    """Returns the Namespaces of both operators and of Metacontroller."""
+    values = effective_values(target.installation.chart, target.values)
+    return {*(other.namespace for other in found), dig(values, "metacontroller", "namespace")}
+
+
+def _check_options_apply(choices: Choices, chosen: Sequence[ChartInstallation]) -> None:
+    options = (("--restrict-to", choices.restrict_to, COMPONENT), ("--databases-in", choices.databases_in, ARUBA))
+    for option, namespaces, chart in options:
+        if namespaces and all(item.chart is not chart for item in chosen):
+            raise CommandError(
+                f"{option} applies only to the {chart.title}, which this cluster does not have. "
+                f"To install it, add --operator {chart.operator}"
+            )
 
 
 def check_image(chart: OperatorChart, values: Raw) -> None:

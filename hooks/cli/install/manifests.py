@@ -8,6 +8,7 @@ from hooks.cli.doctor.settings_sources import read_environment
 from hooks.cli.doctor.teams import TeamSetup, describe_teams
 from hooks.cli.install.checks import check_namespaces
 from hooks.cli.install.helm import effective_values, metacontroller_crds, render_chart
+from hooks.cli.install.secret_access import access_objects, check_secret_namespaces
 from hooks.cli.install.values import (
     OWN_METACONTROLLER,
     api_key_secret,
@@ -52,7 +53,7 @@ def team_objects(namespace: str, account: str) -> tuple[Raw, Raw, Raw]:
 
 
 def export_manifests(
-    chosen: Sequence[tuple[OperatorChart, str, Raw]], restrict_to: Sequence[str]
+    chosen: Sequence[tuple[OperatorChart, str, Raw]], restrict_to: Sequence[str], databases_in: Sequence[str]
 ) -> tuple[str, list[Finding]]:
     """Returns the manifests for charts with their Namespaces and values, and how they separate teams.
 
@@ -69,12 +70,16 @@ def export_manifests(
         if has_metacontroller(values):
             objects += metacontroller_crds(chart)
             metacontroller = shared_metacontroller(namespace)
-        objects += [operator_namespace(namespace), *render_chart(chart, chart.release, namespace, values)]
+        rendered = render_chart(chart, chart.release, namespace, values)
+        objects += [operator_namespace(namespace), *rendered]
+        if chart is ARUBA:
+            objects += access_objects(databases_in, namespace, rendered)
         commands += _secret_commands(chart, namespace, effective_values(chart, values))
         protected |= {namespace, dig(values, "metacontroller", "namespace")}
         if account := dig(values, "options", "defaultServiceAccount"):
             objects += [item for team in restrict_to for item in team_objects(team, account)]
     check_namespaces(restrict_to, protected)
+    check_secret_namespaces(databases_in, protected)
     if secrets := [item["metadata"]["name"] for item in objects if item["kind"] == "Secret"]:
         raise CommandError(
             f"--export would print the Secret {secrets[0]}. Remove its content from the values, and refer to an "

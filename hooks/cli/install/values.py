@@ -15,6 +15,8 @@ from hooks.component.engine.read.workloads import parse_quantity
 OWN_METACONTROLLER: Raw = {"enabled": True}
 _SHARED_VALUES = ("controller", "commonLabels", "global", "networkPolicy", "serviceMonitor")
 """Values that both charts have, and that may be equal in both, unlike an image or the choice of Metacontroller."""
+_DATABASE_GROUPS = ("databases", "operations")
+"""The groups of kinds with the databases and with BackupSchedule."""
 _METACONTROLLER_CHOICE = ("enabled", "namespace", "serviceAccount")
 
 
@@ -24,6 +26,7 @@ class Choices(NamedTuple):
     values: Raw
     registry: str = ""
     restrict_to: tuple[str, ...] = ()
+    databases_in: tuple[str, ...] = ()
 
 
 def split_choices(choices: Choices, charts: Sequence[OperatorChart]) -> list[Choices]:
@@ -56,6 +59,8 @@ def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, inst
     values = merge_values(values, choices.values)
     if choices.restrict_to and chart is COMPONENT:
         values = _restrict(values, choices.restrict_to)
+    if choices.databases_in and chart is ARUBA:
+        values = merge_values(values, {"enableGroups": dict.fromkeys(_DATABASE_GROUPS, True)})
     return values if installed else _with_default_secrets(chart, values)
 
 

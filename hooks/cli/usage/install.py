@@ -10,7 +10,8 @@ EXAMPLES = """
 %(prog)s --registry registry.example/team
 %(prog)s --operator component --restrict-to shop --restrict-to blog
 %(prog)s --operator aruba --client-id-file client-id --client-secret-file client-secret
-%(prog)s --set aruba.enableGroups.databases=true
+%(prog)s --databases-in shop-dev --databases-in shop-prod
+%(prog)s --set aruba.enableGroups.containers=true
 %(prog)s --registry registry.example/team --export > operators.yaml
 """
 
@@ -24,6 +25,13 @@ def add_arguments(parser: ArgumentParser) -> None:
     )
     parser.add_argument(
         "--restrict-to", type=_parse_namespace, action="append", default=[], metavar="NAMESPACE", help=help_text
+    )
+    help_text = (
+        "enable the kinds for databases and backups, create this Namespace if it is missing, and let the Aruba "
+        "operator read all its Secrets; repeatable, and kept in upgrades"
+    )
+    parser.add_argument(
+        "--databases-in", type=_parse_namespace, action="append", default=[], metavar="NAMESPACE", help=help_text
     )
     for part, name in (("id", "ID"), ("secret", "secret")):
         help_text = f"file with the API key's client {name} (default: $ARUBA_CLIENT_{part.upper()}, or a prompt)"

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+import asyncio
+import io
+import sys
+
 import pytest
 import yaml
 
 from hooks.__main__ import main
 from hooks.aruba.credentials.credential import Credential
+from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.cli import uninstall
 from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
-from hooks.cli.install import api_key, metacontroller
+from hooks.cli.install import api_key, metacontroller, secret_access
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
 from hooks.cli.install.helm import Release, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation
@@ -20,8 +25,9 @@ from hooks.cli.shared.charts import ARUBA, COMPONENT
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, Patched
 
+OPERATOR = {"kind": "ServiceAccount", "name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
 EXPORT = ["install", "--export", "--registry", "registry.example/team"]
 HOOKS = {"apiVersion": "v1", "kind": "Service", "metadata": {"labels": {"app.kubernetes.io/component": "hooks"}}}
 RELEASE = Release(ARUBA.name, "0.1.0", 1, "deployed", {}, [HOOKS])
@@ -295,8 +301,66 @@ async def test_uninstall_deletes_no_object_that_stands_for_data():
         )
 
 
+@pytest.mark.parametrize(
+    ("options", "answer", "code", "is_removed"),
+    [
+        ([], None, 0, True),
+        (["--dry-run"], None, 0, False),
+        (["--dry-run", "--yes"], "y\n", 0, False),
+        (["--yes"], "", 0, True),
+        ([], "y\n", 0, True),
+        ([], "\n", 1, False),
+        ([], "", 1, False),
+    ],
+)
+def test_uninstall_asks_only_on_a_terminal(monkeypatch, capsys, options, answer, code, is_removed):
+    """`answer` is None without a terminal."""
+    removed = []
+
+    async def find(cluster, args):
+        return [ChartInstallation(ARUBA, "a", "a", RELEASE)]
+
+    async def remove(cluster, args):
+        removed.append(True)
+        return 0
+
+    monkeypatch.setattr(uninstall, "with_cluster", lambda command, args, action: asyncio.run(action(Cluster())))
+    monkeypatch.setattr(uninstall, "_find_installed", find)
+    monkeypatch.setattr(uninstall, "_uninstall", remove)
+    monkeypatch.setattr(sys, "stdin", io.StringIO(answer))
+    for stream in (sys.stdin, sys.stderr):
+        monkeypatch.setattr(stream, "isatty", lambda: answer is not None)
+    assert (main(["uninstall", *options]), bool(removed)) == (code, is_removed)
+    assert is_removed or "would uninstall the Aruba operator" in capsys.readouterr().out
+
+
+async def test_databases_are_refused_in_the_namespace_of_an_operator_and_without_the_aruba_operator():
+    with pytest.raises(CommandError, match="could read the credentials"):
+        await planned(Cluster(EMPTY), Helm(), Choices({}, databases_in=("aruba-system",)))
+    release = RELEASE._replace(chart=COMPONENT.name, values={"hookAuth": {"mode": "none"}})
+    cluster = Cluster({**EMPTY, f"/{COMPONENT.main_kind}": OWNED})
+    with pytest.raises(CommandError, match="add --operator aruba"):
+        await planned(cluster, Helm(release), Choices({}, databases_in=("shop",)))
+
+
+async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installation():
+    live = {"subjects": [earlier := OPERATOR | {"namespace": "ops"}]}
+
+    class Writable(Cluster):
+        async def patch(self, path, change, manager):
+            live.update(change)
+            return Patched(live)
+
+    [aruba, _] = await planned(Cluster(EMPTY), Helm(), Choices({}))
+    rendered = render_chart(ARUBA, ARUBA.release, ARUBA.namespace, aruba.values)
+    _, binding = secret_access.access_objects(["shop"], ARUBA.namespace, rendered)
+    for is_added in (True, False):
+        assert await secret_access.add_missing_subject(Writable({SECRETS_ROLE: live}), binding) == is_added
+    assert live["subjects"] == [earlier, OPERATOR]
+
+
 def test_the_export_has_one_metacontroller_and_no_secret(capsys):
-    assert main([*EXPORT, "--restrict-to", "shop", "--set", "aruba.enableGroups.databases=true"]) == 0
+    assert main([*EXPORT, "--restrict-to", "shop", "--databases-in", "shop"]) == 0
     printed, notes = capsys.readouterr()
     assert "they run only in shop, by default as the ServiceAccount deployer, which has the role admin" in notes
     assert "Teams are not separated" not in notes
@@ -304,7 +368,10 @@ def test_the_export_has_one_metacontroller_and_no_secret(capsys):
     kinds = [item["kind"] for item in objects]
     assert (kinds[0], kinds.count("StatefulSet"), kinds.count("Deployment")) == ("Namespace", 1, 2)
     assert not {"Secret", "Pod"} & set(kinds)
-    assert {"dbaases.arubacloud.com", "deployer"} <= {item["metadata"]["name"] for item in objects}
+    names = {item["metadata"]["name"] for item in objects}
+    assert {"dbaases.arubacloud.com", "backupschedules.arubacloud.com", "deployer"} <= names
+    [binding] = (item for item in objects if item["kind"] == "RoleBinding" and item["roleRef"]["name"] == SECRETS_ROLE)
+    assert (binding["metadata"]["namespace"], binding["subjects"]) == ("shop", [OPERATOR])
     assert printed.count("create secret generic") == 3
     for item in objects:
         if item["kind"] in ("Namespace", "CustomResourceDefinition"):
@@ -321,6 +388,7 @@ def test_the_export_has_one_metacontroller_and_no_secret(capsys):
         ([*EXPORT, "--set", "settings.mode=observe"], "below the name of its operator"),
         ([*EXPORT, "--set", "aruba.typo=1"], "typo"),
         (["install", "--export"], "--registry"),
+        ([*EXPORT, "--databases-in", "component-system"], "could read the credentials"),
         ([*EXPORT, "--restrict-to", "component-system"], "could act as an operator"),
         ([*EXPORT, "--operator=component", "--restrict-to", "kube-system"], "could act as an operator"),
     ],
