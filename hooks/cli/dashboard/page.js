@@ -139,7 +139,8 @@ function draw() {
   const placed = (item) => ({ ...item, place: state.namespaces > 1 && item.namespace ? `in ${item.namespace}` : "" });
   const count = (name) => state.tones[name] ?? 0;
   const total = Object.values(state.tones).reduce((sum, some) => sum + some, 0);
-  const remarks = (count("bad") ? `, ${count("bad")} failed` : "") + (state.loading ? ", still loading" : "");
+  const counted = (name, words) => (count(name) ? `, ${count(name)} ${words}` : "");
+  const remarks = counted("bad", "failed") + counted("warn", "failing") + (state.loading ? ", still loading" : "");
   const linked = ({ component, ...object }) => ({ ...object, link: component && component !== view.component && address({ component }) });
   const focused = linkToFocus ?? document.activeElement.closest("#objects a")?.href;
   document.title = view.component ? `Component ${view.component}` : TITLE;

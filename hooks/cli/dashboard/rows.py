@@ -38,10 +38,12 @@ class BoardRow(NamedTuple):
     """`NAMESPACE/NAME` if the object is a Component that has its own view."""
     advice: tuple[Advice, ...] = ()
     failing: bool = False
+    """Whether the object has a problem of its own, by the rule of `why`. This is possible in any phase."""
 
     @property
     def style(self) -> str:
-        return "good" if self.ready else STYLE_BY_PHASE.get(self.phase, "warn" if self.failing else "busy")
+        style = "good" if self.ready else STYLE_BY_PHASE.get(self.phase, "busy")
+        return "warn" if self.failing and style != "bad" else style
 
     @property
     def readiness_note(self) -> str:
@@ -69,6 +71,8 @@ def advice_for_page(advice: Iterable[Advice]) -> list[Raw]:
 def build_rows(tree: Iterable[TreeNode]) -> list[BoardRow]:
     """Returns the rows of a tree. Among siblings, those that have failed or contain a failure come first."""
     nodes = list(tree)
+    deleting = {node.item.key[:4] for node in nodes if isinstance(node.item, ObjectView) and node.item.deleting}
+    nodes = [_without_expected_wait(node, deleting) for node in nodes]
     rows = [_to_row(nodes, index) for index in range(len(nodes))]
     paths: list[tuple[int, ...]] = []  # for each row, the indexes of its owners and its own index
     ranks = [len(_RANK_BY_STYLE)] * len(rows)
@@ -89,13 +93,23 @@ def select_component(rows: list[BoardRow], component: str) -> list[BoardRow]:
     return [row._replace(depth=row.depth - root.depth) for row in (root, *below)]
 
 
+def _without_expected_wait(node: TreeNode, deleting: set[tuple[str, str, str, str]]) -> TreeNode:
+    """Clears `failing` if a deletion only waits for users that are being deleted too. Any problem is then theirs."""
+    obj = node.item
+    if not isinstance(obj, ObjectView) or obj.reason != "InUse":
+        return node
+    users = set(obj.message.objects)
+    return node._replace(item=obj._replace(failing=False)) if users and users <= deleting else node
+
+
 def _to_row(nodes: Sequence[TreeNode], index: int) -> BoardRow:
     obj, depth = nodes[index].item, nodes[index].depth
     row = BoardRow(depth, *obj.key[:3], obj.phase, obj.ready, obj.message.cause, advice=obj.message.advice)
     if not isinstance(obj, ObjectView):
         return row
+    row = row._replace(failing=obj.failing)
     if not obj.key.is_component:
-        return row._replace(failing=obj.failing)
+        return row
     if obj.deleting and dig(obj.raw, "status", "waits"):
         below = takewhile(lambda node: node.depth > depth, islice(nodes, index + 1, None))
         row = row._replace(message=_describe_deletion(obj, [node.item for node in below]) or row.message)

@@ -42,5 +42,5 @@ def _format_tree(rows: list[BoardRow]) -> Text:
 
 def _format_line(name: str, row: BoardRow) -> Text:
     message = "".join(letter if letter.isprintable() else " " for letter in row.text)
-    phase = (f"{row.phase:<17}", COLOURS.get(row.phase, "cyan"))
+    phase = (f"{row.phase:<17}", "red" if row.failing else COLOURS.get(row.phase, "cyan"))
     return Text.assemble(f"  {name:<{NAME_WIDTH}} ", phase, (message, "dim"))

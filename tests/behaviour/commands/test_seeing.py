@@ -100,9 +100,15 @@ async def test_a_refused_copy_is_neither_fine_nor_in_progress(said):
         text = await said(system, "why nightly")
         assert ("quota is used up" in text, "No action" in text) == (True, False)
         async with run_in_background((board := Board(system.kube, system.clock)).run()):
-            await asyncio.sleep(1)
-            [row] = [row for row in board.build_state()["objects"] if row["kind"] == "Backup"]
-        assert (row["phase"], row["tone"], row["words"]) == ("Creating", "warn", "failing")
+            for _ in range(300):  # the row keeps its colour and its place while the request is repeated
+                await asyncio.sleep(1)
+                row = board.build_state()["objects"][1]
+                assert (row["kind"], row["phase"], row["tone"], row["words"]) == (
+                    "Backup",
+                    "Creating",
+                    "warn",
+                    "failing",
+                )
 
 
 async def test_reconcile_does_not_wait_for_a_key_that_is_refused(said):

@@ -14,10 +14,12 @@ from hooks.aruba.manifests import crds
 from hooks.cli.dashboard.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board
 from hooks.cli.dashboard.call_log import CallLogReader
 from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
-from hooks.cli.dashboard.rows import BoardRow
+from hooks.cli.dashboard.rows import BoardRow, build_rows
 from hooks.cli.dashboard.server import create_app, run_in_background
 from hooks.cli.dashboard.terminal import show_phases
 from hooks.cli.shared.cluster import ARUBA_API
+from hooks.cli.shared.object_tree import ObjectTree
+from hooks.cli.shared.views import parse_cloud_object, parse_component
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
@@ -95,6 +97,38 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
         assert await shown("PENDING -4") == ([], 0, {"idle": 4})
         watches = [b"watch" in query for path, query in asked if path.endswith("/projects")]
         assert (watches.count(False), watches.count(True) > 1) == (3, True)
+
+
+def deleted(kind: str, reason: str, message: str, **status) -> dict:
+    metadata = {"name": "shop", "namespace": "default", "deletionTimestamp": "2026-01-01T00:00:00Z"}
+    ready = {"type": "Ready", "status": "False", "reason": reason, "message": message}
+    return {"kind": kind, "metadata": metadata, "status": {"conditions": [ready], "message": message, **status}}
+
+
+def test_a_deletion_shows_the_refused_request_first_and_not_what_waits_for_it():
+    volume, server = (
+        {"group": "arubacloud.com", "kind": kind, "namespace": "default", "name": "shop"}
+        for kind in ("BlockStorage", "CloudServer")
+    )
+    used = deleted("BlockStorage", "InUse", "Still used", phase="Deleting", details={"objects": [server]})
+    refused = deleted(
+        "CloudServer", "DeleteRefused", "Locked", phase="Deleting", nextAttemptTime="2026-01-01T00:01:00Z"
+    )
+    inventory = [item | {"phase": "Deleting"} for item in (volume, server)]
+    status = {"state": "Deleting", "inventory": inventory, "waits": {"objects": [volume]}}
+
+    def rows(*cloud, reason="DeletionProcessing"):
+        component = parse_component(deleted("Component", reason, "Waiting for finalizers", **status))
+        objects = [component, *(parse_cloud_object(discover()[raw["kind"]], raw) for raw in cloud)]
+        return [(row.kind, row.style, row.message) for row in build_rows(ObjectTree(objects).walk())]
+
+    assert rows(used, refused) == [
+        ("Component", "leaving", "The deletion waits for CloudServer default/shop: Locked"),
+        ("CloudServer", "warn", "Locked"),
+        ("BlockStorage", "leaving", "Still used"),
+    ]
+    assert ("BlockStorage", "warn", "Still used") in rows(used)  # its user is not known to be deleted
+    assert rows(reason="DeletionBlocked")[0][1] == "warn"
 
 
 async def test_a_watch_that_has_expired_is_followed_by_a_list():
