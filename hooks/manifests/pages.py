@@ -1,8 +1,9 @@
 """Writes the reference page of a kind, in Markdown, and the tables of such pages."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+from hooks.common.kube_types.objects import Raw
 from hooks.manifests.schema import INT_OR_STRING, Schema
 from hooks.manifests.served_kind import ServedKind
 from hooks.manifests.yaml_writer import to_yaml
@@ -24,22 +25,27 @@ _RANGES = {
 _DESCRIBED_ELSEWHERE = ("details", "conditions")
 """Fields whose parts are not listed. The reference of advice has those of details, and conditions are standard."""
 STATUS_TITLES = ["Field", "Type", "Description"]
-COLUMN_TITLES = ["Column", "Field", "Shown"]
 
 
-def kind_page(banner: str, api_version: str, kind: ServedKind, facts: str, sections: Mapping[str, str]) -> str:
-    """Returns the page of one kind. `facts` is a paragraph about it, and `sections` has the text below each heading."""
+def kind_page(banner: str, api_version: str, kind: ServedKind, sections: Mapping[str, str]) -> str:
+    """Returns the page of one kind. `sections` has the text below each heading."""
     names = kind.names
     short = f" (or {short_names(kind)})" if "shortNames" in names else ""
     parts = [
         f"<!-- {banner} -->\n# {names['kind']}",
         f"{kind.spec['description']} `{api_version}`, `kubectl get {names['plural']}`{short}.",
-        facts,
     ]
-    if kind.samples:
-        parts += ["## Example", f"```yaml\n{to_yaml(kind.samples['full'])}```\n"]
     parts += (f"## {title}\n\n{text}" for title, text in sections.items())
     return "\n\n".join(part.rstrip("\n") for part in parts) + "\n"
+
+
+def example_section(sample: Raw, name: str, explanation: str) -> str:
+    """Returns a sample as people write it, with this name and without a Namespace, followed by what it does."""
+    return f"```yaml\n{to_yaml(sample | {'metadata': {'name': name}})}```\n\n{explanation}"
+
+
+def link(text: str, target: str | None) -> str:
+    return f"[{text}]({target})" if target else text
 
 
 def iter_fields(schema: Schema, prefix: str = "") -> Iterator[tuple[str, Schema, bool]]:
@@ -103,6 +109,11 @@ def short_names(kind: ServedKind) -> str:
 def status_rows(kind: ServedKind) -> Iterator[list[str]]:
     for path, node, _ in iter_fields(kind.status) if kind.status is not None else ():
         yield [f"`{path}`", describe_type(node), node.get("description", "")]
+
+
+def describe_columns(rows: Iterable[Sequence[str]]) -> str:
+    """Returns the result of `column_rows` as an enumeration."""
+    return join_words([f"{name} ({path}{'' if shown == 'always' else f', {shown}'})" for name, path, shown in rows])
 
 
 def column_rows(kind: ServedKind) -> Iterator[list[str]]:

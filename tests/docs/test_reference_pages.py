@@ -8,14 +8,20 @@ import pytest
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crds, generate_files, samples
+from hooks.aruba.manifests import crds, generate_files, page_guidance, samples
 from hooks.aruba.manifests.cel_rules import Mutability
 from hooks.aruba.manifests.samples import shorten_references
 from hooks.component import manifests as component
+from hooks.component.manifests import field_links
+from hooks.component.model.spec import ComponentSpec
 
 CATALOG = discover()
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds(CATALOG)}
 PAGES = {path: text for path, text in generate_files().items() if path.startswith("docs/reference/kinds/")}
+
+COMPONENT_PAGES = {
+    path.rpartition("/")[2]: text for path, text in component.generate_files().items() if "/kinds/" in path
+}
 
 
 def page(kind: str) -> str:
@@ -23,12 +29,15 @@ def page(kind: str) -> str:
 
 
 def rows(text: str, title: str) -> dict[str, list[str]]:
-    """The table below a heading, by its first cell."""
+    """The table below a heading, by its first cell. That cell and the column "Can it change?" lose their links."""
     section = text.split(f"## {title}\n")[1].split("\n## ", maxsplit=1)[0]
     cells = [
         [c.strip() for c in re.split(r"(?<!\\)\|", line)[1:-1]] for line in section.splitlines() if line[:1] == "|"
     ]
     assert len({len(row) for row in cells}) <= 1
+    for row in cells:
+        for index in (0, 2) if len(row) == 4 else (0,):
+            row[index] = re.sub(r"^\[(.+)\]\(.+\)$", r"\1", row[index])
     return {row[0].strip("`"): row[1:] for row in cells[2:]}
 
 
@@ -103,16 +112,43 @@ def test_a_page_tells_of_the_family():
 def test_the_example_is_the_minimal_sample(kind):
     (block,) = re.findall(r"```yaml\n(.*?)```", page(kind), re.DOTALL)
     example, minimal = yaml.safe_load(block), samples(CATALOG[kind])["minimal"]
+    assert "sample" not in example["metadata"]["name"]
+    for name in page_guidance.example_of(CATALOG[kind]).optional_fields:
+        del example["spec"][name]
     assert (example["kind"], example["spec"]) == (kind, shorten_references(CATALOG[kind], minimal["spec"]))
 
 
+def test_fields_of_cloud_kinds_link_to_their_behaviour():
+    assert "| [`sizeGB`](../catalog.md#storage) |" in page("BlockStorage")
+    assert "| [increase only](common.md#reading-the-tables) |" in page("BlockStorage")
+    assert "| [`vpcReference`](../manifests.md#references) |" in page("Subnet")
+    assert "| [`nodePools[].autoscaling.min`](../../cloud/kubernetes.md#" in page("KaaS")
+    for key, target in page_guidance.FIELD_LINKS.items():
+        kind, field = key.split(".", 1) if key[0].isupper() else ("", key)
+        text = page(kind) if kind else "".join(PAGES.values())
+        assert re.search(rf"\[`{field}[.\w]*`\]\({re.escape(target)}\)", text.replace("[]", "")), key
+
+
+def test_each_field_of_a_component_links_to_its_behaviour():
+    text = COMPONENT_PAGES["component.md"]
+    assert {f"spec.{name}" for name in rows(text, "Spec")} <= set(field_links.FIELD_LINKS)
+    for path, target in field_links.FIELD_LINKS.items():
+        assert f"[`{path.rpartition('.')[2]}`]({target})" in text, path
+
+
+def test_the_example_of_a_component_is_valid():
+    (block,) = re.findall(r"```yaml\n(.*?)```", COMPONENT_PAGES["component.md"], re.DOTALL)
+    spec = yaml.safe_load(block)["spec"]
+    assert ComponentSpec.model_validate(spec).model_dump(mode="json", exclude_unset=True) == spec
+
+
 def test_pages_of_the_component_operator():
-    pages = {path.rpartition("/")[2]: text for path, text in component.generate_files().items() if "/kinds/" in path}
+    pages = COMPONENT_PAGES
     spec = rows(pages["component.md"], "Spec")
-    assert spec["[`sourceRef`](#specsourceref)"][0] == "object, required"
+    assert spec["sourceRef"][0] == "[object, required](#specsourceref)"
     assert "    - `url` (string): URL of a gzipped tar archive.\n" in pages["component.md"]
     assert spec["values"][0] == "any"
-    assert "- `substitute` (map of strings)" in pages["component.md"].partition("### spec.postBuild\n")[2]
+    assert "#variables) (map of strings)" in pages["component.md"].partition("### spec.postBuild\n")[2]
     assert "- `phase` (" in pages["component.md"].partition("### status.inventory\n")[2]
-    assert re.findall("^## (.*)", pages["blueprintversion.md"], re.MULTILINE) == ["Spec", "Columns"]
+    assert re.findall("^## (.*)", pages["blueprintversion.md"], re.MULTILINE) == ["Details", "Spec", "Columns"]
     assert set(re.findall(r"\| \[\w+\]\((.+?)\)", pages["README.md"])) == set(pages) - {"README.md"}

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from hooks.aruba.manifests.crd import describe_kind, schedule_kind, spec_schema
+from hooks.aruba.manifests.page_guidance import example_of, link_field
 from hooks.aruba.manifests.samples import samples, shorten_references
 from hooks.aruba.manifests.schedule import schedule_page
 from hooks.aruba.manifests.text import BANNER
@@ -16,16 +17,19 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.manifests import pages
-from hooks.manifests.pages import join_words, markdown_table
+from hooks.manifests.pages import describe_columns, markdown_table
 from hooks.manifests.schema import Schema, is_required_at, node_at
 
 _SPEC_TITLES = ["Field", "Type", "Can it change?", "Description"]
 _TITLES = {"Spec": _SPEC_TITLES, "Status": pages.STATUS_TITLES}
 _MUTABILITY_LEGEND = {
-    Mutability.BOUND: "The field is immutable once the cloud resource exists.",
-    Mutability.RENAMES: "Once the resource exists, the reference can only change to the new name of the same resource.",
+    Mutability.BOUND: "The field is [immutable](../manifests.md#immutable-fields) once the cloud resource exists.",
+    Mutability.RENAMES: (
+        "Once the resource exists, the reference can only change to"
+        " [the new name](../adoption.md#renaming-an-object) of the same resource."
+    ),
     Mutability.GROWS: "Once the resource exists, the value can only increase.",
-    Mutability.REPLACES: "A change replaces the cloud resource.",
+    Mutability.REPLACES: "A change [replaces](../manifests.md#immutable-fields) the cloud resource.",
     Mutability.RESIZES: "With `resizePolicy: Replace`, a change [replaces the server](../resizing.md).",
     Mutability.SEEDS: "The field can change, but has no effect once the resource exists.",
 }
@@ -33,8 +37,7 @@ _COMMON_INTRO = (
     f"All [kinds](README.md) are namespaced and belong to `{API_VERSION}`. `kubectl get aruba` lists the objects of all"
     " kinds. All kinds take the same"
     " [annotations](../annotations.md). An object belongs to its owner, and is deleted with it.\n\n"
-    "The page of each kind has a minimal example. The [samples](../../reference/manifests.md#samples)"
-    " in `docs/reference/samples` also show optional fields."
+    "The [samples](../../reference/manifests.md#samples) in `docs/reference/samples` also show optional fields."
 )
 _SPEC_INTRO = (
     "A field is optional unless it is marked as required. A field whose type is a kind is a reference to an object of"
@@ -42,7 +45,6 @@ _SPEC_INTRO = (
 )
 _BELONGS_TO = re.compile(r"^The \w+ that this [\w ]+ belongs to\. ?")
 """A sentence that the common page has for `projectReference`, and that the mark of an owner replaces."""
-_CONNECTION_RULES = "See [the rules](../secrets.md#connection-secrets)."
 _STATUS_INTRO = (
     "The status also has the ID behind each reference, such as `vpcID` for `spec.vpcReference`. If the spec omits a"
     " reference that follows from another, the status has that reference too."
@@ -149,9 +151,9 @@ def _common_page(common: Tables) -> str:
     records = f"{pages.describe_records(_RECORDS)} `kubectl explain` describes them."
     sections = {
         "Reading the tables": f"{_SPEC_INTRO}\n\n{legend}",
-        "Spec": f"{_COMMON_SPEC_INTRO}\n\n{_table(_SPEC_TITLES, common['Spec'])}",
+        "Spec": f"{_COMMON_SPEC_INTRO}\n\n{_spec_table('', common['Spec'])}",
         "Status": f"{_table(pages.STATUS_TITLES, common['Status'])}\n{_STATUS_INTRO}\n\n{records}\n",
-        "Columns": f"`kubectl get` shows {_describe_columns(common['Columns'])}.\n",
+        "Columns": f"`kubectl get` shows {describe_columns(common['Columns'])}.\n",
     }
     parts = (f"## {title}\n\n{text}" for title, text in sections.items())
     return "\n".join([f"<!-- {BANNER} -->\n# Common fields\n\n{_COMMON_INTRO}\n", *parts])
@@ -161,21 +163,34 @@ def _table(titles: list[str], rows: list[Row]) -> str:
     return markdown_table(titles, map(list, rows))
 
 
-def _describe_columns(rows: list[Row]) -> str:
-    return join_words([f"{name} ({path}{'' if shown == 'always' else f', {shown}'})" for name, path, shown in rows])
-
-
 def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> str:
     own = {title: [row for row in rows if row not in common[title]] for title, rows in tables.items()}
     own["Spec"] = [_without_common_text(row, common["Spec"]) for row in own["Spec"]]
     shared = [row[0] for row in tables["Spec"] if row in common["Spec"]]
-    spec = f"[Common fields](common.md#spec): {', '.join(shared)}.\n\n{_table(_SPEC_TITLES, own['Spec'])}"
-    sections = {"Spec": spec, "Status": _status_section(kind, own)}
-    minimal = samples(kind)["minimal"]
-    example = minimal | {"metadata": {"name": minimal["metadata"]["name"]}}
-    example["spec"] = shorten_references(kind, minimal["spec"])
-    served = describe_kind(kind)._replace(samples={"full": example})
-    return pages.kind_page(BANNER, API_VERSION, served, _describe_relations(catalog, kind), sections)
+    spec = f"[Common fields](common.md#spec): {', '.join(shared)}.\n\n{_spec_table(str(kind), own['Spec'])}"
+    sections = {
+        "Example": _example_section(kind),
+        "Details": _describe_relations(catalog, kind),
+        "Spec": spec,
+        "Status": _status_section(kind, own),
+    }
+    return pages.kind_page(BANNER, API_VERSION, describe_kind(kind), sections)
+
+
+def _example_section(kind: Kind) -> str:
+    example, minimal, full = example_of(kind), samples(kind)["minimal"], samples(kind)["full"]
+    spec = minimal["spec"] | {name: full["spec"][name] for name in example.optional_fields}
+    return pages.example_section(minimal | {"spec": shorten_references(kind, spec)}, example.name, example.explanation)
+
+
+def _spec_table(kind: str, rows: list[Row]) -> str:
+    """Returns the table of a spec, in which fields link to their behaviour, and restrictions to the legend."""
+    legend = dict.fromkeys(map(str, _MUTABILITY_LEGEND), "common.md#reading-the-tables")
+    linked = (
+        [link_field(kind, field.strip("`")), type_name, pages.link(mutability, legend.get(mutability)), description]
+        for field, type_name, mutability, description in rows
+    )
+    return markdown_table(_SPEC_TITLES, linked)
 
 
 def _without_common_text(row: Row, common: list[Row]) -> Row:
@@ -192,7 +207,7 @@ def _status_section(kind: Kind, own: Tables) -> str:
     if own["Status"]:
         parts.append(_table(pages.STATUS_TITLES, own["Status"]).rstrip())
     if own["Columns"]:
-        parts.append(f"Additional [columns](common.md#columns): {_describe_columns(own['Columns'])}.")
+        parts.append(f"Additional [columns](common.md#columns): {describe_columns(own['Columns'])}.")
     return "\n\n".join(parts)
 
 
@@ -218,14 +233,14 @@ def _spec_rows(kind: Kind) -> Iterable[list[str]]:
     schema = spec_schema(kind)
     for field in kind.fields:
         node, mutability = node_at(schema, field.name), mutability_of(kind, field)
-        description = _BELONGS_TO.sub("", _describe_field(node, field))
+        description = _BELONGS_TO.sub("", pages.describe_field(node))
         if field is kind.owner:
             description = f"**Owner.** {description}".strip()
         if field.name == "connectionSecret.name":  # The outer field has no row, but lists the Secret's keys.
-            description = f"{node_at(schema, 'connectionSecret')['description']} {_CONNECTION_RULES}"
+            description = node_at(schema, "connectionSecret")["description"]
         yield [f"`{field.name}`", _describe_type(schema, field), mutability, description]
         for part in field.parts:
-            description = _describe_field(node_at(node["items"], part.name), part)
+            description = pages.describe_field(node_at(node["items"], part.name))
             yield [f"`{field.name}[].{part.name}`", _describe_type(node["items"], part), mutability, description]
 
 
@@ -238,13 +253,6 @@ def _describe_type(parent: Schema, field: FieldSpec) -> str:
     if is_required_at(parent, field.name):
         text += ", required"
     return f"{text}, default `{json.dumps(node['default'])}`" if "default" in node else text
-
-
-def _describe_field(node: Schema, field: FieldSpec) -> str:
-    """Describes a field. Why a reference is not compared with the cloud is an internal matter, and is omitted."""
-    if field.ignored is None or field.to is not None:
-        return pages.describe_field(node)
-    return f"{pages.describe_field(node)} Not compared with the cloud: {field.ignored.why}."
 
 
 def _summary(kind: Kind) -> str:

@@ -1,5 +1,6 @@
 """The CRD and the reference page of BackupSchedule, the one kind that has no cloud resource."""
 
+from hooks.aruba.manifests.page_guidance import SCHEDULE_EXPLANATION, link_field
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.cron import EXPRESSION_PATTERN, EXPRESSION_RULE
@@ -54,19 +55,22 @@ def describe_schedule(crd_names: Raw) -> ServedKind:
 
 
 def schedule_page(kind: ServedKind) -> str:
-    facts = (
-        f"- [Group](../../operate/install.md#enable-more-kinds): `{SCHEDULE_GROUP}`\n"
-        "- [The rules](../backups.md#schedules) say when it creates and deletes copies."
-    )
     spec_rows = (
-        [f"`{path}`", pages.describe_type(node) + ", required" * required, pages.describe_field(node)]
+        [
+            link_field(SCHEDULE.kind, path),
+            pages.describe_type(node) + ", required" * required,
+            pages.describe_field(node),
+        ]
         for path, node, required in pages.iter_fields(kind.spec)
         if "properties" not in node or path.endswith("Reference")
         if not path.endswith("Reference.name")
     )
     status_rows = pages.status_rows(kind)
+    example = kind.samples["full"]
     sections = {
+        "Example": pages.example_section(example, example["metadata"]["name"], SCHEDULE_EXPLANATION),
+        "Details": f"- [Group](../../operate/install.md#enable-more-kinds): `{SCHEDULE_GROUP}`",
         "Spec": pages.markdown_table(pages.STATUS_TITLES, spec_rows),
         "Status": pages.markdown_table(pages.STATUS_TITLES, status_rows),
     }
-    return pages.kind_page(BANNER, API_VERSION, kind, facts, sections)
+    return pages.kind_page(BANNER, API_VERSION, kind, sections)

@@ -1,34 +1,43 @@
 """Generates the reference pages of the kinds, in Markdown. Called by `files`."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
+from hooks.component.manifests.field_links import FIELD_LINKS
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.spec import DURATION_PATTERN, ObjectRef
 from hooks.manifests import ServedKind
 from hooks.manifests.pages import (
-    COLUMN_TITLES,
     column_rows,
+    describe_columns,
     describe_limits,
     describe_records,
     describe_type,
+    example_section,
     iter_fields,
     kind_page,
+    link,
     markdown_table,
 )
 from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 
-_INTRODUCTIONS = {
-    "Component": (
-        "The example installs the folder `shop` of a [Blueprint](blueprint.md) with its own values, once the Component"
-        " `database` is ready. The samples in `docs/reference/component-operator/samples` show the other fields. The"
-        " policies in the spec are defaults for [annotations](../annotations.md#on-a-manifest), which explain each"
-        " value."
-    ),
-    "Blueprint": "[Components](component.md) use it as their source. It is deleted only when none of them uses it.",
-    "BlueprintVersion": "It belongs to a [Blueprint](blueprint.md). Do not create or change such objects.",
+_EXAMPLE_SPEC = {
+    "sourceRef": {"fluxGitRepository": {"name": "shop"}},
+    "path": "charts/web",
+    "values": {"replicas": 2},
+    "dependencies": [{"name": "database"}],
+    "rollback": {"history": 3},
 }
-_EXAMPLE_FIELDS = ("sourceRef", "path", "values", "dependencies")
-"""The fields of the full sample that the example of a Component shows."""
+_COMPONENT_EXPLANATION = (
+    "When the Component `database` is ready, the operator installs the chart in `charts/web` of"
+    " [the Git repository](../../../apps/git.md) `shop`, with these values. Each change of the chart upgrades the"
+    " objects, and a failed upgrade is rolled back. Deleting the Component deletes its objects.\n\n"
+    "The samples in `docs/reference/component-operator/samples` show the other fields."
+    " [Annotations](../annotations.md#on-a-manifest) override the policies for single objects."
+)
+_BLUEPRINT_EXPLANATION = (
+    "[Components](component.md) use a Blueprint as their source. It is deleted only when none of them uses it."
+)
+_VERSION_NOTE = "It belongs to a [Blueprint](blueprint.md). Do not create or change such objects."
 _RECORDS = (
     "processingDigest",
     "lastProcessingDigest",
@@ -68,26 +77,32 @@ def _index_page(banner: str, kinds: Sequence[ServedKind]) -> str:
 
 
 def _page_of(banner: str, kind: ServedKind) -> str:
-    sections = {"Spec": _describe_fields("spec", kind.spec)}
+    sections: dict[str, str] = {}
+    links: Mapping[str, str] = {}
+    match kind.names["kind"]:
+        case "Component":
+            example = kind.samples["minimal"] | {"spec": _EXAMPLE_SPEC}
+            sections["Example"], links = example_section(example, "web", _COMPONENT_EXPLANATION), FIELD_LINKS
+        case "Blueprint":
+            sections["Example"] = example_section(kind.samples["full"], "shop", _BLUEPRINT_EXPLANATION)
+        case _:
+            sections["Details"] = _VERSION_NOTE
+    sections["Spec"] = _describe_fields("spec", kind.spec, links)
     if kind.status is not None:
-        sections["Status"] = _describe_status(kind.names["singular"], kind.status)
+        sections["Status"] = _describe_status(kind.names["singular"], kind.status, links)
     if shared_types := _describe_shared_types(kind.spec):
         sections["Shared types"] = shared_types
-    sections["Columns"] = markdown_table(COLUMN_TITLES, column_rows(kind))
-    if kind.names["kind"] == "Component":
-        full = kind.samples["full"]
-        example = full | {"spec": {name: full["spec"][name] for name in _EXAMPLE_FIELDS}}
-        kind = kind._replace(samples={"full": example})
-    return kind_page(banner, API_VERSION, kind, _INTRODUCTIONS[kind.names["kind"]], sections)
+    sections["Columns"] = f"`kubectl get` shows {describe_columns(column_rows(kind))}."
+    return kind_page(banner, API_VERSION, kind, sections)
 
 
-def _describe_status(singular: str, status: Schema) -> str:
+def _describe_status(singular: str, status: Schema, links: Mapping[str, str]) -> str:
     """Describes the status fields that people and their programs read, and names the others."""
     fields = {name: _without_records(name, node) for name, node in status["properties"].items() if name not in _RECORDS}
     text = f"`kubectl explain {singular}.status` describes all fields, also the inner ones that this page omits."
     if records := [name for name in status["properties"] if name in _RECORDS]:
         text += f" {describe_records(records)}"
-    return f"{text}\n\n{_describe_fields('status', status | {'properties': fields})}"
+    return f"{text}\n\n{_describe_fields('status', status | {'properties': fields}, links)}"
 
 
 def _without_records(name: str, node: Schema) -> Schema:
@@ -98,30 +113,34 @@ def _without_records(name: str, node: Schema) -> Schema:
     return node | {"properties": {part: node["properties"][part] for part in _PARTS_FOR_USERS[name]}}
 
 
-def _describe_fields(part: str, schema: Schema) -> str:
-    """Returns a table of the top-level fields of spec or status, then a section for each that has fields itself."""
+def _describe_fields(part: str, schema: Schema, links: Mapping[str, str]) -> str:
+    """Returns a table of the top-level fields of spec or status, then a section for each that has fields itself.
+
+    The name of a field links to its behaviour, and its type to that section.
+    """
     rows, sections = [], []
     for name, node in schema["properties"].items():
-        label = f"`{name}`"
-        if nested := "\n".join(_list_fields(node, part)):
-            label = f"[{label}](#{part}{name.lower()})"
-            sections.append(f"### {part}.{name}\n\n{nested}\n")
-        rows.append([label, _describe_value(schema, name, part), node["description"]])
+        path, value = f"{part}.{name}", _describe_value(schema, name, part)
+        if nested := "\n".join(_list_fields(node, path, links)):
+            value = link(value, f"#{part}{name.lower()}")
+            sections.append(f"### {path}\n\n{nested}\n")
+        rows.append([link(f"`{name}`", links.get(path)), value, node["description"]])
     return "\n".join([markdown_table(["Field", "Type", "Description"], rows), *sections])
 
 
-def _list_fields(node: Schema, part: str, indent: str = "") -> Iterator[str]:
+def _list_fields(node: Schema, path: str, links: Mapping[str, str], indent: str = "") -> Iterator[str]:
     """Yields a nested list of the fields of an object, or of a list's items. Those of a shared type are left out."""
-    schema = node.get("items", node)
+    schema, part = node.get("items", node), path.partition(".")[0]
     if _is_reference(schema):
         return
     for name, field in schema.get("properties", {}).items():
-        yield indent + _list_item(schema, name, part)
-        yield from _list_fields(field, part, indent + "    ") if part == "spec" else ()
+        yield indent + _list_item(schema, name, part, links.get(f"{path}.{name}"))
+        yield from _list_fields(field, f"{path}.{name}", links, indent + "    ") if part == "spec" else ()
 
 
-def _list_item(parent: Schema, name: str, part: str) -> str:
-    return f"- `{name}` ({_describe_value(parent, name, part)}): {parent['properties'][name]['description']}"
+def _list_item(parent: Schema, name: str, part: str, target: str | None = None) -> str:
+    label = link(f"`{name}`", target)
+    return f"- {label} ({_describe_value(parent, name, part)}): {parent['properties'][name]['description']}"
 
 
 def _describe_value(parent: Schema, name: str, part: str) -> str:
