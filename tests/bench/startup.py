@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 import resource
+import shutil
 from pathlib import Path
 from subprocess import DEVNULL
 
@@ -35,7 +36,19 @@ async def startup() -> list[Figure]:
             figures.append(Figure(name, await _least_cpu(rig.folder, "-m", "hooks", *words) / baseline, "times", limit))
             if requests := cluster.requests - before:
                 figures.append(Figure(f"{name}_requests", requests / RUNS, "requests"))
-    return figures
+        return [*figures, *await _check(rig.folder, baseline)]
+
+
+async def _check(folder: Path, baseline: float) -> list[Figure]:
+    """Measures `check` on the example, and on a copy with ten times its environments."""
+    larger = shutil.copytree(ROOT / "examples/shop", folder / "larger")
+    for file in list((larger / "environments").iterdir()):
+        for number in range(9):
+            text = file.read_text().replace(f"shop-{file.stem}", f"shop-{file.stem}{number}")
+            file.with_stem(f"{file.stem}{number}").write_text(text)
+    once = await _least_cpu(folder, "-m", "hooks", "check", str(ROOT / "examples/shop"))
+    tenfold = await _least_cpu(folder, "-m", "hooks", "check", str(larger))
+    return [Figure("check", once / baseline, "times"), Figure("check_tenfold", tenfold / once, "times", 10)]
 
 
 async def _least_cpu(folder: Path, *words: str) -> float:

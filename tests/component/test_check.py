@@ -83,6 +83,8 @@ def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run, encodin
         (CLOUD, "{name: shop-password, key", "{name: shop-pasword, key", 69, "did you mean shop-password?"),
         (CLOUD, "      databaseReference: {name: shop}", "      databaseReference: {name: x}", 89, "does not exist"),
         (WEB, "replicas:", "replica:", 7, "did you mean replicas?"),
+        (WEB, "shop-database", "shop-databse", 18, "did you mean shop-database?"),
+        (PROD, "{name: shop}}", "{name: shop, namespace: a}}", 14, "but GitRepository shop-prod/shop is"),
         (WEB, "port: 80", "port: http", 25, "must be of type integer"),
         (WEB, ".Values.image }}", ".Values.image }", 16, 'unexpected "}"'),
         (PROD, "sizeGB: 50", "sizeGB: 0", 17, f"greater than or equal to 1 (see also {CLOUD}:50)"),

@@ -95,6 +95,7 @@ async def _check_objects(
         *(finding for _, findings in checked for finding in findings),
         *relations.check_duplicates(objects),
         *relations.check_dependencies(valid, [*given, *objects]),
+        *relations.check_pod_inputs(valid, [*given, *objects]),
         *(() if args.allow_unlisted else relations.check_catalog(objects)),
         *await relations.check_cloud(valid, given, invalid, folder),
     ]

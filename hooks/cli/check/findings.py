@@ -53,7 +53,7 @@ def unchecked(text: str, subject: CheckedObject | FileOrigin, field: str = "") -
 
 
 def report_absent(key: Key, known: Iterable[Key], user: CheckedObject, consequence: str = "") -> CheckFinding:
-    """Reports a source or a Secret that the files lack. It may exist elsewhere, unless one character is mistyped."""
+    """Reports a source or a Secret that the files lack. It may exist elsewhere, unless it looks like a typing error."""
     one_character = 1 - 1 / max(len(key.name), 4)
     hint = suggest(key.name, (other.name for other in known if other[:3] == key[:3]), one_character)
     text = f"{key} is not in the files{consequence}"

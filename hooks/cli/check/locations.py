@@ -25,7 +25,7 @@ _FILE_IN_TEXT = re.compile(r"([\w./@+-]+\.\w+)(?:, document \d+)?(?:(?:, (?:near
 _FIELD_IN_TEXT = re.compile(r"\b(?:spec|metadata)(?:\.\w+|\[\d+\])+|\b[\w.-]+\.com/[\w-]+")
 _VALUE_IN_TEXT = re.compile(r"at '((?:/[\w-]+)+)'|additional propert\w+ '([\w-]+)'")
 """How Helm names a value that `values.schema.json` refuses."""
-_OBJECT_IN_TEXT = re.compile(r"([A-Z]\w+) (?:[\w-]+/)?([\w.-]+): ")
+_OBJECT_IN_TEXT = re.compile(r"([A-Z]\w+) (?:([\w-]+)/)?([\w.-]+)(?:: | is )")
 """How the faults of a render begin."""
 _REFERENCE_IN_TEXT = re.compile(r"\b[A-Z]\w+ [a-z0-9-]+/([a-z0-9.-]*[a-z0-9])")
 _VALUE = re.compile(r"\.Values((?:\.\w+)+)")
@@ -95,7 +95,7 @@ class Locator:
         if (path := ".".join(steps)) and (value := self._find_value(path, component)):
             yield value
         if found := _OBJECT_IN_TEXT.match(text):
-            raw = {"apiVersion": "", "kind": found[1], "metadata": {"name": found[2]}}
+            raw = {"apiVersion": "", "kind": found[1], "metadata": {"namespace": found[2] or "", "name": found[3]}}
             if document := self._find_document(CheckedObject(raw, FileOrigin(folder))):
                 yield document.place_of(document.find(field))
         if "chart.metadata" in text:

@@ -23,6 +23,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, find_cycle, unmet_reason
+from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD
 from hooks.component.model.names import HOOK, MOVED
@@ -56,6 +57,16 @@ def check_dependencies(objects: Sequence[CheckedObject], everything: Sequence[Ch
             yield error(f"dependency {missing} {unmet_reason(obj.raw, None, None)}", obj, missing.name)
         if cycle := find_cycle(name, edges):
             yield error(f"spec.dependencies form a cycle, {' -> '.join(map(str, cycle))}: remove one of them", obj)
+
+
+def check_pod_inputs(objects: Sequence[CheckedObject], everything: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
+    """Reports the Secrets and ConfigMaps that Pods need to start, unless the files or the cloud provide them."""
+    known = {obj.key for obj in everything}
+    for obj in (obj for obj in everything if is_cloud_object(obj.raw)):
+        known.add(Key("", "Secret", obj.key.namespace, str(dig(obj.raw, "spec", "connectionSecret", "name") or "")))
+    for obj in objects:
+        needed = (key for key, is_optional in config_sources(obj.raw).items() if not is_optional)
+        yield from (report_absent(key, known, obj) for key in needed if key not in known)
 
 
 def check_catalog(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:

@@ -18,6 +18,7 @@ from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.shared.cluster import dig
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import find_objects
+from hooks.common.text import list_first
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.faults import Fault
 from hooks.component.model.kinds import CRD
@@ -107,10 +108,18 @@ class RepositoryReader:
         components = [obj for obj in self.objects if is_component(obj.raw)]
         for component in components:
             if (source := _source_of(component)) and source not in self._known:
-                yield report_absent(source, self._known, component)
+                yield self._report_source(source, component)
         used = {path_of_component(obj.raw) for obj in components}
         for chart in (chart for chart in charts if chart not in used):
             yield unchecked("no Component in the folder uses this chart", FileOrigin(chart))
+
+    def _report_source(self, source: Key, component: CheckedObject) -> CheckFinding:
+        namesakes = [str(key) for key in self._known if key._replace(namespace=source.namespace) == source]
+        if not namesakes:
+            return report_absent(source, self._known, component)
+        advice = "correct the Namespace in spec.sourceRef. If it exists elsewhere, pass it with -f"
+        text = f"{source} is not in the files, but {list_first(namesakes)} is: {advice}"
+        return error(text, component, "spec.sourceRef")
 
     def _outermost(self, units: Mapping[str, Loaded]) -> list[str]:
         sources = _Sources([obj for objects, _ in units.values() for obj in objects], self._folders)

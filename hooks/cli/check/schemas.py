@@ -8,12 +8,13 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
 
-from hooks.aruba import manifests as aruba
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALL_ANNOTATIONS
+from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.check.discovery import is_component
 from hooks.cli.check.findings import CheckedObject, CheckFinding, error, unchecked
-from hooks.cli.plan.manifests import suggest
+from hooks.cli.plan.manifests import schema_of_kind, suggest
 from hooks.cli.plan.rendered import is_cloud_object
 from hooks.cli.shared.cluster import dig
 from hooks.common.kube_types.objects import Raw
@@ -61,9 +62,11 @@ class SchemaCheck:
     def __init__(self) -> None:
         self._sources: dict[str, Raw] = {}
         self._compiled: dict[str, Schema | None] = {}
-        self.add_crds((*aruba.crds(discover()), *component.crds()))
-        self.own_kinds = list(self._sources)
-        self._complete_groups = {_group(name) for name in (*self._sources, *_kubernetes_fields()["kinds"])}
+        self.add_crds(component.crds())
+        self._cloud_kinds = {f"{API_VERSION}/{kind}": str(kind) for kind in (*discover(), SCHEDULE.kind)}
+        self.own_kinds = [*self._cloud_kinds, *self._sources]
+        self._certain = [*self.own_kinds, *_kubernetes_fields()["kinds"]]
+        """All kinds of the API groups in which no others can exist."""
 
     def add_crds(self, crds: Iterable[Raw]) -> None:
         for spec in (crd["spec"] for crd in crds if isinstance(dig(crd, "spec", "versions"), list)):
@@ -88,8 +91,11 @@ class SchemaCheck:
 
     def _schema(self, name: str) -> Schema | None:
         if name not in self._compiled:
-            built_in = _kubernetes_fields()["kinds"].get(name)
-            source = _built_in_schema(built_in) if built_in else self._sources.get(name)
+            source = self._sources.get(name)
+            if built_in := _kubernetes_fields()["kinds"].get(name):
+                source = _built_in_schema(built_in)
+            elif name in self._cloud_kinds:
+                source = schema_of_kind(discover(), self._cloud_kinds[name])
             try:
                 self._compiled[name] = Schema(source) if source else None
             except ValueError:  # a CEL rule of another project's CRD
@@ -98,8 +104,8 @@ class SchemaCheck:
 
     def _misspelling(self, name: str) -> str | None:
         """Returns a hint, perhaps an empty one, if the kind cannot exist."""
-        if _group(name) in self._complete_groups:
-            return suggest(name, (*self._sources, *_kubernetes_fields()["kinds"]))
+        if _group(name) in map(_group, self._certain):
+            return suggest(name, self._certain)
         return suggest(name, self.own_kinds, _MISSPELT) or None
 
 

@@ -2,19 +2,21 @@
 
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
+from functools import cache
 from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.manifests import crds
+from hooks.aruba.manifests.crd import describe_kind, schedule_kind
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.phases import API_VERSION, GROUP
+from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
 from hooks.aruba.schedules.model import SCHEDULE, BackupScheduleSpec
 from hooks.cli.shared.cluster import ARUBA_API, dig, path_name
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.resources import COMPONENT
 from hooks.component.planning.offline import intended_kind
 from hooks.kube.transport import path_of
+from hooks.manifests import custom_resource_definition
 
 
 class CannotPlan(Exception):
@@ -32,7 +34,6 @@ def validate_manifests(
     catalog: Catalog, documents: Iterable[tuple[str, Raw]], namespace: str
 ) -> tuple[list[Raw], list[RefusedManifest]]:
     """Returns this operator's valid objects, and the others. Raises `CannotPlan` if one has no valid kind or name."""
-    schemas = {dig(crd, "spec", "names", "kind"): dig(crd, "spec", "versions", 0, "schema") for crd in crds(catalog)}
     found, refusals, problems = [], [], list[str]()
     for file, item in documents:
         if item["apiVersion"].partition("/")[0] != GROUP:
@@ -42,7 +43,7 @@ def validate_manifests(
         except CannotPlan as error:
             problems += error.args
             continue
-        schema = dig(schemas, item["kind"], "openAPIV3Schema")
+        schema = schema_of_kind(catalog, item["kind"])
         faults = list(_find_unknown_fields({**item, "metadata": None, "status": None}, schema))
         if faults := faults or _check_spec(catalog, manifest):
             refusals.append(RefusedManifest(manifest, f"{file}: {'; '.join(faults)}"))
@@ -51,6 +52,13 @@ def validate_manifests(
     if problems:
         raise CannotPlan(*problems, *map(describe_refusal, refusals))
     return found, refusals
+
+
+@cache
+def schema_of_kind(catalog: Catalog, name: str) -> Raw:
+    """Returns the schema in the CRD of a kind. Building all CRDs would take a quarter of a second."""
+    served = schedule_kind() if name == SCHEDULE.kind else describe_kind(catalog[name])
+    return dict(custom_resource_definition(GROUP, VERSION, served)["spec"]["versions"][0]["schema"]["openAPIV3Schema"])
 
 
 def describe_refusal(refusal: RefusedManifest) -> str:
