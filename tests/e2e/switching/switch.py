@@ -145,12 +145,17 @@ class Switch:
         (component,) = imported.components
         await self._tool.run_kubectl("apply", "--server-side", "--force-conflicts", "-f", imported.folder)
         await self._stage.patch(path_of(component), {"spec": {"suspend": False}})
+        value = re.search(rf"{re.escape(CONFIRM)}=([\w:]+)", await self._find_stop(imported))
+        if value is None:
+            raise Failed("the Component has not stopped with a value to confirm")
+        await self._require_unchanged(before, exact=True)
         try:
-            if value := re.search(rf"{re.escape(CONFIRM)}=(\S+)", await self._find_stop(imported)):
-                await self._require_unchanged(before, exact=True)
-                await self._change(component, {"metadata": {"annotations": {CONFIRM: value[1]}}})
+            await self._change(component, {"metadata": {"annotations": {CONFIRM: value[1]}}})
             changes = self._scope.changes_between(before, await self._scope.settled())
         except Failed as failure:
+            live = await self._stage.until(path_of(component), bool)
+            if ready_condition(live)["reason"] == Reason.TAKEOVER_BLOCKED:
+                raise
             changes = [str(failure)]
         if not changes:
             return Result(self._case, Verdict.NEEDLESS, stop)
