@@ -277,24 +277,25 @@ def crds(item: Translated) -> Parts:
         yield ImportNote("spec.upgrade.crds: a Component also updates the chart's CRDs, unless spec.skipCrds is set")
 
 
-def _skips_hooks(flux: FluxObject) -> bool:
-    """The release is installed already, so a setting for the installation alone must not stop the upgrade hooks."""
-    return any(flux.get(f"{step}.disableHooks") for step in _OPERATIONS if step != "install")
-
-
 def hooks(item: Translated) -> Parts:
-    if _skips_hooks(item.flux):
+    """Follows the setting for upgrades, because their hooks run most often, and migrate data."""
+    disabled = {step for step in _OPERATIONS if item.flux.get(f"{step}.disableHooks")}
+    if "upgrade" in disabled:
         yield {"skipHooks": True}
-        if not all(item.flux.get(f"{step}.disableHooks") for step in _OPERATIONS):
+        if len(disabled) < len(_OPERATIONS):
             yield ImportNote("disableHooks: spec.skipHooks skips the hooks of all operations")
-    elif item.flux.get("install.disableHooks"):
-        yield ImportNote("spec.install.disableHooks: the Component runs install hooks if it installs the chart anew")
+        return
+    for step in sorted(disabled):  # a delete hook can destroy data
+        text = f"spec.{step}.disableHooks: the Component runs {step} hooks, because it can skip only all hooks or none"
+        yield ImportNote(
+            f"{text}: remove it, or set upgrade.disableHooks too" if step == "uninstall" else text, step == "uninstall"
+        )
 
 
 def tests(item: Translated) -> Parts:
     flux = item.flux
     ignores_failures = flux.get("test.ignoreFailures") or flux.get("upgrade.remediation.ignoreTestFailures")
-    if flux.get("test.enable") and _skips_hooks(flux):
+    if flux.get("test.enable") and flux.get("upgrade.disableHooks"):
         yield ImportNote("spec.test: spec.skipHooks also skips the chart's tests")
     elif flux.get("test.enable") and (ignores_failures or flux.get("test.filters")):
         yield ImportNote("spec.test: a Component would run all tests and fail with them, so spec.runTests is not set")

@@ -122,7 +122,7 @@ OF_HELM_RELEASE = (
     FluxField("driftDetection.mode", "reapplyInterval", to.drift_mode, "Edits are always undone, by default hourly"),
     FluxField(f"driftDetection.ignore.{{paths,{_TARGET}}}", "ignoreFields", to.ignored_fields("driftDetection.ignore")),
     FluxField("{install,upgrade}.crds install.skipCRDs", "skipCrds", to.crds, "Otherwise CRDs are also updated"),
-    FluxField("{install,upgrade,rollback,uninstall}.disableHooks", "skipHooks", to.hooks),
+    FluxField("{install,upgrade,rollback,uninstall}.disableHooks", "skipHooks", to.hooks, "Only if set for upgrades"),
     FluxField(
         "test.{enable,ignoreFailures,filters.{name,exclude}} {install,upgrade}.remediation.ignoreTestFailures",
         "runTests",

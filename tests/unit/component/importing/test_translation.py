@@ -77,7 +77,7 @@ def depending(name: str, *dependencies: str, kind: str = KS, **spec):
         (HR, {"upgrade": {"crds": "Skip"}}, {"skipCrds": None}, "also updates the chart's CRDs"),
         (HR, {"commonMetadata": {"labels": {"a": "b"}}, "postRenderStrategy": "combined"}, {}, ""),
         (HR, {"install": {"disableHooks": True}}, {"skipHooks": None}, "runs install hooks"),
-        (HR, {"uninstall": {"disableHooks": True}}, {"skipHooks": True}, "hooks of all operations"),
+        (HR, {"upgrade": {"disableHooks": True}}, {"skipHooks": True}, "hooks of all operations"),
         (
             HR,
             {"test": {"enable": True}, "upgrade": {"disableHooks": True}},
@@ -107,6 +107,7 @@ def test_a_field_is_translated_or_named(kind, spec, expected, note):
 @pytest.mark.parametrize(
     ("kind", "spec", "error"),
     [
+        (HR, {"uninstall": {"disableHooks": True}}, "the Component runs uninstall hooks"),
         (KS, {"namePrefix": "a-"}, "spec.namePrefix has no equivalent"),
         (KS, {"patchesStrategicMerge": [{"kind": "Job"}]}, "spec.patchesStrategicMerge.kind is unknown"),
         (KS, {"images": [{"name": "a", "policy": "b"}]}, "spec.images.policy is unknown"),
