@@ -41,6 +41,7 @@ nav:
       - Home: README.md
       - Overview: repository/README.md
       - Local mode: start/local-mode.md
+      - A shop with dev and prod: start/shop.md
       - start/faq.md
   - Cloud resources:
       - Tutorial: cloud/tutorial.md

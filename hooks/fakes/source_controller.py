@@ -90,7 +90,7 @@ class SourceController:
         for source in (await self._kube.get(f"{_API}/{PLURAL}")).raise_for_status().json()["items"]:
             meta, live = source["metadata"], source.get("status") or {}
             time = next((item["lastTransitionTime"] for item in live.get("conditions") or ()), "")
-            if not source["spec"].get("suspend") and live != live | self._status(meta, url, time):
+            if not (source.get("spec") or {}).get("suspend") and live != live | self._status(meta, url, time):
                 status = self._status(meta, url, f"{self._clock.now():%Y-%m-%dT%H:%M:%SZ}")
                 await self._kube.patch(
                     f"{_API}/namespaces/{meta['namespace']}/{PLURAL}/{meta['name']}/status",

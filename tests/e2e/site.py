@@ -95,8 +95,9 @@ class Desk:
 class Site(Desk):
     """`cloud` is the URL of the simulated cloud, and `books` a client for its admin API."""
 
-    def __init__(self, cluster: Cluster, node: Node, cloud: str, folder: Path) -> None:
+    def __init__(self, cluster: Cluster, node: Node, cloud: str, folder: Path, simulator: Simulator) -> None:
         super().__init__(cluster, folder)
+        self.simulator = simulator
         self.node = node
         self.cloud = cloud
         self.kube = node.kube
@@ -140,16 +141,17 @@ async def site(folder: Path) -> AsyncIterator[Site]:
     for name in ("cluster", "pods", "desk"):
         (folder / name).mkdir()
     cluster = Cluster(folder / "cluster")
-    simulator = Server(Simulator(SystemClock(), timings=FAST).app)
+    simulator = Simulator(SystemClock(), timings=FAST)
+    server = Server(simulator.app)
     try:
         await asyncio.to_thread(cluster.start)
-        await simulator.start()
+        await server.start()
         async with running(cluster, folder / "pods") as node:
-            made = Site(cluster, node, simulator.url, folder / "desk")
+            made = Site(cluster, node, server.url, folder / "desk", simulator)
             async with made.books:
                 yield made
     finally:
-        await simulator.stop()
+        await server.stop()
         await asyncio.to_thread(cluster.stop)
 
 

@@ -1,4 +1,4 @@
-"""Follows docs/cloud/database.md on a real cluster with a real Helm, and tries the limits of the group's rights."""
+"""Follows docs/cloud/database.md on a real cluster with a real Helm, and enables and disables groups."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from hooks.aruba.model.marks import CONNECTION
 from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, site
@@ -43,17 +42,6 @@ async def arrived(here: Site) -> bool:
     return in_cloud == await password(here, "shop-password") == await password(here, "shop-database")
 
 
-async def only_its_own_type(here: Site) -> None:
-    for write in (
-        "create secret generic other",
-        "annotate secret shop-password a=b",
-        "delete secret shop-password",
-    ):
-        assert f"only Secrets of the type {CONNECTION}" in await here.sh(f"{AS_HOOKS} {write}", fails=True)
-    for read in ("get secrets", "-n aruba-system get secret aruba-hook-token"):
-        assert "Forbidden" in await here.sh(f"{AS_HOOKS} {read}", fails=True)
-
-
 @pytest.mark.sample(0)
 async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(tmp_path: Path) -> None:
     """The release is one whose chart has only the list, so the values that Helm reuses lack the switches."""
@@ -77,7 +65,9 @@ async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(t
             assert (await here.sh(shown)).strip() == groups, change
 
 
+@pytest.mark.sample(0)
 async def test_a_database_from_enabling_its_group_to_disabling_it(tmp_path: Path) -> None:
+    """The CI has the life of a database, and the limits of the access to Secrets, in test_shop.py."""
     async with site(tmp_path) as here:
         await install_with_network(here)
         assert "dbaas" not in await here.sh("kubectl get crd -o name")
@@ -87,7 +77,6 @@ async def test_a_database_from_enabling_its_group_to_disabling_it(tmp_path: Path
         assert "Warning" not in printed
         assert await arrived(here)
         assert "ok    the group databases is enabled" in await here.sh("aruba-hooks doctor")
-        await only_its_own_type(here)
         await walk(here, PAGE, ["Change the password"])
         await here.sh("kubectl annotate dbaasuser shop arubacloud.com/reconcile-at=now")  # saves the wait for a poll
         await here.until(lambda: arrived(here))

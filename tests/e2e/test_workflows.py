@@ -10,10 +10,13 @@ from tests.e2e.programs import binary
 from tests.support.pages import TOP
 
 WORKFLOWS = sorted(TOP.glob(".github/workflows/*.yml"))
+EXAMPLE = TOP / "examples/shop/.github/workflows/check.yaml"
 
 
 def test_actionlint_finds_nothing():
-    done = subprocess.run([binary("actionlint"), *WORKFLOWS], cwd=TOP, capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        [binary("actionlint"), *WORKFLOWS, EXAMPLE], cwd=TOP, capture_output=True, text=True, check=False
+    )
     assert done.returncode == 0, done.stdout + done.stderr
 
 

@@ -55,7 +55,7 @@ def metacontroller(given: Container) -> Process:
 
 
 def idle(_given: Container) -> Process:
-    """Returns a process that does nothing, in place of another operator."""
+    """Returns a process that does nothing, in place of another operator or an application."""
     return Process([sys.executable, "-c", "import signal; signal.pause()"])
 
 
@@ -65,6 +65,7 @@ IMAGES: Mapping[str, Callable[[Container], Process]] = MappingProxyType(
         "component-operator": hooks,
         "metacontroller": metacontroller,
         "arubacloud-resource-operator": idle,
+        "nginx": idle,
     }
 )
 """By the last part of the image's name, without tag and digest."""

@@ -1,0 +1,55 @@
+"""The example shop in local mode. tests/e2e has its whole life."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from hooks.__main__ import main
+from hooks.cli.local.repository import read_repository
+from tests.process.local.conftest import Newcomer
+from tests.support.pages import TOP, steps
+
+pytestmark = pytest.mark.real_time
+
+PAGE = "docs/start/shop.md"
+EXAMPLE = TOP / "examples/shop"
+
+
+@pytest.mark.sweep
+def test_it_becomes_ready_and_follows_its_files(newcomer: Newcomer) -> None:
+    start, apply = (step for step in steps(PAGE) if step.section.startswith("1."))
+    newcomer.start(start.text)
+    newcomer.follow(apply)
+    newcomer.export(apply.text.splitlines()[0])
+    newcomer.walk(PAGE, "Check")
+    newcomer.run("sed -i s/1.28/1.29/ shop/environments/prod.yaml")
+    newcomer.walk(PAGE, "Promote")
+
+
+def test_check_accepts_it_and_finds_misspelt_values(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["check", str(EXAMPLE)]) == 0
+    copy = shutil.copytree(EXAMPLE, tmp_path / "shop")
+    for name, line in (("dev", "    replica: 1\n"), ("prod", "")):
+        file = copy / f"environments/{name}.yaml"
+        file.write_text(file.read_text().replace("protected: true", "protected: true, protect: true") + line)
+    assert main(["check", str(copy)]) == 1
+    printed = capsys.readouterr().out
+    assert "'replica'" in printed
+    assert "'protect'" in printed
+
+
+def test_the_example_is_not_copied_among_other_files(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (tmp_path / "README.md").write_text("mine")
+    assert main(["local", "--example", str(tmp_path), "--state-dir", str(tmp_path / "state")]) == 2
+    assert "pass a new folder" in capsys.readouterr().err
+    assert [file.read_text() for file in tmp_path.iterdir()] == ["mine"]
+
+
+def test_ignored_files_and_those_of_local_mode_are_not_served(tmp_path: Path) -> None:
+    for name in (".git/HEAD", ".venv/pyvenv.cfg", "state/log", "states/a.yaml", ".gitignore"):
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(".venv/")
+    assert set(read_repository(tmp_path, tmp_path / "state")) == {".gitignore", "states/a.yaml"}
