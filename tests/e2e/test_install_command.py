@@ -111,7 +111,8 @@ async def test_install_again_uninstall_and_install(tmp_path: Path) -> None:
 
         build, command = (step for step in steps(GUIDE) if step.section in ("1. Build the images", "2. Install"))
         assert len(f"{build.text}\n{command.text}".splitlines()) == 2
-        check_output(command, said := await here.sh(f"{command.text} --values settings.yaml {KEY}"))
+        databases = "--databases-in shop --databases-in default"
+        check_output(command, said := await here.sh(f"{command.text} {databases} --values settings.yaml {KEY}"))
         await here.sh("aruba-hooks install --restrict-to default")
         assert "aruba-local-secret" not in said + await here.sh("helm get all aruba -n aruba-system")
         await here.sh(f"kubectl apply -f objects.yaml && {READY}")
@@ -152,6 +153,8 @@ async def test_install_again_uninstall_and_install(tmp_path: Path) -> None:
         await here.sh(READY)
         assert (await secrets(here), await here.writes()) == (stored, writes)
         assert len(await here.resources()) == 2
+        operator = "--as=system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
+        await here.sh(f"kubectl get secret db {operator} && kubectl get backupschedules,dbaases {operator}")
 
 
 async def test_over_the_charts_of_an_earlier_release(tmp_path: Path) -> None:

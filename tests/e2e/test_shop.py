@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import shutil
 from contextlib import AsyncExitStack
@@ -20,6 +21,7 @@ from hooks.fakes.source_controller import SourceController
 from tests.e2e.flux.definitions import flux_definitions
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, site
+from tests.e2e.test_databases import AS_HOOKS, OFF
 from tests.e2e.test_install_command import FAST, KEY, write_settings
 from tests.support.pages import TOP
 
@@ -27,7 +29,6 @@ pytestmark = pytest.mark.real_time
 
 PAGE = "docs/start/shop.md"
 PROD = "kubectl -n shop-prod"
-AS_OPERATOR = "kubectl --as system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
 
 
 async def install(here: Site, stack: AsyncExitStack) -> None:
@@ -54,11 +55,9 @@ async def install(here: Site, stack: AsyncExitStack) -> None:
 
 async def assert_the_access_to_secrets_is_narrow(here: Site) -> None:
     for write in ("create secret generic other", "annotate secret shop-password a=b", "delete secret shop-password"):
-        assert f"only Secrets of the type {CONNECTION}" in await here.sh(
-            f"{AS_OPERATOR} -n shop-dev {write}", fails=True
-        )
+        assert f"only Secrets of the type {CONNECTION}" in await here.sh(f"{AS_HOOKS} -n shop-dev {write}", fails=True)
     for read in ("-n shop-dev get secrets", "-n aruba-system get secret aruba-hook-token"):
-        assert "Forbidden" in await here.sh(f"{AS_OPERATOR} {read}", fails=True)
+        assert "Forbidden" in await here.sh(f"{AS_HOOKS} {read}", fails=True)
 
 
 def edit_prod(here: Site, **values: object) -> None:
@@ -98,6 +97,19 @@ async def prints(here: Site, command: str, text: str) -> bool:
     return text in await here.sh(f"{command} || true")
 
 
+async def lose_and_restore_data(here: Site, project: str) -> None:
+    resources = await resources_of(here, project)
+    [database] = (item for item in here.simulator.world.store if resources.get(item.id) == "DBaaSDatabase")
+    database.hidden["data"] = "orders"
+
+    async def restore_after_a_loss(command: str) -> str:
+        database.hidden["data"] = "nothing"
+        return await here.sh(command)
+
+    await walk(here, PAGE, ["Restore the database"], {"kind: DBaaSRestore": restore_after_a_loss})
+    assert database.hidden["data"] == "orders"
+
+
 async def test_the_life_of_the_shop(tmp_path: Path) -> None:
     async with site(tmp_path) as here, AsyncExitStack() as stack:
         await install(here, stack)
@@ -123,27 +135,16 @@ async def test_the_life_of_the_shop(tmp_path: Path) -> None:
         old_password = await password(here, "shop-database")
         await walk(here, PAGE, ["Change the password"])
 
-        [database] = (item for item in here.simulator.world.store if created.get(item.id) == "DBaaSDatabase")
-        database.hidden["data"] = "orders"
-
-        async def restore_after_a_loss(command: str) -> str:
-            database.hidden["data"] = "nothing"
-            return await here.sh(command)
-
-        await walk(here, PAGE, ["Restore the database"], {"kind: DBaaSRestore": restore_after_a_loss})
-        assert database.hidden["data"] == "orders"
-        prod = await resources_of(here, project)
-        assert [kind for key, kind in prod.items() if key not in created] == ["DBaaSBackup"]
-        assert created.items() <= prod.items()
-
         await here.sh("mv shop/environments/prod.yaml .")
         await wait_for(here, "default", "environments", "Error")
         await here.sh("mv prod.yaml shop/environments")
         await wait_for(here, "default", "environments", "Ready")
 
         assert await resource_ids(here, "shop-dev", "dbaasbackups")
-        await walk(here, PAGE, ["Remove an environment"])
-        assert {row["id"]: row["kind"] for row in await here.resources()} == prod
+        await asyncio.gather(lose_and_restore_data(here, project), walk(here, PAGE, ["Remove an environment"]))
+        left = {row["id"]: row["kind"] for row in await here.resources()}
+        [backup] = await resource_ids(here, "shop-prod", "dbaasbackups")
+        assert left == created | {backup: "DBaaSBackup"}
         assert "No resources found" in await here.sh("kubectl -n shop-dev get aruba,secrets,deployments,services")
 
         # The operators look for a new password twice a minute, so this is checked last.
@@ -152,14 +153,11 @@ async def test_the_life_of_the_shop(tmp_path: Path) -> None:
             return len(running) == 2 and running.keys().isdisjoint(promoted)
 
         await here.until(has_restarted)
-        await here.sh("kubectl component reconcile shop -n shop-prod --timeout 5m")
-        [user] = (key for key, kind in prod.items() if kind == "DBaaSUser")
+        await here.sh("kubectl component reconcile shop -n shop-prod --timeout 5m")  # a reapply keeps the password
+        [user] = (key for key, kind in created.items() if kind == "DBaaSUser")
         in_cloud = (await here.books.get(f"{ADMIN_PATH}/resources/{user}/password")).json()["password"]
         assert (
             in_cloud == await password(here, "shop-password") == await password(here, "shop-database") != old_password
         )
 
-        await here.sh("kubectl delete namespace shop-dev --timeout=90s && aruba-hooks install --operator aruba")
-        await here.sh(f"{AS_OPERATOR} -n shop-prod get secret shop-password && kubectl get crd dbaases.arubacloud.com")
-        disable = "aruba-hooks install --operator aruba --set enableGroups.databases=false"
-        assert "kindGroups lacks databases, but the cluster has objects" in await here.sh(disable, fails=True)
+        assert "kindGroups lacks databases, but the cluster has objects" in await here.sh(OFF, fails=True)
