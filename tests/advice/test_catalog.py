@@ -30,7 +30,12 @@ MENTIONS = {
     "hooks/cli/doctor/installation.py": ("`kubectl get {}` shows only one",),
     "hooks/cli/import_/next_steps.py": ("kubectl create namespace", "kubectl annotate namespace", " -f {}"),
     "hooks/cli/install/manifests.py": ("create secret generic",),
-    "hooks/cli/local/running.py": ("aruba-hooks finds this cluster", "For a live page"),
+    "hooks/cli/local/running.py": (
+        "aruba-hooks finds this cluster",
+        "For a live page",
+        "kubectl apply -f {}",
+        "kubectl get components",
+    ),
     "hooks/cli/new_kind.py": ("$kind: what it is",),
     "hooks/cli/shared/arguments.py": ("kubectl component",),
     "hooks/cli/shared/operator_requests.py": ("--all does not include Components",),
