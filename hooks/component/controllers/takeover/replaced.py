@@ -58,11 +58,15 @@ class ReplacedReader:
             return similar
         account = self._spec.serviceAccountName or self._ports.options().default_service_account
         for flux in similar:
-            applied = await self._read_objects(flux, rendered)
+            applied = await self._read_objects(flux)
             if isinstance(applied, KubeFailure):
                 return applied
             effects = list(_lost_settings(flux, self._component, self._spec, account, is_chart))
-            if lacking := sorted(applied.difference(rendered)):
+            # A manifest can name a Namespace although its kind has none, and kustomize adds one to unknown kinds.
+            lacking = sorted(
+                key for key in applied if key not in rendered and key._replace(namespace="") not in rendered
+            )
+            if lacking:
                 effects.append(f"leave out {list_first(list(map(str, lacking)))} of {flux.key}")
             losses += (Loss(flux.key, effect) for effect in effects)
         return losses
@@ -111,15 +115,11 @@ class ReplacedReader:
         folders = {posixpath.normpath((path or "").strip("/")) for path in (flux.get("path"), self._spec.path)}
         return source == source_of(self._component.namespace, self._spec.sourceRef) and len(folders) == 1
 
-    async def _read_objects(self, flux: FluxObject, rendered: Collection[Key]) -> frozenset[Key] | KubeFailure:
+    async def _read_objects(self, flux: FluxObject) -> Collection[Key] | KubeFailure:
         if (inventory := flux.inventory) is not None or flux.kind is KUSTOMIZATION:
-            return inventory or frozenset()
+            return inventory or ()
         namespaces = flux.target_namespace, flux.storage_namespace
-        found = await read_release_objects(flux.release_name, namespaces, self._target.client, self._deadline)
-        if isinstance(found, KubeFailure):
-            return found
-        # A manifest does not show whether its kind has a Namespace.
-        return frozenset(key for key in found if key._replace(namespace="") not in rendered)
+        return await read_release_objects(flux.release_name, namespaces, self._target.client, self._deadline)
 
 
 def _lost_settings(
