@@ -95,6 +95,17 @@ generate: $(VENV)/.test ## regenerate crds/, metacontroller/, component-operator
 	$(RUN) -m tools.docs.derived
 	$(RUN) -m tests.advice.catalog --write
 
+# The commit of Aruba's repository that the simulator follows. Its files are never committed here.
+OPENAPI_URL ?= https://github.com/Arubacloud/api.git
+OPENAPI_REVISION ?= 30a72aba346bb3d5c7d1db2e199748db1a9e2ce8
+
+.PHONY: openapi
+openapi: ## download Aruba's OpenAPI files for the contract tests into .downloads/openapi: [OPENAPI_URL=MIRROR]
+	@rm -rf .downloads/draft && git init --quiet .downloads/draft
+	git --git-dir=.downloads/draft/.git fetch --quiet --depth=1 "$(OPENAPI_URL)" $(OPENAPI_REVISION)
+	@git -C .downloads/draft -c core.autocrlf=false checkout --quiet FETCH_HEAD -- static/openapi
+	@rm -rf .downloads/openapi && mv .downloads/draft/static/openapi .downloads/ && rm -rf .downloads/draft
+
 .PHONY: ci-setup
 ci-setup: ## prepare the Debian container of the CI workflow for .ci/run (as root)
 	@.ci/setup
@@ -208,7 +219,7 @@ sbom: $(VENV)/.audit $(VENV)/.component ## write a CycloneDX SBOM for each image
 audit: $(VENV)/.test $(VENV)/.audit $(VENV)/.docs ## check pins, licences and known vulnerabilities; AUDIT_STRICT=1 treats "not checked" as a finding
 	@$(RUN) -m tools.release audit
 
-clean: ## remove the output of the other targets, except the virtual environment
+clean: ## remove the output of the other targets, except the virtual environment and .downloads
 	rm -rf dist .local-state .hypothesis .mypy_cache .pytest_cache .ruff_cache .import_linter_cache
 	find . -path ./$(VENV) -prune -o -type d -name __pycache__ -exec rm -rf {} +
 

@@ -13,6 +13,7 @@ import pytest
 from hypothesis import settings
 
 from tests.selection import LONGEST, WHOLE_SYSTEM, few, sample
+from tests.support import skips
 from tests.support.system import NEEDED, PLURALS, STACK, System
 from tests.support.time import virtual_loop
 
@@ -31,6 +32,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(skips)
     for line in (
         "real_time: needs real sockets or processes, so real time",
         "every_kind(*preferred): tests the engine, so only `make all-kinds` runs it for more than three kinds",

@@ -11,8 +11,8 @@ import pytest
 from hooks.__main__ import main
 from hooks.cli import check
 from hooks.cli.check import schemas
+from tests.support.pages import TOP
 from tests.support.rendering import InProcess
-from tests.support.shared import shared
 from tools import kubernetes_fields
 
 CLOUD, WEB, PROD = "charts/data/templates/cloud.yaml", "charts/web/templates/web.yaml", "envs/prod/shop.yaml"
@@ -52,7 +52,7 @@ def run(tmp_path, monkeypatch, capsys):
 
 
 def copy(case: str) -> None:
-    shutil.copytree(shared(f"findings/cases/new-user/{case}"), ".", dirs_exist_ok=True, copy_function=shutil.copyfile)
+    shutil.copytree(TOP / "tests/inputs" / case, ".", dirs_exist_ok=True)
 
 
 def from_git(name: str, path: str, source: str = "all", **spec) -> str:

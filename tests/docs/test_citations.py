@@ -63,7 +63,7 @@ def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
 
 
 def unresolved(path: Path) -> set[str]:
-    text = path.read_text()
+    text = path.read_text(errors="replace")  # some files in tests/inputs are not UTF-8
     cited = citations(text, WORDS.get(path.resolve(), ""))
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
     rows = set(PROMISE.findall(text)) - INVENTED - PROMISES

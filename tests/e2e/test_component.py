@@ -14,6 +14,7 @@ from hooks.component.model.names import API_VERSION
 from tests.e2e.components import install_components, real_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import BINARY
+from tests.support import skips
 from tests.support.component import scenarios as component_scenarios
 from tests.support.component import scenarios_limits as component_scenarios_limits
 from tests.support.component import scenarios_ownership as component_scenarios_ownership
@@ -51,8 +52,9 @@ async def test_scenario(name: str, cluster: Cluster, tmp_path: Path) -> None:
         await SCENARIOS[name](user)
 
 
-@pytest.mark.skipif(not BINARY, reason="the small Metacontroller cannot parse them either")
+@pytest.mark.skipif(not BINARY, reason=skips.NEEDS_METACONTROLLER)
 async def test_values_that_python_cannot_parse(cluster: Cluster, tmp_path: Path) -> None:
+    """The small Metacontroller cannot parse them either."""
     async with real_components(cluster, tmp_path) as user:
         await component_scenarios_limits.deep_values(user, 1200)
         await component_scenarios_limits.deep_values(user, 3000, padding=200_000)

@@ -256,7 +256,7 @@ class Osv(BaseHTTPRequestHandler):
 
 
 def test_the_real_pip_audit_uses_the_configured_service():
-    pytest.importorskip("pip_audit", reason="pip-audit is of requirements/audit.txt: make audit installs it")
+    pytest.importorskip("pip_audit", reason="needs pip-audit: make audit installs it")
     server = ThreadingHTTPServer(("127.0.0.1", 0), Osv)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:

@@ -18,7 +18,7 @@ def released(commit: str, folder: Path, *paths: str) -> Path:
     """Writes these paths as they were released. Skips the test in a copy without that history."""
     done = subprocess.run(["git", "archive", commit, *paths], cwd=TOP, capture_output=True, check=False)
     if done.returncode:
-        pytest.skip(f"this checkout lacks the commit {commit}")
+        pytest.skip(f"needs the commit {commit}: use a clone with the whole history, or run git fetch --unshallow")
     with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:
         archive.extractall(folder, filter="data")
     return folder

@@ -1,4 +1,7 @@
-"""Other people's files, which the repository does not hold. They are in the folder `shared` beside the checkout."""
+"""Other people's files, which the repository does not hold.
+
+They are in the folder `shared` beside the checkout, if there is one. `make openapi` downloads some into `.downloads`.
+"""
 
 from __future__ import annotations
 
@@ -7,17 +10,26 @@ from pathlib import Path
 
 import pytest
 
-FOLDER = Path(__file__).parents[3] / "shared"
+from tests.support.pages import TOP
+
+SHARED, DOWNLOADS = TOP.parent / "shared", TOP / ".downloads"
 REQUIRED = "REQUIRE_SHARED"
-"""The variable that `.ci/run` sets, so that no test is skipped there for a missing file."""
+"""The variable that `.ci/run` sets if ../shared exists, so that no test is skipped there for a missing file."""
+SKIP_REASONS = {
+    "openapi": "needs Aruba's OpenAPI files: run make openapi",
+    "samples": "needs ../shared/samples, a selection of the Go operator's samples with a list of their sets: "
+    "no public repository has it in this form, so the maintainers run this test",
+    "promise": "needs ../shared/promise, the text of the web pages that describe Aruba's and SAP's operators: "
+    "no public repository has it in this form, so the maintainers run this test",
+}
 
 
 def shared(name: str) -> Path:
     """Returns the path of a file or folder. Skips the test if it is missing; call it in a test or a fixture."""
-    path = FOLDER / name
-    if not path.exists():
-        reason = f"../shared/{name} is missing: see CONTRIBUTING.md for where it comes from"
-        if os.environ.get(REQUIRED):
-            pytest.fail(reason, pytrace=False)
-        pytest.skip(reason)
-    return path
+    if (SHARED / name).exists():
+        return SHARED / name
+    if os.environ.get(REQUIRED):
+        pytest.fail(f"../shared/{name} is missing, and {REQUIRED} forbids skipping the test", pytrace=False)
+    if not (DOWNLOADS / name).exists():
+        pytest.skip(SKIP_REASONS[name.partition("/")[0]])
+    return DOWNLOADS / name

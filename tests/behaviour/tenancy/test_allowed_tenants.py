@@ -425,7 +425,7 @@ async def test_case_81_a_resource_of_another_tenant_cannot_be_adopted() -> None:
 async def test_case_3_a_deletion_uses_the_tenant_of_the_creation(kind: str) -> None:
     """An edit to a tenant that is not allowed stops the object, but not its deletion."""
     if kind == "Project":
-        pytest.skip("its tenant cannot be edited")
+        pytest.skip("does not apply to a Project, whose tenant cannot be edited; nothing is missing")
     async with two_tenants(**BY_NAMESPACE) as system:
         await say(system, "default", tenants=OWN)
         await kinds.active(system, kind)

@@ -1,6 +1,6 @@
 """Checks responses against the published OpenAPI files.
 
-The files are in ../shared/openapi; without them, a test that calls this module is skipped. When loading them, this
+`make openapi` downloads the files; without them, a test that calls this module is skipped. When loading them, this
 module removes the non-standard key `APIDOC` and converts `nullable` to JSON Schema.
 """
 

@@ -13,6 +13,7 @@ import pytest
 
 import hooks.cli.demo
 from tests.process.local.real_metacontroller import LISTING_AGE, Trial, pause
+from tests.support import skips
 
 BINARY, DEFINITIONS = os.environ.get("METACONTROLLER", ""), os.environ.get("METACONTROLLER_CRDS", "")
 SHOP = str(Path(hooks.cli.demo.__file__).parent / "shop.yaml")
@@ -20,10 +21,7 @@ FINALIZER = "metacontroller.io/compositecontroller-{}s.arubacloud.com"
 
 pytestmark = [
     pytest.mark.real_time,
-    pytest.mark.skipif(
-        not (BINARY and DEFINITIONS),
-        reason="needs a real Metacontroller: METACONTROLLER=its binary METACONTROLLER_CRDS=the manifest of its CRDs",
-    ),
+    pytest.mark.skipif(not (BINARY and DEFINITIONS), reason=skips.NEEDS_METACONTROLLER),
 ]
 
 

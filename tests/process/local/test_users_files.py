@@ -12,8 +12,9 @@ import pytest
 from hooks.__main__ import main
 from tests.process.local.command import Local
 from tests.support.offline import write
-from tests.support.shared import shared
+from tests.support.pages import TOP
 
+INPUTS = TOP / "tests/inputs/saved-files"
 PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {{name: {}}}\nspec: {{description: {}}}\n"
 
 
@@ -43,7 +44,7 @@ def run(local, monkeypatch, capsys):
 
 @pytest.fixture
 def inputs(monkeypatch):
-    monkeypatch.chdir(shared("findings/inputs"))
+    monkeypatch.chdir(INPUTS)
 
 
 @pytest.mark.usefixtures("inputs")
@@ -70,7 +71,7 @@ def test_each_file_gives_its_result_or_the_cause(run, words, code, said):
 
 
 def test_a_lost_separator_is_named(run, tmp_path):
-    text = shared("findings/inputs/lost-separator.yaml").read_text()
+    text = (INPUTS / "lost-separator.yaml").read_text()
     write(tmp_path, {"inner.yaml": text.replace("      ---\n", ""), "outer.yaml": text.replace("\n---\n", "\n")})
     assert "disks.yaml, document 1, near line 5: the key apiVersion is" in run(f"render -f {tmp_path}/inner.yaml", 1)
     assert "the key apiVersion is repeated" in run(f"plan -f {tmp_path}/outer.yaml", 1)
@@ -87,7 +88,7 @@ def test_a_refused_volume_fails_the_plan(run, local):
 
 
 def test_an_impossible_value_gets_a_warning(local):
-    volume = shared("findings/inputs/plan-refused-image.yaml").read_text().replace(", image: ubuntu-24.04", "")
+    volume = (INPUTS / "plan-refused-image.yaml").read_text().replace(", image: ubuntu-24.04", "")
     words = "create", "--dry-run=server", "--warnings-as-errors", "-f", "-"
     assert "spec.image is needed" in local.kubectl(*words, text=volume.replace("boot}", "other}"), fails=True)
 

@@ -16,6 +16,7 @@ import trustme
 from tests.process.local.real_metacontroller import Trial
 from tests.process.serve.certificates import install
 from tests.process.serve.process import Serve
+from tests.support import skips
 
 BINARY, DEFINITIONS = os.environ.get("METACONTROLLER", ""), os.environ.get("METACONTROLLER_CRDS", "")
 TOKEN = "token-of-metacontroller-1"
@@ -28,10 +29,7 @@ spec: {tenant: ARU-000001}
 
 pytestmark = [
     pytest.mark.real_time,
-    pytest.mark.skipif(
-        not (BINARY and DEFINITIONS),
-        reason="needs a real Metacontroller: METACONTROLLER=its binary METACONTROLLER_CRDS=the manifest of its CRDs",
-    ),
+    pytest.mark.skipif(not (BINARY and DEFINITIONS), reason=skips.NEEDS_METACONTROLLER),
 ]
 
 

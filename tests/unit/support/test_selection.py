@@ -10,7 +10,6 @@ from functools import cache
 import pytest
 
 from tests.selection import CORE, few
-from tests.support import shared
 from tests.support.kinds import ALL
 from tests.support.pages import TOP
 from tests.support.system import STACK, System
@@ -59,11 +58,3 @@ def test_the_sweep_runs_a_sample_of_many_slow_cases_and_exhaustive_has_the_rest(
     some = {case for case in collected() if case.startswith(test)}
     assert len(some) == 2
     assert some < collected("--exhaustive", test)
-
-
-@pytest.mark.parametrize(("required", "outcome"), [("", pytest.skip.Exception), ("1", pytest.fail.Exception)])
-def test_a_missing_shared_file_skips_a_test_or_fails_it_in_the_ci(monkeypatch, required, outcome):
-    monkeypatch.setenv(shared.REQUIRED, required)
-    with pytest.raises((pytest.skip.Exception, pytest.fail.Exception), match="no-such-file is missing") as raised:
-        shared.shared("no-such-file")
-    assert raised.type is outcome

@@ -41,7 +41,7 @@ async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
         os.kill(first, 0)
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because it reads /proc")
 async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
     monkeypatch.setenv("SECRET", "s")
     inherited = os.open(__file__, os.O_RDONLY)
@@ -145,7 +145,7 @@ async def test_a_pass_that_ends_during_the_start_leaves_the_worker_running():
         assert worker._process.pid == pid
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because it reads /proc")
 async def test_a_timeout_without_cpu_time_blames_the_machine():
     async with aclosing(WorkerProcess()) as worker:
         await ask(worker)

@@ -112,7 +112,7 @@ def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
 
 @pytest.mark.sweep
 @pytest.mark.real_time
-@pytest.mark.skipif(sys.platform != "linux", reason="only Linux limits the memory")
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because no other system limits the memory")
 async def test_the_workers_are_as_before_after_all_hostile_input():
     workers, normal = [WorkerProcess(), WorkerProcess()], job_of(chart(a=showing("bitwiseOr 1 2")))
     async with aclosing(WorkerPool(workers, seconds=120, trace=120)) as pool:
@@ -196,7 +196,7 @@ main()
 """
 
 
-@pytest.mark.skipif(landlock_version() < LANDLOCK_WITH_PORTS, reason="this kernel has no Landlock for ports")
+@pytest.mark.skipif(landlock_version() < LANDLOCK_WITH_PORTS, reason="needs Landlock for ports: use Linux 6.7 or later")
 def test_with_landlock_a_worker_reaches_only_its_folder_and_the_gateway(tmp_path):
     (tmp_path / "secret").write_text("secret")
     (tmp_path / "scratch").mkdir()

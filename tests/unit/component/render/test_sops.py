@@ -202,7 +202,7 @@ def test_a_truncated_pgp_message_is_refused():
     assert "no key" in fault("a.json", json.dumps(tree).encode(), {"a.asc": key.private})
 
 
-@pytest.mark.skipif(not shutil.which("gpg"), reason="only gpg makes such a key")
+@pytest.mark.skipif(not shutil.which("gpg"), reason="needs gpg to make a key: install GnuPG")
 def test_pgp_key_in_which_both_primary_key_and_subkey_can_encrypt():
     recipe = b"%no-protection\nKey-Type: 1\nKey-Length: 2048\nSubkey-Type: 1\nSubkey-Length: 2048\nName-Real: test\n"
     with TemporaryDirectory(ignore_cleanup_errors=True) as home:  # short enough for the socket of the agent

@@ -1,0 +1,22 @@
+"""A pytest plugin that ends a run with the number of skipped tests for each reason.
+
+A reason says what the test needs, and how to get it.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+
+import pytest
+
+NEEDS_METACONTROLLER = "needs a real Metacontroller: set METACONTROLLER to its binary, METACONTROLLER_CRDS to its CRDs"
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    """Reads the reports, because with xdist the tests are skipped in other processes."""
+    skipped = terminalreporter.stats.get("skipped", [])
+    reasons = Counter(report.longrepr[2].removeprefix("Skipped: ") for report in skipped)
+    if reasons:
+        terminalreporter.section("skipped tests")
+    for reason, count in reasons.most_common():
+        terminalreporter.line(f"{count:5} skipped: {reason}")
