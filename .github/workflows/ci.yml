@@ -9,9 +9,29 @@ on:
 permissions: {}
 
 jobs:
-  test:
+  # .ci/run has the only list of the stages and their groups.
+  groups:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    permissions:
+      contents: read
+    outputs:
+      groups: ${{ steps.list.outputs.groups }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: .ci/run --groups >> "$GITHUB_OUTPUT"
+
+  test:
+    name: ${{ matrix.group }}
+    needs: groups
+    strategy:
+      fail-fast: false
+      matrix:
+        group: ${{ fromJSON(needs.groups.outputs.groups) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     permissions:
       contents: read
     # The end-to-end tests install Debian packages as root, and buildah needs to mount file systems.
@@ -23,5 +43,17 @@ jobs:
         with:
           fetch-depth: 0 # the upgrade tests install earlier commits
           persist-credentials: false
+      # The environment links to a Python in the other folder, so both are in one cache. Each group installs other things.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            .venv
+            ~/.cache/aruba-cloud-operator
+          key: >-
+            ${{ matrix.group }}-${{ hashFiles('.ci/*', 'Containerfile', 'Makefile', 'requirements/*.txt',
+            'tests/e2e/debian.py', 'tests/e2e/programs.py', 'tests/e2e/oracles/**') }}
       - run: make ci-setup
-      - run: .ci/run
+      - run: make openapi
+      - run: .ci/run "$GROUP"
+        env:
+          GROUP: ${{ matrix.group }}

@@ -29,6 +29,8 @@ def test_jobs_name_their_permissions_and_run_only_make_targets_and_first_party_a
         assert "permissions" in job
         for step in job.get("steps", ()):
             if "run" in step:
-                assert re.fullmatch(rf"\.ci/run|make ({targets})( \w+=\w+)*", step["run"])
+                assert re.fullmatch(
+                    rf'\.ci/run ("\$GROUP"|--groups >> "\$GITHUB_OUTPUT")|make ({targets})( \w+=\w+)*', step["run"]
+                )
             else:
                 assert re.fullmatch(r"actions/[-a-z]+@v\d+", step["uses"])
