@@ -173,6 +173,8 @@ nav:
   - Project:
       - Changelog: repository/CHANGELOG.md
       - repository/CONTRIBUTING.md
+      - repository/TESTING.md
+      - repository/RELEASING.md
       - repository/SECURITY.md
       - design.md
       - Background: [background/*]

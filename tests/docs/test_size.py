@@ -17,3 +17,8 @@ def test_tutorials_guides_and_explanations():
 
 def test_all_pages():
     assert words("**/*.md") < 105_000
+
+
+def test_contributing():
+    """Details belong in TESTING.md and RELEASING.md."""
+    assert 0 < words("../CONTRIBUTING.md") <= 2_000
