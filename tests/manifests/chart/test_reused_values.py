@@ -14,7 +14,7 @@ from tools.charts import CHART, COMPONENT, merge_values
 UNSET = at("options.httpSources", None)
 """A new list stays unset, and the process then has the same default."""
 TOKEN_HOST = at("config.auth.idp", "https://mylogin.aruba.it/auth")
-"""The value that the changelog tells users to set, because the old default names a host that Aruba has left."""
+"""The value that the upgrade guide tells users to set, because the old default names a host that Aruba has left."""
 
 
 @pytest.mark.parametrize(
