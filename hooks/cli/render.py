@@ -6,7 +6,7 @@ import asyncio
 import re
 import sys
 from argparse import Namespace
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import aclosing
 from difflib import get_close_matches
 from pathlib import Path
@@ -27,6 +27,7 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.resources import COMPONENT
 from hooks.component.planning.offline import ClusterFacts, Preview, load_offline, read_manifests
 from hooks.component.render.fault import BadInput
+from hooks.component.render.files import not_ignored
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
@@ -95,8 +96,9 @@ class SourceFolder(Mapping[str, bytes]):
             else:
                 yield prefix + path.name, path
 
-    def keep_only(self, names: Iterable[str]) -> None:
-        self._paths = {name: self._paths[name] for name in names}
+    def leave_out(self, ignore_file: str) -> None:
+        """Forgets the files that an ignore file at the top lists. Raises BadInput."""
+        self._paths = {name: self._paths[name] for name in not_ignored(self, ignore_file)}
 
     def __getitem__(self, name: str) -> bytes:
         return self._paths[name].read_bytes()

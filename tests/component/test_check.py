@@ -13,6 +13,7 @@ from hooks.cli import check
 from hooks.cli.check import schemas
 from tests.support.pages import TOP
 from tests.support.rendering import InProcess
+from tests.support.sops import age_key, encrypted
 from tools import kubernetes_fields
 
 CLOUD, WEB, PROD = "charts/data/templates/cloud.yaml", "charts/web/templates/web.yaml", "envs/prod/shop.yaml"
@@ -115,6 +116,10 @@ def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run):
         "parts/project.yaml": PROJECT,
         ".github/workflow.yaml": "kind: [",
         "notes.yaml": "other: tool",
+        "skaffold.yaml": "{apiVersion: skaffold/v4beta6, kind: Config}",
+        "app/fixture.json": '{"kind": "video"}',
+        "build/copy.yaml": VPC,
+        ".gitignore": "build/",
     }
     errors, (*skipped,) = run(files)
     assert (errors, len(skipped)) == ([], 2)
@@ -142,6 +147,18 @@ def test_what_needs_something_else_is_listed_and_hides_no_other_file(run):
     reasons = ("Secret default/values", "lookups find nothing", "not this repository", "no usable schema for Widget")
     for reason in (*reasons, "need what exists already", "uses this chart", "remote address"):
         assert any(reason in item for item in skipped), reason
+
+
+@pytest.mark.parametrize("only_data", [True, False])
+def test_only_the_encrypted_values_of_a_folder_are_not_checked(run, only_data):
+    secret = {"apiVersion": "v1", "kind": "Secret", "data": {"a": "ZXhhbXBsZQ=="}, "stringData": {"b": "example"}}
+    options = ["--encrypted-regex=^(data|stringData)$"] * only_data
+    texts = {f"apps/{name}": json.dumps(secret | {"metadata": {"name": name}}) for name in ("a.yaml", "b.json")}
+    secrets = {name: encrypted(name, text, age_key(), *options).decode() for name, text in texts.items()}
+    files = {"root.yaml": from_git("root", "apps", decryption={"secretRef": {"name": "keys"}}), "apps/vpc.yaml": VPC}
+    (error,), skipped = run(files | secrets)
+    assert "Project default/shop does not exist" in error
+    assert any("encrypted values are not read" in item for item in skipped)
 
 
 def test_objects_that_exist_elsewhere_are_passed_with_f(run):

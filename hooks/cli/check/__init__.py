@@ -17,6 +17,7 @@ from secrets import token_bytes
 
 from hooks.cli.check import relations
 from hooks.cli.check.discovery import is_component
+from hooks.cli.check.encrypted import PLACEHOLDER
 from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, Severity
 from hooks.cli.check.locations import Locator, Place
 from hooks.cli.check.output import FORMATS, CheckReport, LocatedFinding
@@ -33,8 +34,10 @@ from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.text import normalize_text
 from hooks.component.model.kinds import CRD
 from hooks.component.planning.offline import ClusterFacts
+from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
+from hooks.component.sources.flux import SOURCE_IGNORE
 
 _PATH_FIELD = re.compile(r"""\bpath["']?\s*:\s*["']?[./]*([\w-][\w./-]*)""")
 
@@ -46,7 +49,7 @@ def run(args: Namespace) -> int:
         return 2
     try:
         report = asyncio.run(_check_all(args))
-    except (InvalidFileError, OSError) as error:
+    except (InvalidFileError, BadInput, OSError) as error:
         texts = [f"cannot read {error.filename}: {error.strerror}"] if isinstance(error, OSError) else error.args
         print_stderr("check", *texts)
         return 2
@@ -68,11 +71,13 @@ async def _check_all(args: Namespace) -> CheckReport:
 async def _check_folder(path: Path, given: Sequence[CheckedObject], pool: WorkerPool, args: Namespace) -> CheckReport:
     top, folder = _split_path(path, args.files)
     files, schemas = SourceFolder(top), SchemaCheck()
+    files.leave_out(SOURCE_IGNORE)
     served = [*args.api_versions, *schemas.own_kinds]
     facts = ClusterFacts(args.kube_version, served, 1, token_bytes(32), SystemClock().now())
     reader = RepositoryReader(files, given, args.namespace, facts, pool)
     await reader.read(folder, schemas)
     findings = [*reader.findings, *await _check_objects(reader.objects, given, schemas, folder, args)]
+    findings = [item._replace(severity=Severity.UNCHECKED) if PLACEHOLDER in item.text else item for item in findings]
     components = sum(is_component(obj.raw) for obj in reader.objects)
     has_errors = any(finding.severity is Severity.ERROR for finding in findings)
     if not (components or has_errors or any(is_cloud_object(obj.raw) for obj in reader.objects)):

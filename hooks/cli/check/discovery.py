@@ -11,15 +11,18 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.inputs import KUSTOMIZATIONS, SUFFIXES
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import CHART_FILE
 from hooks.component.model.resources import COMPONENT
-from hooks.component.render.files import resolve_path
+from hooks.component.render.files import not_ignored, resolve_path
 
-_TYPE_FIELD = re.compile(r"""(?im)(?:^|[{,])[ \t]*["']?(?:apiVersion|kind)["']?[ \t]*:""")
+_IGNORE_FILES = (".gitignore", ".component-ignore")
+_FIELD = re.compile(r"""(?im)(?:^|[{,])[ \t]*["']?(apiVersion|kind|metadata)["']?[ \t]*:""")
+_OWN_API = re.compile(rf"\b({re.escape(CLOUD_GROUP)}|{re.escape(COMPONENT.group)})/v\d")
 _REMOTE_BASE = re.compile(r"""(?m)^\s*-\s+["']?(\w+://|git@|github\.com/)""")
 _PATH = re.compile(r"[\w./@+-]+")
 
@@ -32,7 +35,8 @@ class FolderContents(NamedTuple):
 
 def find_contents(files: Mapping[str, bytes], folder: str) -> FolderContents:
     prefix = f"{folder}/" if folder else ""
-    paths = [path for path in files if path.startswith(prefix) and "/." not in f"/{path.removeprefix(prefix)}"]
+    wanted = sorted(set(files).intersection(*(not_ignored(files, name) for name in _IGNORE_FILES)))
+    paths = [path for path in wanted if path.startswith(prefix) and "/." not in f"/{path.removeprefix(prefix)}"]
     charts = {posixpath.dirname(path) for path in paths if posixpath.basename(path) == CHART_FILE}
     paths = [path for path in paths if charts.isdisjoint(parents_of(path))]
     kustomizations = {posixpath.dirname(path): path for path in paths if posixpath.basename(path) in KUSTOMIZATIONS}
@@ -40,10 +44,16 @@ def find_contents(files: Mapping[str, bytes], folder: str) -> FolderContents:
     candidates = (path for path in paths if path.endswith(SUFFIXES) and path not in included)
     plain = (path for path in candidates if posixpath.dirname(path) not in kustomizations)
     return FolderContents(
-        [path for path in plain if _TYPE_FIELD.search(normalize_text(files[path]))],
+        [path for path in plain if _is_manifest(normalize_text(files[path]))],
         sorted(kustomizations.keys() - included),
         sorted(chart for chart in charts if charts.isdisjoint(parents_of(chart))),
     )
+
+
+def _is_manifest(text: str) -> bool:
+    """Other tools use `apiVersion` and `kind` too, but rarely with `metadata`. A damaged manifest of ours counts."""
+    fields = {name.lower() for name in _FIELD.findall(text)}
+    return len(fields) == 3 or bool(fields and _OWN_API.search(text))
 
 
 def _named_paths(file: str, content: bytes) -> Iterator[str]:

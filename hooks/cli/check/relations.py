@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Sequence
 from typing import Self
 
@@ -31,6 +32,8 @@ from hooks.component.model.status import Key
 
 _NEEDS_EXISTING = (RESOURCE_ID, ADOPTION_POLICY, MOVED_FROM, MODE, SUSPEND)
 """With these annotations, the result depends on what the cloud or the cluster has already."""
+_RETRY = re.compile(r"^Create failed: |\.? The operator retries at \S+")
+"""The parts of a status message that mean nothing without a cluster."""
 
 
 def check_duplicates(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
@@ -141,5 +144,7 @@ def _report(outcome: FinalStatus, obj: CheckedObject, blocked: Collection[tuple[
         yield unchecked("it and the objects that refer to it need what exists already: run plan", obj)
     else:
         yield error(
-            outcome.message.cause or f"it would stay {outcome.phase or 'Pending'}", obj, next(iter(missing), "")
+            _RETRY.sub("", outcome.message.cause) or f"it would stay {outcome.phase or 'Pending'}",
+            obj,
+            next(iter(missing), ""),
         )

@@ -13,7 +13,8 @@ from hooks.cli.check.discovery import (
     outermost,
     path_of_component,
 )
-from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, error, report_absent, unchecked
+from hooks.cli.check.encrypted import MaskedFiles
+from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, Severity, error, report_absent, unchecked
 from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.shared.cluster import dig
 from hooks.common.kube_types.objects import Raw
@@ -110,8 +111,9 @@ class RepositoryReader:
             if (source := _source_of(component)) and source not in self._known:
                 yield self._report_source(source, component)
         used = {path_of_component(obj.raw) for obj in components}
-        for chart in (chart for chart in charts if chart not in used):
-            yield unchecked("no Component in the folder uses this chart", FileOrigin(chart))
+        is_complete = not any(finding.severity is Severity.ERROR for finding in self.findings)
+        for chart in (chart for chart in charts if chart not in used and is_complete):
+            yield unchecked("no Component that was found uses this chart", FileOrigin(chart))
 
     def _report_source(self, source: Key, component: CheckedObject) -> CheckFinding:
         namesakes = [str(key) for key in self._known if key._replace(namespace=source.namespace) == source]
@@ -154,7 +156,7 @@ class RepositoryReader:
     def _inputs(self, component: CheckedObject) -> Iterator[Key]:
         with suppress(ValueError):  # the schema reports it
             spec, namespace = ComponentSpec.model_validate(component.raw.get("spec")), component.key.namespace
-            names = referenced_objects(spec.model_copy(update={"kubeConfig": None}))
+            names = referenced_objects(spec.model_copy(update={"kubeConfig": None, "decryption": None}))
             yield from (Key("", kind, namespace, name) for kind, name in sorted(names))
             if blueprint := blueprint_of(namespace, spec.sourceRef):
                 yield Key(BLUEPRINT.group, BLUEPRINT.kind, *blueprint)
@@ -169,9 +171,18 @@ class RepositoryReader:
         if not has_blueprint and not sources.folders_of([component]):
             text = "it is not rendered, because its source is not this repository, or lacks the folder in spec.path"
             return [], [unchecked(text, component)]
-        inputs = [component.raw, *(self._known[key] for key in self._inputs(component)), *self._crds]
+        if not component.raw["spec"].get("decryption"):
+            return await self._preview(component, component.raw, None if has_blueprint else self._files)
+        if has_blueprint:
+            return [], [unchecked("it is not rendered, because its Blueprint is encrypted", component)]
+        spec = {name: value for name, value in component.raw["spec"].items() if name != "decryption"}
+        objects, findings = await self._preview(component, component.raw | {"spec": spec}, MaskedFiles(self._files))
+        return objects, [*findings, unchecked("its encrypted values are not read", component, "spec.decryption")]
+
+    async def _preview(self, component: CheckedObject, raw: Raw, files: Mapping[str, bytes] | None) -> Loaded:
+        inputs = [raw, *(self._known[key] for key in self._inputs(component)), *self._crds]
         try:
-            offline = await load_offline(_manifests(inputs), None if has_blueprint else self._files, self._facts)
+            offline = await load_offline(_manifests(inputs), files, self._facts)
         except BadInput as fault:
             return [], [error(str(fault).removeprefix(f"{component.key}: "), component)]
         renderer = Renderer(self._pool)

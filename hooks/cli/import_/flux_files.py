@@ -17,10 +17,9 @@ from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.repository import Repository
 from hooks.component.model.flux import KUSTOMIZATION
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import apply_ignore_file
 from hooks.component.render.manifest_files import YAML_SUFFIXES
+from hooks.component.sources.flux import SOURCE_IGNORE
 
-SOURCE_IGNORE = ".sourceignore"
 _TOP_KUSTOMIZATION = re.compile(
     rf"(?m)^apiVersion: {re.escape(KUSTOMIZATION.group)}/.*\n(?:.*\n){{1,6}}  namespace: flux-system".encode()
 )
@@ -31,9 +30,7 @@ def read_repository(names: Sequence[str], checkout: Path | None, namespace: str 
     try:
         top = (checkout or _find_checkout(names[0])).resolve()
         files = SourceFolder(top)
-        if SOURCE_IGNORE in files:
-            names_only = dict.fromkeys(files, b"") | {SOURCE_IGNORE: files[SOURCE_IGNORE]}
-            files.keep_only(apply_ignore_file(names_only, SOURCE_IGNORE))
+        files.leave_out(SOURCE_IGNORE)
         repository = Repository(files, namespace or "default")
         return repository.follow([raw for name in names for raw in _read_objects(name, top, files, repository)])
     except OSError as error:

@@ -10,7 +10,6 @@ from hooks.cli.local.stack import LocalCluster, serve_app, start_task
 from hooks.cli.render import SourceFolder
 from hooks.cli.shared.cluster_guard import CRDS_PATH
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import apply_ignore_file
 from hooks.fakes.source_controller import SourceController, git_repository_crd
 
 _GITIGNORE = ".gitignore"
@@ -29,12 +28,11 @@ def read_repository(folder: Path, state_dir: Path) -> dict[str, bytes]:
     """Returns the files that a commit of the whole folder would have, without those of local mode. Raises OSError."""
     source, top, state = SourceFolder(folder), folder.resolve(), state_dir.resolve()
     own = (f"{state.relative_to(top).as_posix()}/",) if top in state.parents else ()
-    rules = {_GITIGNORE: source.get(_GITIGNORE, b"")}
     try:
-        kept = apply_ignore_file(dict.fromkeys(source, b"") | rules, _GITIGNORE)
+        source.leave_out(_GITIGNORE)
     except BadInput as error:
         raise OSError(errno.EINVAL, str(error), str(folder)) from None
-    names = [name for name in source if name in kept and not name.startswith(own)]
+    names = [name for name in source if not name.startswith(own)]
     if sum((folder / name).stat().st_size for name in names) > MAX_READ_BYTES:
         advice = f"it has more than {MAX_READ_BYTES >> 20} MiB: list the large files in its {_GITIGNORE}"
         raise OSError(errno.EFBIG, advice, str(folder))

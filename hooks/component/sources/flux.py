@@ -17,6 +17,8 @@ from hooks.component.sources.untrusted_http import is_allowed, is_url
 from hooks.kube.dynamic import DynamicClient
 
 GROUP = "source.toolkit.fluxcd.io"
+SOURCE_IGNORE = ".sourceignore"
+"""Lists the files that Flux leaves out of an artifact."""
 NOT_OBSERVED = -1
 """The default of `status.observedGeneration`."""
 _CHART_VERSION = re.compile(r"(?:pulled|packaged) '[^']*' chart with version '([^']+)'")

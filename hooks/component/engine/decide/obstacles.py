@@ -21,6 +21,9 @@ def describe_obstacles(removal: Removal, snapshot: Snapshot) -> Message:
     advisor, first = snapshot.advisor, removal.obstacles[0]
     causes = [_describe(obstacle, removal, snapshot) for obstacle in removal.obstacles]
     kept = removal.describe(first.key) if len(first_listed(causes)[0]) == 1 else "these objects"
+    assert snapshot.related.relatives is not None, "obstacles are found among the relatives"
+    if first.key in snapshot.related.relatives.members and first.key not in snapshot.live:
+        kept += " (the child Component then asks again)"
     can_revert = not snapshot.deleting and not snapshot.policies.rolls_back
     return explain(
         "",

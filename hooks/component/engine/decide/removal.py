@@ -23,6 +23,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import NAMESPACE
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
 
 _TO_DELETE = (Verdict.YES, Verdict.AFTER_UPGRADE)
@@ -109,7 +110,11 @@ class _RemovalPlanner:
         self._keep_marked_objects()
         released = self._keep_contents_of_staying_parents()
         obstacles = self._find_obstacles()
-        token = f"keep:{digest([self._objects[found.key]['metadata']['uid'] for found in obstacles])[:12]}"
+        # `undelete` gives a child a new UID, so that the confirmation does not apply to its next removal.
+        unneeded = self._snapshot.live.keys() - self._snapshot.dependents.keys()
+        children = sorted(key for key in unneeded if key[:2] == (COMPONENT.group, COMPONENT.kind))
+        subjects = (*(found.key for found in obstacles), *children)
+        token = f"keep:{digest([self._objects[key]['metadata']['uid'] for key in subjects])[:12]}"
         while obstacles and token in self._snapshot.policies.tokens:
             for found in obstacles:
                 self._keep(found.key, found.key, self._kept, self._with_contents, found.switch is not None)

@@ -1,0 +1,44 @@
+"""Replaces the values that SOPS has encrypted by placeholders, so that the rest can be checked without a key."""
+
+import json
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+
+from hooks.common.parsing.text import normalize_text
+
+PLACEHOLDER = "ZW5jcnlwdGVk"
+"""The word `encrypted` in base64, which also fits into the data of a Secret."""
+_BY_TYPE = {"int": "1", "float": "1.0", "bool": "false"}
+_CIPHERTEXT = re.compile(r"""(["']?)ENC\[AES256_GCM,[^\]]*type:(\w+)\]\1""")
+_ENCRYPTED_KIND = re.compile(r"""(?m)^\s*["']?kind["']?:\s*["']?ENC\[""")
+_METADATA = re.compile(r"(?m)^sops:.*\n(?:[ \t-].*\n?|\n)*?(?=^---|^\S|\Z)|^sops_\w+=.*\n?")
+"""What SOPS appends to a YAML document or a dotenv file."""
+
+
+class MaskedFiles(Mapping[str, bytes]):
+    def __init__(self, files: Mapping[str, bytes]) -> None:
+        self._files = files
+
+    def __getitem__(self, name: str) -> bytes:
+        content = self._files[name]
+        return _mask(normalize_text(content)).encode(errors="replace") if b"ENC[AES256_GCM," in content else content
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._files
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._files)
+
+    def __len__(self) -> int:
+        return len(self._files)
+
+
+def _mask(text: str) -> str:
+    if _ENCRYPTED_KIND.search(text):  # nothing is known about such an object
+        return ""
+    with suppress(ValueError, AttributeError):
+        text = json.dumps({name: value for name, value in json.loads(text).items() if name != "sops"})
+    return _CIPHERTEXT.sub(
+        lambda found: _BY_TYPE.get(found[2], found[1] + PLACEHOLDER + found[1]), _METADATA.sub("", text)
+    )

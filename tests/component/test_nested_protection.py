@@ -1,0 +1,41 @@
+"""A parent asks before it prunes a child Component with a protected object."""
+
+from __future__ import annotations
+
+import json
+
+import yaml
+
+from hooks.component.model.names import CONFIRM
+from tests.support.component.app import asked_confirmation
+from tests.support.component.running import running_user
+from tests.support.component.user import blueprint, component, config_map, definition, instance
+
+GROUP = "things.example"
+DESCRIPTION = json.dumps({"data": True, "protectedBy": [{"annotation": f"{GROUP}/protected"}]})
+
+
+async def confirm(user, name: str) -> None:
+    token = asked_confirmation((await user.live("Component", name))["status"])
+    await user.patch("Component", name, {"metadata": {"annotations": {CONFIRM: token}}})
+
+
+async def test_a_confirmation_does_not_apply_to_a_child_that_was_created_again() -> None:
+    child, other = yaml.safe_dump(component("child")), config_map("a")
+    async with running_user() as user:
+        await user.install(definition(GROUP, kind_description=DESCRIPTION))
+        await user.apply(blueprint("child", instance(GROUP, "w")))
+        await user.deploy(child, other)
+        await user.until_ready()
+        await user.patch("Widget", "w", {"metadata": {"annotations": {f"{GROUP}/protected": "yes"}}})
+        await user.provide(other)
+        await user.until_shown("Error", "the child Component then asks again")
+        await confirm(user, "app")
+        await user.until_state("Deleting", "child", "is protected")
+        await confirm(user, "child")
+        await user.until_gone("Component", "child")
+        await user.provide(child, other)
+        await user.until_state("Ready", "child")
+        await user.provide(other)
+        await user.until_shown("Error", "is protected")
+        assert "deletionTimestamp" not in (await user.live("Component", "child"))["metadata"]
