@@ -21,7 +21,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component import manifests as component
 from hooks.component.model import names
 from hooks.component.model.helm import annotations_of
-from hooks.fakes.kubernetes.schema.schema import Schema
+from hooks.fakes.kubernetes.schema.schema import RULES_NOT_CHECKED, Schema
 from hooks.fakes.kubernetes.schema.structural import prune
 
 _METADATA = "meta.v1.ObjectMeta"
@@ -124,7 +124,7 @@ def _validate(obj: CheckedObject, schema: Schema) -> Iterator[CheckFinding]:
     yield from _check_metadata(obj)
     for fault in schema.validate(schema.apply_defaults(known, applied=False), None):
         # Where a misspelt field is required, the first finding says all.
-        if not (unknown and fault.reason == "FieldValueRequired") and (fault.field or "null" not in fault.text):
+        if not (unknown and fault.reason == "FieldValueRequired") and fault != RULES_NOT_CHECKED:
             yield error(str(fault).removeprefix("<nil>: "), obj, fault.field)
 
 

@@ -198,8 +198,8 @@ async def _apply(
     component = await apply_bundle(bundle, live, cluster, _print_stderr, confirm_data=not is_safe)
     if not is_safe:
         _print_stderr(
-            "note: it is unknown whether these values delete data, so the Component now has the annotation "
-            "prune: confirm-data. From now on, the operator prunes data only after your confirmation"
+            "note: it is unknown whether these values delete data, so this command has set the annotation "
+            "prune: confirm-data on the Component. While it is set, the operator prunes data only after your confirmation"
         )
     return component
 

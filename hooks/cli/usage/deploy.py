@@ -82,7 +82,7 @@ def add_history_options(parser: ArgumentParser) -> None:
         "--auto-rollback, unless you have chosen --no-auto-rollback"
     )
     parser.add_argument("--history", type=int, choices=range(11), metavar="N", help=help_text)
-    help_text = "whether the operator rolls back a failed upgrade by itself (default: no); remembered for later runs"
+    help_text = "roll back a failed upgrade automatically (default: no); remembered for later runs"
     parser.add_argument("--auto-rollback", action=BooleanOptionalAction, help=help_text)
 
 

@@ -17,9 +17,11 @@ from hooks.fakes.kubernetes.schema.lists import find_duplicates
 from hooks.fakes.kubernetes.schema.structural import apply_defaults, prune
 from hooks.fakes.kubernetes.schema.validation import Path, build_validator, find_errors
 
-_UNCHECKED = (
+RULES_NOT_CHECKED = invalid_value(
+    "",
+    None,
     "some validation rules were not checked because the object was invalid; correct the existing errors to complete"
-    " validation"
+    " validation",
 )
 _MISSING = object()
 
@@ -54,7 +56,7 @@ class Schema:
         found = [*find_errors(self._validator, new), *find_duplicates(self.source, new)]
         errors = [error for path, error in found if not _is_unchanged(path, new, old)]
         if found:
-            return [*errors, invalid_value("", None, _UNCHECKED)] if errors and self._rules else errors
+            return [*errors, RULES_NOT_CHECKED] if errors and self._rules else errors
         failures = cel.check_rules(self._rules, new, old)
         return [error for path, is_transition, error in failures if is_transition or not _is_unchanged(path, new, old)]
 
