@@ -199,7 +199,8 @@ async def _apply(
     if not is_safe:
         _print_stderr(
             "note: it is unknown whether these values delete data, so this command has set the annotation "
-            "prune: confirm-data on the Component. While it is set, the operator prunes data only after your confirmation"
+            "prune: confirm-data on the Component. While it is set, the operator prunes data only after your "
+            "confirmation"
         )
     return component
 
