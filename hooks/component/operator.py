@@ -65,7 +65,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
     kube: AsyncClient,
     http: AsyncClient,
     clock: Clock,
-    chance: Random,
+    rng: Random,
     telemetry: Telemetry,
     access: AccessPolicy = OPEN_ACCESS,
     workers: WorkerPool | None = None,

@@ -39,7 +39,7 @@ LOOPBACK_ONLY = (
 
 
 Assemble = Callable[..., OperatorApp | Awaitable[OperatorApp]]
-"""Called with the `SettingsWatcher` settings, and with kube, http, clock, chance, telemetry and access as keywords."""
+"""Called with the `SettingsWatcher` settings, and with kube, http, clock, rng, telemetry and access as keywords."""
 
 
 async def serve(
@@ -66,7 +66,7 @@ async def serve(
                 kube=kube,
                 http=http,
                 clock=clock,
-                chance=system_random(),
+                rng=system_random(),
                 telemetry=telemetry,
                 access=AccessPolicy(security.authorise, security.reasons, security.notes),
             )

@@ -62,7 +62,7 @@ class Replica:
             kube=kube,
             http=http,
             clock=clock,
-            chance=system_random(),
+            rng=system_random(),
             telemetry=Telemetry(create_logger(self.log, "info", clock.now), Metrics("component")),
             workers=None if self._processes else WorkerPool([InProcess()]),
         )

@@ -77,7 +77,7 @@ async def _hooks(opened: AsyncExitStack, system: RealSystem) -> str:
         kube=await opened.enter_async_context(system.cluster.client(account)),
         http=await opened.enter_async_context(clients.outbound_client()),
         clock=system.clock,
-        chance=system_random(),
+        rng=system_random(),
         catalog=discover(),
         telemetry=Telemetry(create_logger(system.log, "info", system.clock.now), Metrics("aruba")),
     )

@@ -110,7 +110,7 @@ class System:
             kube=LeanClient(transport=self.net, base_url=f"http://{KUBE}"),
             http=AsyncClient(transport=self.net),
             clock=self.clock,
-            chance=seeded_random(self.seed),
+            rng=seeded_random(self.seed),
             telemetry=telemetry,
             catalog=self.catalog,
             vault=VaultPort(self.vault, _at_once) if self.vault is not None else None,

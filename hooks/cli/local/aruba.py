@@ -63,7 +63,7 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
             kube=cluster.kube,
             http=await stack.enter_async_context(clients.outbound_client()),
             clock=clock,
-            chance=seeded_random(0),
+            rng=seeded_random(0),
             telemetry=assembly.start_telemetry(settings, clock, METRICS_PREFIX),
         )
         urls = {"cloud": settings.api_gateway, "token": settings.token_url, "admin": cloud + ADMIN_PATH}

@@ -35,7 +35,7 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
             kube=cluster.kube,
             http=await stack.enter_async_context(clients.outbound_client()),
             clock=clock,
-            chance=seeded_random(0),
+            rng=seeded_random(0),
             telemetry=assembly.start_telemetry(settings, clock, METRICS),
             workers=workers,
         )

@@ -23,14 +23,14 @@ class KubernetesApi:
     def __init__(
         self,
         clock: Clock,
-        dice: Random,
+        rng: Random,
         history: int = HISTORY_SIZE,
         no_orphans: dict[str, str] | None = None,
         warn: WarningPolicy | None = None,
     ) -> None:
         self._store = Store(history)
         catalog = ResourceCatalog(builtin_kinds())
-        lifecycle = Lifecycle(self._store, clock, dice, warn)
+        lifecycle = Lifecycle(self._store, clock, rng, warn)
         self._workload_controller = WorkloadController(catalog, lifecycle, clock)
         controllers = (
             CrdController(catalog, lifecycle),
@@ -42,7 +42,7 @@ class KubernetesApi:
         for name in INITIAL_NAMESPACES:
             body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
             lifecycle.create(catalog.require("", "v1", "namespaces"), "", body, WriteOptions(manager="kube-apiserver"))
-        self.app = ApiApp(ApiContext(catalog, lifecycle, clock, dice, no_orphans or {}))
+        self.app = ApiApp(ApiContext(catalog, lifecycle, clock, rng, no_orphans or {}))
 
     async def aclose(self) -> None:
         """Ends all watches and pending changes, so that a server that runs `app` can stop."""

@@ -261,7 +261,7 @@ def served(system: System, vault: FakeVault) -> assembly.OperatorApp:
         kube=kube,
         http=AsyncClient(transport=system.net),
         clock=system.clock,
-        chance=seeded_random(1),
+        rng=seeded_random(1),
         telemetry=telemetry,
         vault=VaultPort(vault, ThreadedRunner()),
     )

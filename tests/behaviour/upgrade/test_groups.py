@@ -34,7 +34,7 @@ async def restart(system: System, groups: str = "") -> set[str]:
         kube=LeanClient(transport=system.net, base_url=f"http://{KUBE}"),
         http=AsyncClient(transport=system.net),
         clock=system.clock,
-        chance=seeded_random(0),
+        rng=seeded_random(0),
         telemetry=Telemetry(create_logger(system.log, "info", system.clock.now), Metrics("aruba")),
     )
     system.net.hosts[HOOKS] = system.operator.app

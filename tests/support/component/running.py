@@ -77,7 +77,7 @@ class RunningCluster(Cluster):
             kube=self._client(BEHIND, self._note),
             http=AsyncClient(transport=self.net),
             clock=self.clock,
-            chance=seeded_random(1),
+            rng=seeded_random(1),
             telemetry=Telemetry(create_logger(self.log, "info", self.clock.now), Metrics("component")),
             workers=WorkerPool([InProcess()]),
             connect=lambda access: LeanClient(transport=self.net, base_url=access.server),
