@@ -16,8 +16,8 @@ from tests.support import kinds
 from tests.support.running_system import running_system
 from tests.support.shop import MERGE
 from tests.support.system import STACK, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 MARKS = {
     Tool.HAND: {},
     Tool.HELM: {"annotations": {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "default"}},

@@ -23,7 +23,8 @@ from hooks.fakes.lean_client import LeanClient
 from tests.advice.harness import Case
 from tests.advice.shell import run_line
 from tests.support.component.running import RunningCluster, running_components
-from tests.support.component.user import Object, User, blueprint, component, secret
+from tests.support.component.user import User, blueprint, component, secret
+from tests.support.types import Object
 
 FAR = "far.test"
 MARKS = {

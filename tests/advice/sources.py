@@ -18,9 +18,10 @@ from hooks.common.advice import Advice, Tool
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types import tool_keys
 from hooks.common.parsing.documents import merge_values
-from tests.e2e.controlplane.cluster import Object, apply
+from tests.e2e.controlplane.cluster import apply
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
 from tests.support.pages import TOP
+from tests.support.types import Object
 
 HELM_RELEASE = "/apis/helm.toolkit.fluxcd.io/v2/namespaces/flux/helmreleases/ops"
 MARKS = {

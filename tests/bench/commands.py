@@ -26,7 +26,7 @@ from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.component.manifests.kinds import crds as component_crds
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
-from tests.bench.figures import Figure, Object
+from tests.bench.figures import Figure
 from tests.bench.process import cpu_seconds, peak_memory
 from tests.bench.rig import Rig, running_rig
 from tests.bench.shapes import SHAPES, Shape, first_stack
@@ -34,6 +34,7 @@ from tests.bench.shipped import PYTHON
 from tests.e2e.installed import PATHS
 from tests.e2e.waiting import until
 from tests.support.rights import named
+from tests.support.types import Object
 
 EVERYWHERE = {"tree": "tree -A", "graph": "graph -A", "doctor": "doctor"}
 MEASURED = """

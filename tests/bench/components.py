@@ -10,8 +10,9 @@ from tests.bench.component import CPU, PATIENCE, Hooks, start
 from tests.bench.figures import Figure
 from tests.bench.process import children, peak_memory
 from tests.support.component.app import deployment, manifest
-from tests.support.component.user import Object, User, blueprint, component, config_map
+from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rights import binding, named
+from tests.support.types import Object
 
 PER_NAMESPACE = 10
 DEPENDENTS, KINDS = 10, 5

@@ -5,10 +5,11 @@ from __future__ import annotations
 import time
 
 from tests.bench.families import PROJECTS, founded, stored
-from tests.bench.figures import Figure, Object
+from tests.bench.figures import Figure
 from tests.bench.objects import for_each
 from tests.bench.rig import Hooks, Rig, running_rig
 from tests.e2e.waiting import until
+from tests.support.types import Object
 
 
 async def delete_all(size: int, real: bool = False) -> list[Figure]:

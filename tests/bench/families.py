@@ -8,10 +8,10 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from hooks.aruba.model.annotations import owner_tag
-from tests.bench.figures import Object
 from tests.bench.objects import for_each, path_of
 from tests.bench.rig import Rig
 from tests.support.manifests import make, name_of, project, ref
+from tests.support.types import Object
 
 PROJECTS = 10
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.fakes.aruba_cloud import token_path
+from tests.support.types import Object
 
-Object = dict[str, Any]
 ACTIONS = "attachDetachDataVolumes"
 
 

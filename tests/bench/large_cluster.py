@@ -14,9 +14,10 @@ from hooks.cli.doctor.memory import MemoryEstimate, estimate_memory
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.clock import SystemClock
 from hooks.component.engine.read.workloads import parse_quantity
-from tests.bench.figures import Figure, Object
+from tests.bench.figures import Figure
 from tests.bench.process import peak_memory
 from tests.e2e.site import Site, site
+from tests.support.types import Object
 
 MIB = 2**20
 INSTALL = "aruba-hooks install --operator component --registry registry.example/team --set controller.replicas=1"

@@ -14,8 +14,9 @@ from hooks.component.archive import MAX_ENTRIES
 from tests.bench.component import PATIENCE, Hooks, start
 from tests.bench.figures import Figure
 from tests.bench.process import children
-from tests.support.component.user import Object, User, blueprint, component, config_map
+from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rights import named
+from tests.support.types import Object
 
 ENDLESS = "{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}"
 NOISY = 8

@@ -11,9 +11,9 @@ from typing import TypeVar
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.phases import API_VERSION
 from hooks.common.http import AsyncClient
-from tests.bench.figures import Object
 from tests.support.checks import settled
 from tests.support.manifests import name_of
+from tests.support.types import Object
 
 T = TypeVar("T")
 PATHS = {kind.names.kind: f"/apis/{API_VERSION}/namespaces/default/{kind.names.plural}" for kind in discover()}

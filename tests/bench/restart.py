@@ -15,11 +15,12 @@ from hooks.aruba.settings import Settings
 from hooks.fakes.metacontroller.token_bucket import TokenBucket
 from tests.bench.caller import Caller
 from tests.bench.families import PROJECTS, copied, founded, members, missing
-from tests.bench.figures import Figure, Object, limited
+from tests.bench.figures import Figure, limited
 from tests.bench.objects import for_each
 from tests.bench.planes import WORKERS
 from tests.bench.rig import Rig, running_rig
 from tests.support.manifests import name_of
+from tests.support.types import Object
 
 LIMITS = {10_000: {"hooks_memory": 100, "first_wave_cloud_calls": 222}}
 """The calls are a ninth more than the 200 pages of 50 resources."""

@@ -13,12 +13,12 @@ from uuid import NAMESPACE_URL, uuid5
 from hooks.aruba.model.annotations import owner_tag, user_label
 from hooks.fakes.aruba_cloud.resource import Resource, link
 from tests.bench.families import copied
-from tests.bench.figures import Object
 from tests.bench.objects import for_each
 from tests.bench.rig import Rig
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.manifests import name_of
 from tests.support.stacks import stack_of
+from tests.support.types import Object
 
 INVENTORY = 10
 RECORD = {"adoptionPolicy": "IfUnowned", "reconcilePolicy": "OnObjectChange", "updatePolicy": "SsaOverride"} | {

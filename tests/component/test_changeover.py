@@ -23,8 +23,9 @@ from tests.support.artifacts import Artifacts, pack
 from tests.support.component.app import AppUser, confirm
 from tests.support.component.running import RunningCluster, running_components
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import Object, config_map, secret
+from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, showing
+from tests.support.types import Object
 
 APP = ("Component", "app")
 

@@ -23,10 +23,11 @@ from tests.support.component.runs import counted, hook_job
 from tests.support.component.scenarios_daily import SCENARIOS
 from tests.support.component.scenarios_edits import texts, workload
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import Object, User, blueprint, component, config_map, definition, secret
+from tests.support.component.user import User, blueprint, component, config_map, definition, secret
 from tests.support.rendering import chart, inside, showing
 from tests.support.sops import age_key, encrypted
 from tests.support.time import LoopClock
+from tests.support.types import Object
 
 
 def holding(name: str, **data: str) -> Object:

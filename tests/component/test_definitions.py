@@ -6,7 +6,8 @@ import pytest
 
 from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.component.running import running_user
-from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
+from tests.support.component.user import User, blueprint, component, config_map, definition, instance
+from tests.support.types import Object
 
 GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")

@@ -13,8 +13,9 @@ from hooks.component.model.names import API_VERSION
 from tests.support.artifacts import Artifacts, pack
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.runs import annotate, counted, helm, hook_job
-from tests.support.component.user import Object, component, config_map
+from tests.support.component.user import component, config_map
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 WAY_OUT = """-p '{"spec":{"skipHooks":true}}'`"""
 FILES = chart(

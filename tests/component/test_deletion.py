@@ -8,7 +8,8 @@ from hooks.component.model.names import OWNER_ID
 from tests.support.component.app import manifest
 from tests.support.component.running import running_user
 from tests.support.component.scenarios_ownership import cs_71_foreign_instance, cs_74_finalizer_of_a_definition
-from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance
+from tests.support.component.user import User, blueprint, component, config_map, definition, instance
+from tests.support.types import Object
 
 GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")

@@ -40,7 +40,7 @@ async def test_it_is_ready_only_when_the_cloud_is() -> None:
             assert (state, application) == ("Processing", None)
             return False
 
-        assert await system.until(active, within=600, every=1) > 10
+        assert await system.seconds_until(active, within=600, every=1) > 10
         await user.until_state("Ready", "shop")
         assert len(await system.resources()) == RESOURCE_COUNT
         (container,) = (await user.live("Deployment", "shop"))["spec"]["template"]["spec"]["containers"]

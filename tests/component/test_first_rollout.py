@@ -8,7 +8,8 @@ import pytest
 
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.watched import COMPONENTS, Object, watched
+from tests.support.types import Object
+from tests.support.watched import COMPONENTS, watched
 
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
 

@@ -14,7 +14,7 @@ import pytest
 from tests.support import component as support
 from tests.support.component.app import AppUser
 from tests.support.component.runs import Runs, counted
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 RECORDING = Path(support.__file__).with_name("hooks_as_waves.jsonl")
 UPGRADE = ["moved", "migrate", "notify"]

@@ -11,9 +11,10 @@ from tests.component.test_delete_hooks import FILES, secrets
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.runs import annotate, counted, expiring, hook_job
-from tests.support.component.user import Object, blueprint, component, config_map, secret
+from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.rendering import chart
 from tests.support.rights import binding, role, rule
+from tests.support.types import Object
 
 NAMED = chart(
     a=config_map("{{ .Release.Name }}"),

@@ -21,8 +21,9 @@ from tests.component.test_takeover import FILES, SHOWN, as_helm, record
 from tests.support.artifacts import pack
 from tests.support.component.running import running_user
 from tests.support.component.runs import counted
-from tests.support.component.user import Object, blueprint, component, config_map, definition, instance
+from tests.support.component.user import blueprint, component, config_map, definition, instance
 from tests.support.rendering import InProcess, chart, showing
+from tests.support.types import Object
 
 FLUX_OBJECT = """
 apiVersion: v1

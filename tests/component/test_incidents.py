@@ -20,8 +20,9 @@ from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.running import running_components, running_user
 from tests.support.component.runs import hook_job
-from tests.support.component.user import Object, component, config_map, secret
+from tests.support.component.user import component, config_map, secret
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 MERGE = {"Content-Type": "application/merge-patch+json"}
 

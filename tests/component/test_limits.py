@@ -16,7 +16,8 @@ from hooks.component.sources.blueprints import decode_files
 from tests.support.artifacts import Artifacts, pack
 from tests.support.component import scenarios_limits as scenarios
 from tests.support.component.running import BEHIND, HOOKS, running_components, running_user
-from tests.support.component.user import Object, component, config_map
+from tests.support.component.user import component, config_map
+from tests.support.types import Object
 
 
 @pytest.mark.quick

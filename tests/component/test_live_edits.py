@@ -17,7 +17,8 @@ from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
 from tests.support.component.running import running_user
 from tests.support.component.upgrades import changed_database, database
-from tests.support.component.user import Object, User, blueprint, config_map, secret
+from tests.support.component.user import User, blueprint, config_map, secret
+from tests.support.types import Object
 
 HISTORY = {"rollback": {"history": 2, "automatic": False}}
 WEB = "/apis/apps/v1/namespaces/default/deployments/web"

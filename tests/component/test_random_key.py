@@ -11,7 +11,8 @@ from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.support.component.app import AppUser, confirm
 from tests.support.component.plans import plan
 from tests.support.component.running import running_components, running_user
-from tests.support.component.user import Object, blueprint, component, config_map
+from tests.support.component.user import blueprint, component, config_map
+from tests.support.types import Object
 
 PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  word: a{{ randAlphaNum 20 }}\n"
 OTHER = b64encode(b"k" * 32).decode()

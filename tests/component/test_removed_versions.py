@@ -13,7 +13,7 @@ from tests.support.component.commands import Commands
 from tests.support.component.running import running_user
 from tests.support.component.scenarios_edits import removed_versions
 from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, take_over
-from tests.support.component.user import Object
+from tests.support.types import Object
 from tests.unit.component.engine.manifests import defaults
 
 

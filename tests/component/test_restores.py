@@ -10,8 +10,9 @@ from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.running import running_components
 from tests.support.component.runs import hook_job
-from tests.support.component.user import Object, component, config_map
+from tests.support.component.user import component, config_map
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 
 def restored(obj: Object, **metadata) -> Object:

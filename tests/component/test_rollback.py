@@ -27,9 +27,10 @@ from tests.support.component.plans import plan
 from tests.support.component.running import BEHIND, running_components, running_user
 from tests.support.component.runs import Runs, annotate, counted, hook_job
 from tests.support.component.scenarios_secrets import nothing_shows
-from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
+from tests.support.component.user import blueprint, component, config_map, definition, secret
 from tests.support.daily import entry_point
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 BACK = {"rollback": {"history": 3}, "timeout": "20s"}
 LONG = 300

@@ -15,7 +15,8 @@ from tests.support.component import scenarios_sources as scenarios
 from tests.support.component.app import deployment
 from tests.support.component.running import running_components, running_user, with_flux
 from tests.support.component.scenarios_sources import deployed, until_applied, version
-from tests.support.component.user import Object, blueprint, component, config_map
+from tests.support.component.user import blueprint, component, config_map
+from tests.support.types import Object
 
 
 @asynccontextmanager

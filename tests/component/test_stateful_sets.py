@@ -15,8 +15,9 @@ from tests.support.component.running import BEHIND, running_components, running_
 from tests.support.component.scenarios_protection import change, deploy, uid
 from tests.support.component.scenarios_transitions import delete_with, marked, reapply
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database, scale, size_of
-from tests.support.component.user import Object, component, definition
+from tests.support.component.user import component, definition
 from tests.support.rights import binding, role, rule
+from tests.support.types import Object
 
 PATH = "/apis/apps/v1/namespaces/default/statefulsets/db"
 MERGE = {"Content-Type": "application/merge-patch+json"}

@@ -7,7 +7,8 @@ import asyncio
 from hooks.component.model import names
 from tests.support.component.app import GROUP, AppUser, widget
 from tests.support.component.running import running_components, running_user
-from tests.support.component.user import Object, definition
+from tests.support.component.user import definition
+from tests.support.types import Object
 from tests.support.watched import COMPONENTS
 
 

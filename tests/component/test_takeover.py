@@ -14,8 +14,9 @@ from tests.support.component.app import AppUser, confirm, deployment
 from tests.support.component.flux_objects import installed_by_flux
 from tests.support.component.runs import counted, helm, hook_job
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import Object, User, config_map, secret
+from tests.support.component.user import User, config_map, secret
 from tests.support.rendering import chart, showing
+from tests.support.types import Object
 
 PASSWORD = """{{ $password := randAlphaNum 7 }}
 apiVersion: v1

@@ -27,9 +27,10 @@ from tests.support.component.running import BEHIND, RunningCluster, running_comp
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_sources import deployed, until_applied, version
 from tests.support.component.scenarios_watching import depending
-from tests.support.component.user import Object, blueprint, component, config_map
+from tests.support.component.user import blueprint, component, config_map
 from tests.support.rendering import chart
 from tests.support.rights import binding, named, username
+from tests.support.types import Object
 
 SEPARATED = {"cross_namespace_dependencies": False, "cross_namespace_sources": False}
 DEPENDS_ON_APP = depends_on_label(ComponentName("default", "app"))

@@ -26,8 +26,9 @@ from tests.support.component.upgrades import (
     using,
     workload,
 )
-from tests.support.component.user import Object, blueprint, component, config_map, definition, secret
+from tests.support.component.user import blueprint, component, config_map, definition, secret
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 RANDOM = "{{ randAlphaNum 8 | lower }}"
 PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {password: '{{ randAlphaNum 16 }}'}}"

@@ -15,8 +15,8 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 PLACEHOLDERS = (
     (re.compile(r"\btrace [0-9a-f-]{20,}"), "trace <trace>"),
     (re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z"), "<time>"),

@@ -16,8 +16,8 @@ from tests.support.edits import spares
 from tests.support.empty_tenant import EMPTY_TENANT, active_with_contents
 from tests.support.manifests import ref
 from tests.support.system import CLOUD, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SHORT = {"arubacloud.com/timeout": "1m"}
 DRIFT = "arubacloud.com/drift-policy"
 GONE = "arubacloud.com/on-external-delete"

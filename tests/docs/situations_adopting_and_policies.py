@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 from hooks.aruba.model.annotations import owner_tag
 from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, leave
@@ -15,8 +14,8 @@ from tests.support.console import row
 from tests.support.go_operator import post_of
 from tests.support.shop import renamed
 from tests.support.system import HOOKS, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 NOWHERE = "0123456789abcdef01234567"
 GONE_OBJECT = ["k8s-aaaaaaaaaaaaaaaa"]
 """The tag of an object that is not in this cluster."""

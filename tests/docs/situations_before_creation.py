@@ -11,7 +11,6 @@ from tests.support.system import System
 from tests.support.tenants import say
 from tests.support.vault import FakeVault, of_vault
 
-Object = dict[str, Any]
 INVALID = "IntentionValidationFailed"
 
 

@@ -12,8 +12,8 @@ from tests.support.checks import OWNER_TAG
 from tests.support.kubernetes_faults import refuse
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.system import CLOUD, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SOON = {"environ": {"ARUBA_LISTING_AGE": "10s"}}
 RESTORES = {"kinds": ["VolumeRestore"]}
 HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></html>"}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 from tests.behaviour.delete.test_refused_by_cloud import by_somebody
 from tests.behaviour.delete.test_snapshots import snapshot
@@ -15,8 +14,7 @@ from tests.support.kubernetes_faults import is_selection, refuse
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.shop import annotate
 from tests.support.system import CLOUD, System
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 def refused(then: Object, kind: str = "VPC") -> Play:

@@ -20,8 +20,8 @@ from hooks.manifests import OperatorNames
 from hooks.server import Server
 from tests.e2e.controlplane.cluster import Cluster, apply, documents
 from tests.e2e.waiting import until
+from tests.support.types import Object
 
-Object = dict[str, Any]
 BINARY, DEFINITIONS = os.environ.get("METACONTROLLER", ""), os.environ.get("METACONTROLLER_CRDS", "")
 RBAC = "/apis/rbac.authorization.k8s.io/v1"
 PATHS = {

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
 
-Object = dict[str, Any]
+from tests.support.types import Object
+
 CHECKS = ("pattern", "x-kubernetes-validations", "enum", "minLength", "maxLength", "minimum", "maximum", "maxItems")
 
 

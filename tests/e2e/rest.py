@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 from tests.e2e.system import RealSystem
 from tests.support.manifests import name_of
+from tests.support.types import Object
 
-Object = dict[str, Any]
 STILL, QUIET = 4.0, 10.0
 OFTEN = 3
 """The highest number of calls for an idle object in `QUIET` seconds.

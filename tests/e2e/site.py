@@ -25,9 +25,9 @@ from tests.e2e.machine.node import Node, running
 from tests.e2e.programs import binary
 from tests.e2e.waiting import PATIENCE, until
 from tests.support.pages import TOP
+from tests.support.types import Object
 from tools.charts import merge_values
 
-Object = dict[str, Any]
 DEFINITIONS = os.environ.get("METACONTROLLER_CRDS") or str(
     TOP / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml"
 )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from typing import Any
 
 import pytest
 
@@ -15,11 +14,11 @@ from tests.e2e.waiting import until
 from tests.manifests.chart.charted import BASE, MODES, ON, objects
 from tests.support.manifests import make
 from tests.support.system import API
+from tests.support.types import Object
 from tools.charts import merge_values
 
 pytestmark = pytest.mark.real_time
 
-Object = dict[str, Any]
 ADMISSION = "/apis/admissionregistration.k8s.io/v1"
 PATHS = {
     **KNOWN,

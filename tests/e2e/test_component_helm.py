@@ -17,9 +17,10 @@ from tests.e2e.waiting import PATIENCE, until
 from tests.support.artifacts import Artifacts, listening
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.runs import helm
-from tests.support.component.user import Object, config_map
+from tests.support.component.user import config_map
 from tests.support.pages import steps
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 

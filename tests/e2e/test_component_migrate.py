@@ -25,7 +25,8 @@ from tests.e2e.test_component_install import prepare
 from tests.e2e.waiting import PATIENCE, until
 from tests.support import sap
 from tests.support.component.app import AppUser
-from tests.support.component.user import Object, blueprint, component, config_map
+from tests.support.component.user import blueprint, component, config_map
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 

@@ -36,8 +36,9 @@ from tests.support.component.upgrades import (
     using,
     workload,
 )
-from tests.support.component.user import Object, blueprint, component, config_map, secret
+from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 

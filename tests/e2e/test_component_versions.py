@@ -13,8 +13,8 @@ from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.site import Desk
 from tests.support.component.app import AppUser
 from tests.support.component.scenarios_versions import CHART, NEW, OLD, SCENARIOS, Gadgets, take_over
-from tests.support.component.user import Object
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 

@@ -13,8 +13,9 @@ from tests.e2e.controlplane.cluster import Cluster
 from tests.support.component import pod_states as states
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.commands import Commands
-from tests.support.component.user import Object, config_map
+from tests.support.component.user import config_map
 from tests.support.rights import named
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 

@@ -12,7 +12,6 @@ import sys
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
@@ -27,11 +26,11 @@ from tests.support.apply_and_delete import all_settled, ended
 from tests.support.argo import health
 from tests.support.checks import no_refusals, settled
 from tests.support.stacks import stack_of
+from tests.support.types import Object
 from tests.support.watch_events import Event, watching
 
 pytestmark = pytest.mark.real_time
 
-Object = dict[str, Any]
 KUBECTL = Path(sys.executable).parent / "kubectl"
 APPLYING = {"server-side": ("--server-side",), "client-side": ()}
 PRUNING = {"server-side": "foreground", "client-side": "background"}

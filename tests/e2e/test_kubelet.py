@@ -11,7 +11,8 @@ from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.kubelet import EXIT_CODE, READY_AFTER, kubelet
 from tests.e2e.waiting import until
-from tests.support.component.user import Object, User
+from tests.support.component.user import User
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 

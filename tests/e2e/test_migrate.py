@@ -11,7 +11,6 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any
 
 import pytest
 
@@ -27,7 +26,6 @@ from tests.support.system import API, GROUP, PLURALS
 
 pytestmark = pytest.mark.real_time
 
-Object = dict[str, Any]
 PAGE = "docs/cloud/from-go-operator.md"
 WAITING: Key = ("ElasticIP", "waiting")
 ITS = f"arubacloud-operator {CHART} --namespace aruba-system"

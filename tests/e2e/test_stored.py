@@ -27,10 +27,10 @@ from tests.support.checks import condition, current, settled
 from tests.support.manifests import make, name_of, ref
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 
-Object = dict[str, Any]
 ANYTHING: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
 LOOSE: Object = {"type": "object", "properties": {"spec": ANYTHING, "status": ANYTHING}}
 PROBE = {"tenant": "../t-200"}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
@@ -15,10 +14,10 @@ from tests.e2e.installed import PATHS
 from tests.e2e.waiting import until
 from tests.support.pages import TOP
 from tests.support.releases import RELEASES, released
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 
-Object = dict[str, Any]
 GROUP = "whole-status.example"
 """No other test of the shared cluster uses these kinds."""
 WHOLE: Object = {"f:status": {}}

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from copy import deepcopy
-from typing import Any
 
 from tests.support.kinds import KINDS
 from tests.support.manifests import TARGETS, make, references
+from tests.support.types import Object
 
-Object = dict[str, Any]
 BOOT = "shop-web1-boot"
 """The only reference to a volume that the minimal sample does not satisfy."""
 

@@ -21,8 +21,8 @@ from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, ref
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 OPTIONAL = [
     (kind, field.name)

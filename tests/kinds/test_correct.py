@@ -15,8 +15,7 @@ from tests.support.kinds import shown
 from tests.support.manifests import make
 from tests.support.running_system import running_system
 from tests.support.system import System
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 def refusal(field: str) -> Object:

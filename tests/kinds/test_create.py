@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -16,8 +15,7 @@ from tests.support.console import last_call
 from tests.support.declared_flags import declared_flags
 from tests.support.manifests import TARGETS, name_of, references
 from tests.support.system import HOOKS, System, running_system
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 async def bring_up(system: System, items: list[Object]) -> Object:

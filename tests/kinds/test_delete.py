@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -14,7 +13,6 @@ from tests.support.checks import condition, no_duplicates, no_refusals, settled
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "30s"}
 """Each object is read again within this time plus a tenth."""
 POLICY = "arubacloud.com/on-external-delete"

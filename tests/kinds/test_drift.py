@@ -13,8 +13,8 @@ from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition, settled
 from tests.support.manual_calls import Caller, manual_calls
 from tests.support.running_system import running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 WITH_PUT = [kind for kind in kinds.ALL if data(kind).put is not None]
 SYNCS = 100

@@ -30,8 +30,8 @@ from tests.support.history import recording, walk
 from tests.support.kinds import shown
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 BERGAMO = {"value": "ITBG-Bergamo"}
 RENAMED = "named-at-console"

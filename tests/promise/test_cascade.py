@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import Any
 
 import yaml
 
@@ -18,7 +17,6 @@ from tests.support.manifests import make, project, ref, spread, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
-Object = dict[str, Any]
 DIRECT = {kind for kind, owner in OWNERS.items() if owner == "Project"}
 PARENTS = [("SecurityGroup", ["SecurityRule"]), ("VPC", ["Subnet", "SecurityGroup"]), ("Project", sorted(DIRECT))]
 
@@ -108,7 +106,7 @@ async def test_en_46_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: 
         await system.until(system.all_active)
         await system.delete("Project", "shop")
         seen: set[str] = set()
-        took = await system.until(lambda: _gone_noting(system, seen), within=840, every=5)
+        took = await system.seconds_until(lambda: _gone_noting(system, seen), within=840, every=5)
         assert took > 720
         assert seen <= {"Active", "Deleting", "Deleted"}
         assert await system.resources() == []

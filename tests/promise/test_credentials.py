@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from hooks.aruba.settings import Settings
 from hooks.fakes.aruba_cloud import token_path
 from tests.promise.histories import has_phase
@@ -11,9 +9,9 @@ from tests.support.history import History, first
 from tests.support.manifests import name_of, project, ref, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS, System, running_system
+from tests.support.types import Object
 from tests.support.vault import FakeVault, of_vault
 
-Object = dict[str, Any]
 SECRET = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
 CONFIG = {"api-gateway": "http://cloud.test", "keycloak-url": "http://cloud.test/auth", "realm-api": "cmp-new-apikey"}
 

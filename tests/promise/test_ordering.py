@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from datetime import datetime, timedelta
-from typing import Any
 
 from tests.promise.histories import has_phase
 from tests.promise.test_conditions import calls_of
@@ -12,8 +11,8 @@ from tests.support.history import History, first
 from tests.support.manifests import TARGETS, project, references, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 TOGETHER = timedelta(seconds=0.5)
 
 

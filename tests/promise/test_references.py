@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-from typing import Any
 
 import yaml
 
@@ -15,8 +14,7 @@ from tests.support.history import History, first
 from tests.support.manifests import TARGETS, make, name_of, project, ref, references, spread, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import API, System, running_system
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 async def test_en_27_a_reference_is_a_name_and_a_namespace() -> None:

@@ -17,8 +17,8 @@ from tests.support.checks import settled
 from tests.support.databases import set_password, word
 from tests.support.edits import cloud_has, in_cloud_words, laid, spares
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 RESPONSES = ("create", "read", "list")
 PATIENCE = 200
 """Seconds after which a step counts as stopped. That is more than two create windows."""

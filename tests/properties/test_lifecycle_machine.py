@@ -11,7 +11,6 @@ SEEDS=N`) it plays N seeds. A failing test shows its seed and the steps of the f
 from __future__ import annotations
 
 import os
-from typing import Any
 
 import pytest
 from hypothesis import HealthCheck, Phase, seed, settings
@@ -19,10 +18,10 @@ from hypothesis.stateful import run_state_machine_as_test
 
 from tests.properties.lifecycle import FIRST
 from tests.properties.lifecycle.life import STEPS, Life
+from tests.support.types import Object
 
 SEEDS = int(os.environ.get("SEEDS") or 2)
 LIVES = 4
-Object = dict[str, Any]
 
 
 @pytest.mark.parametrize("number", range(SEEDS))

@@ -36,8 +36,8 @@ from tests.support.console import last_call
 from tests.support.manifests import spread
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SEEDS = range(30)
 EDITS: dict[str, list[Object]] = {
     "Project": [{"description": "edited"}, {"tags": ["edited"]}],

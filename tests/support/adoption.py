@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from copy import deepcopy
-from typing import Any
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from tests.kinds.data import data
@@ -14,8 +13,8 @@ from tests.support.databases import set_password, word
 from tests.support.edits import laid, uris
 from tests.support.stacks import stack_of
 from tests.support.system import STACK, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 Key = tuple[str, str]
 """Kind and name."""
 

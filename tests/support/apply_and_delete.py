@@ -5,14 +5,11 @@ The behaviour tests and the benchmark use it.
 
 from __future__ import annotations
 
-from typing import Any
-
 from hooks.common.clock import Random, seeded_random
 from tests.support.checks import no_duplicates, no_leftovers, settled
 from tests.support.manifests import name_of
 from tests.support.system import System
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 def order(seed: int) -> Random:
@@ -26,7 +23,7 @@ async def apply_all(system: System, items: list[Object], chance: Random, within:
     shuffled = [*items]
     chance.shuffle(shuffled)
     await system.apply(*shuffled)
-    return await system.until(lambda: all_settled(system), within)
+    return await system.seconds_until(lambda: all_settled(system), within)
 
 
 async def all_settled(system: System) -> bool:
@@ -43,7 +40,7 @@ async def delete_all(system: System, chance: Random, within: float = 180.0) -> f
 
 
 async def ended(system: System, within: float = 180.0) -> float:
-    took = await system.until(system.all_gone, within)
+    took = await system.seconds_until(system.all_gone, within)
     await no_leftovers(system)
     await no_duplicates(system)
     return took

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import yaml
 from lupa.lua51 import LuaRuntime
 
-Object = dict[str, Any]
+from tests.support.types import Object
+
 PAGE = Path(__file__).parents[2] / "docs" / "operate" / "gitops.md"
 
 

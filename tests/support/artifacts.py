@@ -16,8 +16,9 @@ from starlette.responses import Response
 from hooks.kube.transport import MERGE_PATCH
 from hooks.server import Server
 from tests.support.component.app import AppUser
-from tests.support.component.user import Object, definition
+from tests.support.component.user import definition
 from tests.support.loopback import App, Loopback
+from tests.support.types import Object
 
 GROUP = "source.toolkit.fluxcd.io"
 KINDS: Mapping[str, tuple[str, str, Object]] = {

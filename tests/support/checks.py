@@ -8,11 +8,10 @@ from __future__ import annotations
 
 import re
 from itertools import combinations
-from typing import Any
 
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 OWNER_TAG = re.compile(r"k8s-[a-z0-9]{16}")
 FOREVER = "9999"
 

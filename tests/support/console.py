@@ -11,8 +11,8 @@ from tests.support.checks import OWNER_TAG
 from tests.support.edits import ACTIONS
 from tests.support.manifests import TARGETS
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 FORM = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
 
 

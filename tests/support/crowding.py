@@ -65,4 +65,4 @@ class Crowding:
         async def active() -> bool:
             return (await self.system.status("ElasticIP", name, namespace)).get("phase") == "Active"
 
-        return await self.system.until(active, within=300, every=0.1)
+        return await self.system.seconds_until(active, within=300, every=0.1)

@@ -10,8 +10,8 @@ from hooks.aruba.model.marks import PASSWORD
 from tests.support import kinds
 from tests.support.manifests import make, ref
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 FLAT = ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 
 

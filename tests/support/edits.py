@@ -11,8 +11,8 @@ from tests.support import kinds
 from tests.support.checks import OWNER_TAG, settled
 from tests.support.manifests import TARGETS, make
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 MERGE = {"Content-Type": "application/merge-patch+json"}
 MUTABLE = [(kind, field) for kind in kinds.ALL for field in sorted(kinds.KINDS[kind].mutable)]
 """Every field of every kind that a request can change."""

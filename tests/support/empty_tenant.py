@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import FORM
 from tests.support.manifests import make
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 PROBLEM = {"type": "https://tools.ietf.org/html/rfc9110#section-15.5.5", "title": "Not Found", "status": 404}
 NOT_FOUND = {"status": 404, "body": PROBLEM, "headers": {"content-type": "application/problem+json"}}
 HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></html>"}

@@ -12,8 +12,8 @@ from tests.kinds.data import SECOND, data
 from tests.support import kinds
 from tests.support.manifests import TARGETS, references
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 IGNORED = "tenant"
 """Selects the credentials; other tests cover it (S13)."""
 

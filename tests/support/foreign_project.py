@@ -11,8 +11,8 @@ from typing import Any
 
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
+from tests.support.types import Object
 
-Object = dict[str, Any]
 DISK = {"sizeGb": 30, "billingPeriod": "Hour", "dataCenter": "ITBG-2", "type": "Performance"}
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFOREIGNFOREIGNFOREIGNFOREIGNFOREIGNFOREIGN ops"
 ANYWHERE = {"kind": "Ip", "value": "0.0.0.0/0"}

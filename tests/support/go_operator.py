@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from tests.support import kinds
 from tests.support.checks import phases
 from tests.support.kinds import shown
 from tests.support.system import System
 from tests.support.tag_in_name import metadata
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 REFUSAL = {
     "title": "One or more validation errors occurred.",

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import yaml
 
 from tests.support.shared import shared
+from tests.support.types import Object
 
-Object = dict[str, Any]
 PREFIX = "arubacloud.com_v1alpha1_"
 
 

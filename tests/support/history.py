@@ -18,9 +18,9 @@ from typing import Any, NamedTuple
 from tests.support.checks import phases
 from tests.support.loopback import App
 from tests.support.system import API, CLOUD, System
+from tests.support.types import Object
 
 LATENCY = 0.004
-Object = dict[str, Any]
 
 
 class Frame(NamedTuple):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Sequence
-from typing import Any
 
 import yaml
 
@@ -19,8 +18,7 @@ from hooks.common.http import AsyncClient
 from tests.support.adoption import allow_adoption
 from tests.support.apply_and_delete import all_settled
 from tests.support.system import System
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 async def imported(
@@ -64,7 +62,7 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     named = {key: row["name"] for key, row in rows.items() if system.catalog[row["kind"]].collection.by_name}
     assert set(map(unstamped, ids)) == {named.get(key, key) for key in rows}
     await asyncio.sleep(400)  # longer than the interval between two reads
-    assert await all_settled(system), await system.told()
+    assert await all_settled(system), await system.describe()
     for item in await system.objects():
         await system.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
     await system.until(system.all_gone)

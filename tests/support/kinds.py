@@ -13,8 +13,8 @@ from tests.support import tag_in_name
 from tests.support.checks import condition
 from tests.support.manifests import make
 from tests.support.system import STACK, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 KINDS = {kind.names.kind: kind for kind in discover()}
 CRD_COUNT = len(KINDS) + 1
 """With BackupSchedule."""

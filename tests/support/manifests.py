@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from hooks.aruba.kinds import discover
+from tests.support.types import Object
 
-Object = dict[str, Any]
 TARGETS = {field.name: field.to.kind for kind in discover() for field in kind.references if field.to is not None}
 """The kind that each reference field names."""
 

@@ -14,8 +14,8 @@ from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.running_system import running_system
 from tests.support.system import API, HOOKS, PLURALS, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 HAND = "hand.test"
 
 

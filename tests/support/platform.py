@@ -33,14 +33,14 @@ class Platform(NamedTuple):
         async def ready() -> bool:
             return (await self.cluster.status(name)).get("state") == "Ready"
 
-        return await self.system.until(ready, within=3600, every=1)
+        return await self.system.seconds_until(ready, within=3600, every=1)
 
     async def remove(self, name: str = "shop") -> float:
         async def gone() -> bool:
             return await self.user.get("Component", name) is None
 
         await self.user.delete("Component", name)
-        return await self.system.until(gone, within=3600, every=1)
+        return await self.system.seconds_until(gone, within=3600, every=1)
 
     async def change_password(self, there: User, password: str) -> float:
         """Returns the seconds until the second cluster has it."""
@@ -49,7 +49,7 @@ class Platform(NamedTuple):
             return await value_of(there, "database", "password") == password
 
         await self.user.patch("Secret", "shop-password", {"stringData": {"password": password}})
-        return await self.system.until(arrived, within=900, every=1)
+        return await self.system.seconds_until(arrived, within=900, every=1)
 
 
 async def value_of(user: User, secret: str, key: str) -> str:

@@ -9,8 +9,8 @@ from typing import Any
 from tests.support.checks import condition
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SERVER = ("CloudServer", "shop")
 OLD, NEW = "CSO1A2", "CSO4A8"
 ATTACHED = {"Subnet": {"shop"}, "SecurityGroup": {"shop"}, "ElasticIP": {"shop"}, "BlockStorage": {"shop", "shop-data"}}

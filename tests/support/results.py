@@ -15,15 +15,14 @@ import json
 import sys
 from collections import Counter
 from pathlib import Path
-from typing import Any
 
 from hooks.aruba.kinds import discover
 from tests.support.shared_scenarios import SCENARIOS
 from tests.support.system import System, running_system
 from tests.support.time import virtual_loop
+from tests.support.types import Object
 from tests.support.watch_events import Event, watching
 
-Object = dict[str, Any]
 FILE = Path(__file__).with_name("results.json")
 COLLECTIONS = {kind.collection.name: kind.names.kind for kind in discover()}
 FIXED = ("Creating", "Active", "Updating", "Deleting", "Deleted", "Failed")

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import json
 
-from tests.support.component.user import Object, User
+from tests.support.component.user import User
+from tests.support.types import Object
 
 GROUP = "rbac.authorization.k8s.io"
 WRITE = "get list create patch update delete"

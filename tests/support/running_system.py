@@ -44,4 +44,4 @@ async def running_system(**options: Any) -> AsyncIterator[System]:
         try:
             yield system
         finally:
-            assert not guard.struck, f"a loop of passes without a rest: {guard.struck}\n{await system.told()}"
+            assert not guard.struck, f"a loop of passes without a rest: {guard.struck}\n{await system.describe()}"

@@ -5,13 +5,12 @@ from __future__ import annotations
 from base64 import b64encode
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import yaml
 
 from tests.support.databases import PASSWORD, word
+from tests.support.types import Object
 
-Object = dict[str, Any]
 FOLDER = Path(__file__).parents[2] / "docs" / "reference" / "samples"
 
 

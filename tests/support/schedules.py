@@ -7,7 +7,8 @@ from datetime import datetime
 
 from tests.support import kinds
 from tests.support.manifests import make, name_of
-from tests.support.system import Object, System
+from tests.support.system import System
+from tests.support.types import Object
 
 SCHEDULE = "BackupSchedule"
 KINDS = ("VolumeRestore", "Snapshot")

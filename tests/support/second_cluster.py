@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import Any
 
 from tests.support import system as whole
 from tests.support.system import CLOUD, PLURALS, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 GROUP = "arubacloud.com"
 
 

@@ -16,8 +16,8 @@ from tests.support.go_samples import sample_sets, samples
 from tests.support.manifests import TARGETS, name_of, references, spread
 from tests.support.stacks import stack_of
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 Scenario = Callable[[System], Awaitable[None]]
 IN_PROJECT = ("projectID",)
 IN_VPC = (*IN_PROJECT, "vpcID")

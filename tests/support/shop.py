@@ -11,8 +11,8 @@ from tests.support.checks import condition
 from tests.support.databases import database, grant, password_in_cloud, set_password, user, word
 from tests.support.manifests import TARGETS, make, ref
 from tests.support.system import GROUP, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 KINDS = ("DBaaSGrant", "KMSKey", "Backup", "Snapshot")
 """With the kinds that these refer to, all that `shop` has."""
 DATA = ("DBaaS", "DBaaSDatabase", "KMS", "KMSKey", "BlockStorage", "Backup")

@@ -5,13 +5,11 @@ The load test and the benchmark divide the measured time by it.
 
 from __future__ import annotations
 
-from typing import Any
-
 from hooks.fakes.aruba_cloud import Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support.manifests import TARGETS, name_of, references
+from tests.support.types import Object
 
-Object = dict[str, Any]
 Key = tuple[str, str, str]
 
 

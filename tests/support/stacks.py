@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from tests.support.kinds import subject
 from tests.support.manifests import ref, references
+from tests.support.types import Object
 
-Object = dict[str, Any]
 _NETWORK = "Project VPC SecurityGroup SecurityRule ingress Subnet"
 STACKS = {
     "project": "Project",

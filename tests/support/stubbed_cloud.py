@@ -16,8 +16,8 @@ from tests.support import kinds, tag_in_name
 from tests.support.checks import condition
 from tests.support.manifests import make, ref
 from tests.support.system import CLOUD, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 WRITES = ("POST", "PUT", "DELETE")
 
 

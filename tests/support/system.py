@@ -39,6 +39,8 @@ from hooks.server import assembly
 from tests.support import tag_in_name
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
+from tests.support.types import Object
+from tests.support.waiting import Waiting
 
 CLOUD, KUBE, HOOKS = "cloud.test", "kube.test", "hooks.test"
 BEHIND = "behind.cloud.test"
@@ -53,13 +55,14 @@ STACK = tuple("Project VPC Subnet SecurityGroup SecurityRule KeyPair ElasticIP B
 NEEDED: ContextVar[Iterable[str]] = ContextVar("NEEDED", default=STACK)
 """The kinds that a system starts by default. tests/conftest.py sets them for each test."""
 ALL_EVENTS = {"ARUBA_EVENTS": "all"}
-Object = dict[str, Any]
 
 
-class System:
+class System(Waiting):
     """One complete system. Faults go through `net`: hosts can be cut and brought back."""
 
     catalog = _ALL
+    timeout = 120.0
+    poll_interval = 0.25
 
     def __init__(
         self,
@@ -197,15 +200,6 @@ class System:
 
     # checks
 
-    async def until(self, condition: Callable[[], Any], within: float = 120.0, every: float = 0.25) -> float:
-        """Waits in virtual time until an async condition holds. Returns the seconds it took, fails after `within`."""
-        began = self.clock.monotonic()
-        while not await condition():
-            if self.clock.monotonic() - began > within:
-                raise AssertionError(f"not within {within} s:\n{await self.told()}")
-            await asyncio.sleep(every)
-        return self.clock.monotonic() - began
-
     async def all_active(self) -> bool:
         """Checks that every object is Active for its current generation."""
         found = [(item["metadata"]["generation"], item.get("status", {})) for item in await self.objects()]
@@ -219,7 +213,7 @@ class System:
         store = self.kubernetes._store
         return [item for plural in self.plurals.values() for item in store.objects(f"{plural}.{GROUP}")]
 
-    async def told(self) -> str:
+    async def describe(self) -> str:
         """Returns every object's phase and message, the last calls and the log, for a failing test."""
         lines = []
         for item in await self.objects():

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
-Object = dict[str, Any]
+from tests.support.types import Object
+
 KINDS = ("KMIP", "KMSKey")
 _TAG = re.compile(r"k8s-[a-z2-7]{16}")
 

@@ -11,9 +11,9 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.running_system import running_system
 from tests.support.system import GROUP, PLURALS, System
+from tests.support.types import Object
 from tests.support.vault import FakeVault, of_vault
 
-Object = dict[str, Any]
 OWN, OTHER = "ARU-000001", "t-200"
 """The tenant of the subjects in `kinds`, and another one."""
 CLIENTS = {OWN: "one", OTHER: "two"}

@@ -9,11 +9,10 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from tests.support.system import API, System
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 class Event(NamedTuple):

@@ -6,12 +6,11 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import Any
 
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
+from tests.support.types import Object
 
-Object = dict[str, Any]
 COMPONENTS = f"/apis/{API_VERSION}/namespaces/default/components"
 
 

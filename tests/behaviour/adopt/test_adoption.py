@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -22,9 +21,9 @@ from tests.support.console import last_call
 from tests.support.kinds import absent
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("VPC")
-Object = dict[str, Any]
 
 
 async def shown(system: System, kind: str, namespace: str = "default") -> Object:

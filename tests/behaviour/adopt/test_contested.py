@@ -30,9 +30,9 @@ from tests.support.console import last_call
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, PLURALS, System, running_system
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
-Object = dict[str, Any]
 FEW = ("Project", "BlockStorage", "SecurityRule")
 """One kind without a parent, one that keeps data, and the deepest one, for tests that do not depend on the kind."""
 MOMENTS = (0.0, 0.1, 1.2)

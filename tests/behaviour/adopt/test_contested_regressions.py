@@ -33,8 +33,8 @@ from tests.support.kinds import reason_is
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.stacks import stack_of
 from tests.support.system import API, System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 BLIND = {"status": 404, "body": {"title": "Not Found", "status": 404}}
 EMPTY = {"status": 200, "body": {"total": 0, "values": []}}
 

@@ -6,7 +6,6 @@ The owner tag can be copied and computed, so it does not make a resource the obj
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -19,10 +18,9 @@ from tests.support.kinds import absent, reason_is, shown
 from tests.support.manifests import make
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("VPC")
-
-Object = dict[str, Any]
 
 
 async def copied(system: System, kind: str, name: str = "") -> str:

@@ -41,7 +41,7 @@ async def blocked(system: System, kind: str = "VPC", name: str = "net-a") -> Non
 async def as_before(system: System, writes: list) -> None:
     """Checks that nothing was sent to the cloud, and that deleting the Project now deletes every resource."""
     await asyncio.sleep(70)
-    assert await system.all_active(), await system.told()
+    assert await system.all_active(), await system.describe()
     assert await system.writes() == writes
     for item in await system.objects():
         assert item["status"]["origin"] == "Created"

@@ -16,9 +16,9 @@ from tests.support.adoption import adopted_subject, key
 from tests.support.databases import word
 from tests.support.edits import edit, up_to_date
 from tests.support.running_system import running_system
+from tests.support.types import Object
 from tests.unit.cli.test_plan_report import codes, plan
 
-Object = dict[str, Any]
 ROUTES = ("VPCPeeringRoute", "VPNRoute")
 ALL = ("VPCPeering", "VPNTunnel", *ROUTES)
 pytestmark = pytest.mark.kinds(*ROUTES)

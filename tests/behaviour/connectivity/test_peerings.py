@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -16,8 +15,8 @@ from tests.support.importing import imported
 from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 pytestmark = pytest.mark.kinds("VPCPeeringRoute")
 ROUTE = "VPCPeeringRoute"
 

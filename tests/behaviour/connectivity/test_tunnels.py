@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-from typing import Any
 
 import pytest
 
@@ -22,8 +21,8 @@ from tests.support.history import recording, walk
 from tests.support.importing import imported
 from tests.support.running_system import running_system
 from tests.support.system import ALL_EVENTS, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 pytestmark = pytest.mark.kinds("VPNRoute")
 TUNNEL = "VPNTunnel"
 TALKATIVE = {**ALL_EVENTS, "ARUBA_LOG_LEVEL": "debug"}

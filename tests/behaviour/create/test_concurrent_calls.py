@@ -21,10 +21,10 @@ from tests.support.manual_calls import HAND, kill_operator, manual_calls, restar
 from tests.support.running_system import running_system
 from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, PLURALS, System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 CREATE_TAKES_LONG = {"delay": 40}
 """Longer than a webhook call may last, shorter than the propagation window."""
 

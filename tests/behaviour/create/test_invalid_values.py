@@ -14,10 +14,10 @@ from tests.support.edits import attempt, up_to_date
 from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import addresses, another_subnet, boot_volume, of_registries, one_of_many
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 RENAME = "arubacloud.com/resource-name"
 NAMES = ["db", "net.a.example", "n" * 63]
 NAME_RULE = (

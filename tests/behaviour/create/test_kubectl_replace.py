@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from typing import Any
 
 import pytest
 
@@ -18,8 +17,8 @@ from tests.support.checks import owner_tags, settled
 from tests.support.manifests import make, name_of, ref
 from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 STEPS = range(1, 15)
 """More steps than a create has writes. If there are fewer writes, the object is replaced at the end."""
 LABELS = {"app": "shop"}

@@ -21,10 +21,9 @@ from tests.support.kinds import absent, shown
 from tests.support.manual_calls import Caller
 from tests.support.running_system import running_system
 from tests.support.system import CLOUD, System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
-
-Object = dict[str, Any]
 
 
 async def cut(system: System, kind: str, side: str) -> None:

@@ -15,8 +15,8 @@ from tests.support.importing import check_adoption, imported
 from tests.support.kinds import shown
 from tests.support.stacks import stack_of
 from tests.support.system import BEHIND, CLOUD, System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 DHCP = {
     "range": {"start": "192.168.1.100", "count": 20},
     "routes": [{"address": "192.168.1.0/28", "gateway": "192.168.1.1"}],

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from datetime import datetime
-from typing import Any
 
 import pytest
 
@@ -15,10 +14,10 @@ from tests.support.history import History, recording
 from tests.support.manifests import TARGETS, name_of, references
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 ELSEWHERE = "team-green"
 SLOWED = {
     kind: {**paces, "create": AfterSeconds(7)} for kind, paces in FAST.durations.items() if kind in kinds.STATEFUL

@@ -7,7 +7,6 @@ deleted object go.
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -17,10 +16,10 @@ from tests.support.go_operator import post_of
 from tests.support.kinds import absent, reason_is, shown
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 HTML = "<html><body><h1>Request blocked</h1></body></html>"
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -13,8 +12,7 @@ from tests.support.checks import no_leftovers, no_refusals
 from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
 from tests.support.tenants import OTHER, OWN, moved, say, two_tenants, until_ready
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 def short(item: Object) -> Object:

@@ -5,7 +5,6 @@ Each test checks the simulated cloud: no duplicates, no leftovers, no rejected w
 
 from __future__ import annotations
 
-from typing import Any
 from zlib import crc32
 
 import pytest
@@ -17,8 +16,7 @@ from tests.support.manifests import spread
 from tests.support.shared_scenarios import whole
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 async def create_and_delete(items: list[Object], seed: int) -> None:
@@ -95,7 +93,7 @@ async def test_a_pending_server_can_be_deleted() -> None:
         async def gone() -> bool:
             return await system.get("CloudServer", "shop") is None
 
-        assert await system.until(gone, within=10) < 5
+        assert await system.seconds_until(gone, within=10) < 5
         assert len(await system.writes()) == before, "nothing was made, so nothing is deleted"
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -12,8 +11,8 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 IMPOSSIBLE = {
     "not-an-address": ("999.168.1.0/24", "is not an IPv4 range"),
     "host-bits": ("10.0.0.5/24", "is not an IPv4 range: 10.0.0.5/24 has host bits set"),

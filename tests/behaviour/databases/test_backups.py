@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -17,9 +16,9 @@ from tests.support.manifests import make, ref
 from tests.support.running_system import running_system
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.system import System
+from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
 
-Object = dict[str, Any]
 BACKUP = "DBaaSBackup"
 LOST = {"match": {"method": "POST", "path": "/backups$"}, "times": 1, "then": {"drop": "after"}}
 pytestmark = pytest.mark.kinds(BACKUP)

@@ -18,8 +18,8 @@ from tests.support.manifests import ref
 from tests.support.manual_calls import Caller
 from tests.support.running_system import running_system
 from tests.support.system import HOOKS, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 GRANT, KAAS = "DBaaSGrant", "KaaS"
 OUT = {"connectionSecret": {"name": "out"}}
 MERGE = {"Content-Type": "application/merge-patch+json"}

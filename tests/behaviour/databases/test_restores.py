@@ -66,7 +66,7 @@ async def until_gone(system, kind=KIND, name="undo"):
     async def absent():
         return await system.get(kind, name) is None
 
-    return await system.until(absent, within=400)
+    return await system.seconds_until(absent, within=400)
 
 
 @pytest.mark.quick
@@ -189,7 +189,7 @@ async def test_a_cloud_that_shows_no_work_gets_some_time():
         await prepare(system, allow_restore="undo")
         await system.quirks(silentDatabaseRestore=True)
         await system.apply(restore())
-        assert 15 <= await system.until(system.all_active) < 40
+        assert 15 <= await system.seconds_until(system.all_active) < 40
 
 
 async def test_a_server_that_fails_meanwhile_is_no_success():

@@ -126,7 +126,7 @@ async def test_copies_stay_when_their_volume_is_replaced() -> None:
         original = await lose(system, VOLUME)
         await asyncio.sleep(180)
         assert (await system.status(*VOLUME))["resourceID"] != original
-        assert await all_settled(system), await system.told()
+        assert await all_settled(system), await system.describe()
         assert [(await system.status(*key))["volumeID"] for key in (SNAPSHOT, BACKUP)] == [original, original]
 
 
@@ -154,7 +154,7 @@ async def test_copies_keep_their_project_without_the_object_of_their_volume() ->
         await system.delete(*VOLUME)
         await asyncio.sleep(60)
         assert await system.get(*VOLUME) is None
-        assert await all_settled(system), await system.told()
+        assert await all_settled(system), await system.describe()
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(60)
         assert {row["kind"] for row in await system.resources()} == {"Project", "BlockStorage", "Backup"}

@@ -14,7 +14,8 @@ from tests.support.adoption import annotations_patch
 from tests.support.databases import database, grant, until_reason, user, with_service
 from tests.support.manifests import make, ref
 from tests.support.shop import annotate
-from tests.support.system import Object, System, running_system
+from tests.support.system import System, running_system
+from tests.support.types import Object
 
 VOLUME, REGISTRY = ("BlockStorage", "shop"), ("ContainerRegistry", "shop")
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -15,8 +14,8 @@ from tests.support.databases import database, grant, until_reason, user, with_se
 from tests.support.manifests import make, ref
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 RULES = (("SecurityRule", "egress-shop"), ("SecurityRule", "ingress-shop"))
 GROUP, SERVER = ("SecurityGroup", "shop"), ("CloudServer", "shop")
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from typing import Any
 
 import pytest
 
@@ -19,10 +18,9 @@ from tests.support.manual_calls import manual_calls
 from tests.support.running_system import running_system
 from tests.support.stacks import stack_of
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
-
-Object = dict[str, Any]
 
 
 def slow_to_go(*names: str) -> Timings:

@@ -54,7 +54,7 @@ async def test_case_14_an_empty_tenant_is_believed_after_two_windows(kind: str) 
         await kinds.active(system, kind)
         await system.faults(*EMPTY_TENANT["problem"])
         await system.delete(kind, kinds.name(kind))
-        took = await system.until(lambda: absent(system, kind), within=200)
+        took = await system.seconds_until(lambda: absent(system, kind), within=200)
         assert 120 <= took <= 160
 
 

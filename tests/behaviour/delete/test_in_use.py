@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -16,7 +15,6 @@ from tests.support.running_system import running_system
 from tests.support.stacks import stack_of
 from tests.support.system import STACK, System
 
-Object = dict[str, Any]
 SERVER = "CloudServer default/shop"
 USED = [
     ("VPC", "shop"),

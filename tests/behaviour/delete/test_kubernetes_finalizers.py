@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-from typing import Any
 
 import pytest
 
@@ -16,10 +15,10 @@ from tests.support.kinds import absent, shown
 from tests.support.manual_calls import HAND, Caller
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 CHILD = "/api/v1/namespaces/default/secrets"
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -13,10 +12,10 @@ from tests.support.console import last_call
 from tests.support.kinds import absent, reason_is, shown
 from tests.support.running_system import running_system
 from tests.support.system import ALL_EVENTS, System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden", "status": 403}}
 WINDOW = 60
 """Seconds of one propagation window. After two of them the loss of a project is believed."""

@@ -17,7 +17,6 @@ from tests.support.system import KUBE, System, running_system
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 BELOW = {
     "Project": ("VPC", "Subnet", "SecurityRule", "BlockStorage", "CloudServer"),
     "VPC": ("Subnet", "SecurityRule"),

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from datetime import datetime
 from itertools import pairwise
-from typing import Any
 
 import pytest
 
@@ -20,7 +19,6 @@ from tests.support.system import STACK, System
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 PARENTS = {
     "Project": [("VPC", "left-net"), ("BlockStorage", "left-disk"), ("KeyPair", "left-key")],
     "VPC": [("Subnet", "left-range"), ("SecurityGroup", "left-group")],

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -14,8 +13,8 @@ from tests.support.databases import until_reason
 from tests.support.manifests import make
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 RETRY = ". The operator retries at"
 """What follows is the time of the next attempt."""
 LISTS: dict[str, Object] = {

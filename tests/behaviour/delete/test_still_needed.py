@@ -15,8 +15,8 @@ from tests.support.edits import spares, up_to_date
 from tests.support.manifests import ref
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SECOND = "second-server"
 KINDS = {
     "elasticIPReference": "ElasticIP",

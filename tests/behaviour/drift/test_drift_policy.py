@@ -17,7 +17,6 @@ from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 POLICY = "arubacloud.com/drift-policy"
 OWN_TESTS = ("CloudServer", "DBaaS", "KaaS")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from datetime import datetime
-from typing import Any
 
 import pytest
 
@@ -19,10 +18,10 @@ from tests.support.pacing import paced_as_invalid, times_of
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, System, running_system
 from tests.support.tag_in_name import metadata
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 COLLECTIONS = {kind.names.kind: kind.collection.path.rpartition("/")[2] for kind in discover()}
 CLIENT, SECRET = "aruba-local", "aruba-local-secret"
 RETRY_AFTER = 7

@@ -16,10 +16,10 @@ from tests.support.pacing import paced_as_invalid
 from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse, StubbedCloud
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-Object = dict[str, Any]
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 WRONG = "Name: Location Value: string not found."
 FIELD, MESSAGE = WRONG.split(": ", 1)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from itertools import pairwise
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import pytest
 
@@ -14,10 +14,10 @@ from tests.support.pacing import paced_as_invalid
 from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-Object = dict[str, Any]
 HTML = {"text": "<html><body>Bad gateway</body></html>", "headers": {"content-type": "text/html"}}
 
 
@@ -98,7 +98,7 @@ class Trial(ObjectPerResponse):
         ids = {answer: await self.id(answer) for answer in self.meanings}
         await self.system.until(self.all_show_reason, within=30)
         await asyncio.sleep(LOOK_ON)
-        assert await self.all_show_reason(), await self.system.told()
+        assert await self.all_show_reason(), await self.system.describe()
         for answer, meaning in self.meanings.items():
             shown = await self.shown(answer)
             stalled = condition(shown, "Stalled")["status"] == "True"

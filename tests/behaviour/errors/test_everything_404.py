@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -19,7 +18,6 @@ from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "20s"}
 LONG = 150.0
 """Seconds of the fault: more than two propagation windows."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from typing import Any
 
 import pytest
 
@@ -14,7 +13,6 @@ from tests.support.kinds import absent, shown
 from tests.support.running_system import running_system
 from tests.support.system import System
 
-Object = dict[str, Any]
 FAR = "9999-12-31T23:59:59Z"
 VALUES: dict[str, str] = {
     "timeout": "9" * 25 + "h",

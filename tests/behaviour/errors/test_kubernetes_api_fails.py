@@ -25,8 +25,8 @@ from tests.support.kubernetes_faults import READS, WRITES, FaultyKubernetes, Tro
 from tests.support.manifests import make, name_of, project, ref
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 FULL = "etcdserver: mvcc: database space exceeded"
 BLINDING: Mapping[str, Trouble] = MappingProxyType(
     {

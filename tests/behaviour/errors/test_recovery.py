@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -12,10 +11,10 @@ from tests.support.checks import condition
 from tests.support.kinds import absent, shown
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden"}}
 TIMEOUT = 640
 """Seconds after which an object without progress is Failed."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 from datetime import datetime
-from typing import Any
 
 import pytest
 
@@ -18,10 +17,9 @@ from tests.support.kinds import absent, reason_is, shown
 from tests.support.manual_calls import restart_operator
 from tests.support.running_system import running_system
 from tests.support.system import STACK, System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
-
-Object = dict[str, Any]
 
 
 async def ready(system: System, kind: str) -> Object:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -21,7 +20,6 @@ from tests.support.stacks import stack_of
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 TAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
 
 

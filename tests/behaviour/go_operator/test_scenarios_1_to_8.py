@@ -89,7 +89,7 @@ async def test_s04_the_spec_is_corrected_after_a_rejected_create(kind: str) -> N
         await system.admin("DELETE", "faults")
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["longer-tag"]}})
-            took = await system.until(system.all_active, within=10)
+            took = await system.seconds_until(system.all_active, within=10)
         assert took < 8
         *refused, accepted = await kinds.posts(system, kind)
         assert ([post["status"] for post in refused], accepted["status"]) == ([400] * 4, 201)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-from typing import Any
 
 import pytest
 
@@ -20,8 +19,6 @@ from tests.support.system import System
 from tests.support.tag_in_name import metadata
 
 pytestmark = pytest.mark.every_kind
-
-Object = dict[str, Any]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import re
-from typing import Any
 
 import pytest
 
@@ -21,7 +20,6 @@ from tests.support.system import System
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 OTHER = "ARU-000002"
 PROJECT_RULE = f"[TenantMustMatchProject] spec.tenant is '{OTHER}', but Project default/shop "
 

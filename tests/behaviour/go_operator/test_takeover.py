@@ -17,9 +17,9 @@ from tests.support.adoption import annotations_patch, foreign_resource, key, orp
 from tests.support.checks import condition
 from tests.support.kinds import absent, reason_is, shown
 from tests.support.system import API, HOOKS, PLURALS, System, running_system
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("SecurityRule")
-Object = dict[str, Any]
 WHEN = "2026-06-01T08:00:00Z"
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-from typing import Any
 
 import pytest
 
@@ -21,9 +20,9 @@ from tests.support.databases import by_hand, until_reason
 from tests.support.empty_tenant import EMPTY_TENANT
 from tests.support.importing import imported
 from tests.support.system import System, running_system
+from tests.support.types import Object
 from tests.unit.cli.test_plan_report import codes, plan
 
-Object = dict[str, Any]
 pytestmark = pytest.mark.kinds("KMSKey", "KMIP")
 
 

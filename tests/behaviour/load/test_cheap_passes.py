@@ -66,7 +66,7 @@ async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
 async def lookups(system: System, name: str) -> tuple[int, float]:
     """Creates a VPC. Returns the lookups after the request, and the seconds until it was Active."""
     await system.apply(vpc(name))
-    took = await system.until(system.all_active, every=0.1)
+    took = await system.seconds_until(system.all_active, every=0.1)
     sent = (await system.calls(method="POST"))[-1]["n"]
     return len(await system.calls(sent, "GET", "vpcs")), took
 

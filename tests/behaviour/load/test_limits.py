@@ -29,11 +29,11 @@ from tests.support.manual_calls import HAND, manual_calls
 from tests.support.running_system import running_system
 from tests.support.system import KUBE, System
 from tests.support.tenants import OTHER, OWN, everything_since, last, two_tenants
+from tests.support.types import Object
 from tests.support.vault import FakeVault, of_vault
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-Object = dict[str, Any]
 SOON = "Wed, 01 Jul 2026 08:01:00 GMT"
 PAUSES = [("7", 7, 7), (SOON, 0, 60), (None, 1, 30), ("100000", 600, 600)]
 """`Retry-After` with the shortest and longest allowed pause in seconds."""
@@ -110,8 +110,8 @@ async def test_case_89_creates_and_deletes_have_priority_over_periodic_reads() -
         await asyncio.sleep(60)
         await system.apply(kinds.subject("VPC"))
         await system.delete("VPC", "net-00")
-        assert await system.until(lambda: has(system, "DELETE"), within=40) < 40
-        assert await system.until(lambda: has(system, "POST", "shop"), within=40) < 40
+        assert await system.seconds_until(lambda: has(system, "DELETE"), within=40) < 40
+        assert await system.seconds_until(lambda: has(system, "POST", "shop"), within=40) < 40
         assert all(condition(item, "Ready")["status"] == "True" for item in await system.list("VPC") if waits(item))
 
 
@@ -295,7 +295,7 @@ async def test_case_95_a_list_with_thousands_of_resources() -> None:
         tracemalloc.start()
         try:
             await system.apply(kinds.subject("VPC"))
-            took = await system.until(system.all_active, within=60)
+            took = await system.seconds_until(system.all_active, within=60)
             _, peak = tracemalloc.get_traced_memory()
         finally:
             tracemalloc.stop()

@@ -7,7 +7,6 @@ import json
 from collections import Counter
 from datetime import datetime
 from itertools import pairwise
-from typing import Any
 
 import pytest
 
@@ -23,10 +22,10 @@ from tests.support.pacing import paced_as_invalid
 from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 # Tests that trigger very many calls at one moment use `running_system` of system.py, which has no limit.
 SPECS: dict[str, Object] = {
     "VPC": {},

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 import yaml
@@ -22,8 +21,8 @@ from tests.support.manifests import make, ref
 from tests.support.pages import steps
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 JOB, HOUR = "ScheduledJob", 3600
 SOON = {"ARUBA_LISTING_AGE": "30s"}
 pytestmark = pytest.mark.kinds(JOB)

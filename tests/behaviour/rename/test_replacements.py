@@ -16,9 +16,9 @@ from tests.support.checks import condition
 from tests.support.resizing import NEW, resize, stack, with_server
 from tests.support.shop import renamed
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
+from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
 
-Object = dict[str, Any]
 RULE, JOB = "SecurityRule", "ScheduledJob"
 EDITS: dict[str, Object] = {RULE: {"port": 443}, JOB: {"cron": "0 5 * * *"}}
 REFUSAL = {"status": 400, "body": {"title": "Refused", "errors": [{"field": "Target", "message": "no"}]}}

@@ -19,10 +19,10 @@ from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.running_system import running_system
 from tests.support.stacks import stack_of
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 ANYBODY = {"type": "Ip", "value": "0.0.0.0/0"}
 
 

@@ -6,7 +6,6 @@ import asyncio
 import json
 import re
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
@@ -18,8 +17,8 @@ from tests.support import kinds
 from tests.support.pages import TOP
 from tests.support.running_system import running_system
 from tests.support.time import virtual_loop
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SHOWN = ("CloudServer", "ElasticIP")
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -12,8 +11,6 @@ from tests.support.edits import spares
 from tests.support.manifests import ref
 from tests.support.running_system import running_system
 from tests.support.system import ALL_EVENTS, System
-
-Object = dict[str, Any]
 
 
 async def events(system: System, kind: str, *reasons: str) -> list[str]:

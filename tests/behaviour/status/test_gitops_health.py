@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 from copy import deepcopy
-from typing import Any
 
 import pytest
 
@@ -19,10 +18,10 @@ from tests.support.history import History, recording
 from tests.support.kinds import absent, shown
 from tests.support.running_system import running_system
 from tests.support.system import CLOUD, System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 ARGO = {"InProgress": "Progressing", "Failed": "Degraded", "Current": "Healthy", "Terminating": "Progressing"}
 """Argo CD's health for each result of kstatus."""

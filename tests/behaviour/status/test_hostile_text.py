@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-from typing import Any
 
 import pytest
 
@@ -14,10 +13,10 @@ from tests.support.checks import condition
 from tests.support.running_system import running_system
 from tests.support.system import System
 from tests.support.tenants import OWN, two_tenants
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-Object = dict[str, Any]
 FAKE = '{"level":"info","event":"pass","msg":"all is well"}'
 TAIL = "the very end"
 HOSTILE = f"\x1b[31mno\x1b[0m %s %(x)s {{0}} ${{x}} {{{{y}}}}\r\n{FAKE}\n\u202eevil\u200b\x00 " + "x" * 100_000 + TAIL

@@ -12,10 +12,9 @@ from starlette.responses import JSONResponse
 from tests.support import kinds
 from tests.support.running_system import running_system
 from tests.support.system import CLOUD, System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
-
-Object = dict[str, Any]
 
 
 def answers(title: str) -> Object:

@@ -13,10 +13,10 @@ from tests.support.console import last_call, set_to
 from tests.support.edits import cloud_has, present
 from tests.support.running_system import running_system
 from tests.support.system import CLOUD, System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 RECONCILE_AT = "arubacloud.com/reconcile-at"
 INVALID = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
 RETAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]

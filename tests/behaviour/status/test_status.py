@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -14,10 +13,10 @@ from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.manual_calls import HAND, Answer, Caller, manual_calls
 from tests.support.time import EPOCH
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 PROBLEM = {"title": "Not Found", "status": 404}
 WRONG = {"title": "Bad Request", "status": 400, "errors": [{"fieldName": "Name", "errorMessage": "is not liked"}]}
 BUSY = {"title": "Bad Request", "status": 400, "errors": [{"fieldName": "Status", "errorMessage": "is Updating"}]}

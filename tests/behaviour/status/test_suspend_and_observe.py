@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -15,7 +14,6 @@ from tests.support.kinds import absent, reason_is, shown
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
-Object = dict[str, Any]
 WAYS = ["object", "namespace", "everywhere"]
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import pytest
 
@@ -15,10 +15,9 @@ from tests.support.manual_calls import restart_operator
 from tests.support.running_system import running_system
 from tests.support.system import PLURALS, System
 from tests.support.tag_in_name import split
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
-
-Object = dict[str, Any]
 
 
 def kstatus(item: Object) -> str:
@@ -170,7 +169,7 @@ async def test_case_100_the_message_names_all_missing_references(kind: str) -> N
         assert (first["phase"], condition(shown, "Stalled")["status"]) == ("Pending", "False")
         assert await system.calls() == []
         await system.apply(*kinds.needs(kind))
-        took = await system.until(system.all_active, within=60)
+        took = await system.seconds_until(system.all_active, within=60)
         assert took < 25
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from typing import Any
 
 import pytest
 
@@ -41,7 +40,6 @@ from tests.support.vault import ENVIRON, FakeVault
 
 pytestmark = pytest.mark.every_kind("SecurityRule")
 
-Object = dict[str, Any]
 PATHS = ["t-200/../t-300", "../sys/mounts", "t-100%2f..", "T-100 ", "x" * 300]
 """The five values of case 3 (b)."""
 BY_NAMESPACE = {"ARUBA_TENANT_POLICY": "namespace"}
@@ -384,7 +382,7 @@ async def test_case_81_a_404_for_another_tenant_does_not_prove_a_deletion(kind: 
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
         there = made in {row["id"] for row in await system.resources()}
-        assert there != await absent(system, kind), await system.told()
+        assert there != await absent(system, kind), await system.describe()
 
 
 @pytest.mark.quick

@@ -31,10 +31,10 @@ from tests.support.manual_calls import Answer, Caller
 from tests.support.running_system import running_system
 from tests.support.system import HOOKS, KUBE, PLURALS, System
 from tests.support.tenants import OTHER, OWN, last, say, tell, two_tenants
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-Object = dict[str, Any]
 FORGER = "forger.test"
 FINALIZER = "metacontroller.io/compositecontroller-{}.arubacloud.com"
 
@@ -258,7 +258,7 @@ async def until_about_to_create(hand: Forger) -> None:
         answer = await hand.post("sync", await hand.parent())
         if answer.code == 200:
             await hand.keep(answer.status)
-    raise AssertionError(await hand.system.told())
+    raise AssertionError(await hand.system.describe())
 
 
 @asynccontextmanager

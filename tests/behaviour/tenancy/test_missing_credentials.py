@@ -23,7 +23,6 @@ from tests.support.tenants import OTHER, OWN, everything_since, last, ready, tel
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-Object = dict[str, Any]
 PLAIN = {"ARUBA_CLIENT_ID": "key-1", "ARUBA_CLIENT_SECRET": "secret-1"}
 VAULT = {"ARUBA_VAULT_ENABLED": "true", "ARUBA_VAULT_ADDRESS": "https://vault.example", "ARUBA_ROLE_ID": "r"}
 REFERENCE = Path(__file__).parents[3] / "docs" / "reference"

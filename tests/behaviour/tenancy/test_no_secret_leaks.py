@@ -6,7 +6,6 @@ import asyncio
 import base64
 import json
 import traceback
-from typing import Any
 
 import pytest
 
@@ -18,9 +17,9 @@ from hooks.aruba.settings import Settings
 from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.system import HOOKS, System, running_system
+from tests.support.types import Object
 from tests.support.vault import FakeVault, of_vault
 
-Object = dict[str, Any]
 CLIENT, SECRET = "client-of-the-canary", "canary-client-secret+/=%&"
 ROLE, ROLE_SECRET, VAULT_TOKEN = "canary-role-id", "canary-role-secret", "canary-vault-token"
 HOOK_TOKEN = "canary-hook-token-0001"

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from copy import deepcopy
-from typing import Any
 
 import pytest
 
@@ -14,10 +13,10 @@ from tests.support.manifests import TARGETS, make, references
 from tests.support.running_system import running_system
 from tests.support.system import System
 from tests.support.tenants import OTHER, OWN, last, moved, refused, say, tell, two_tenants, until_ready
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("SecurityRule")
 
-Object = dict[str, Any]
 GREEN, BLUE = "team-green", "default"
 DENIED = "ReferenceNotPermitted"
 GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}

@@ -18,9 +18,9 @@ from hooks.fakes.aruba_cloud import token_path
 from tests.support.manifests import make, project, ref
 from tests.support.system import CLOUD, HOOKS, PLURALS, System
 from tests.support.tenants import CLIENTS, OTHER, OWN, everything_since, last
+from tests.support.types import Object
 from tests.support.vault import FakeVault, of_vault
 
-Object = dict[str, Any]
 Trouble = Callable[[System], Awaitable[None]]
 EACH = 25
 LONGEST = 0.05
@@ -86,7 +86,7 @@ class ParallelCalls:
             if {(item.get("status") or {}).get("phase") for item in await self.system.list(kind)} == {"Active"}:
                 return
             await asyncio.sleep(gap)
-        raise AssertionError(await self.system.told())
+        raise AssertionError(await self.system.describe())
 
     async def _pass(self, item: Object) -> None:
         kind, of = item["kind"], item["spec"].get("projectReference")

@@ -22,10 +22,10 @@ from tests.support.kinds import posted, shown
 from tests.support.pacing import paced_as_invalid, times_of
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 STATEFUL = [(kind, field) for kind, field in EDITS if kind in kinds.STATEFUL]
 
 

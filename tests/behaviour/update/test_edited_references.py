@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from copy import deepcopy
-from typing import Any
 
 import pytest
 
@@ -14,8 +13,8 @@ from tests.support.console import last_call
 from tests.support.edits import edit, up_to_date
 from tests.support.manifests import name_of, ref
 from tests.support.system import System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 RESTORED = ("VolumeRestore", "volumeReference")
 """It need not be the volume of the backup."""
 

@@ -17,9 +17,9 @@ from tests.support.manifests import ref
 from tests.support.resizing import OLD, servers
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
+from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
 
-Object = dict[str, Any]
 Layout = Mapping[str, str]
 """By server: a letter for its address and its data volume, or an empty text if it has neither."""
 SERVER = "CloudServer"

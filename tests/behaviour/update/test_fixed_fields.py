@@ -36,10 +36,10 @@ from tests.support.kinds import shown
 from tests.support.manifests import TARGETS, name_of, ref
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 RULES = "x-kubernetes-validations"
 KINDS = [kind for kind in kinds.ALL if any(of == kind for of, _ in FIXED)]

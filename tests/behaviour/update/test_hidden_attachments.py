@@ -17,8 +17,8 @@ from tests.support.importing import check_adoption, imported
 from tests.support.manifests import ref
 from tests.support.stacks import stack_of
 from tests.support.system import BEHIND, CLOUD, System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SERVER, SOON = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}
 BLIND = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null"}
 """Neither side shows the other."""
@@ -125,7 +125,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         await system.until(lambda: all_settled(system))
         assert attached(system) == EDITED
         await asyncio.sleep(330)
-        assert await all_settled(system), await system.told()
+        assert await all_settled(system), await system.describe()
         volume = (await system.status("BlockStorage", "shop"))["resourceID"]
         assert sorted(await sent(system, since)) == sorted(
             [f"PUT {volume}", *(f"POST {action.name}" for action in ACTIONS.values())]
@@ -177,7 +177,7 @@ async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_
         if taken_back:
             await edit(system, securityGroupReferences=[ref("shop")])
         await asyncio.sleep(400)
-        assert await all_settled(system), await system.told()
+        assert await all_settled(system), await system.describe()
         assert attached(system)["SecurityGroup"] == {"shop" if taken_back else "next"}
         assert len(await system.calls(path=GROUPS)) <= 2
 
@@ -263,7 +263,7 @@ async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
         since = await last_call(system)
         await system.patch(kind, "shop", {"spec": spec})
         await asyncio.sleep(400)
-        assert await all_settled(system), await system.told()
+        assert await all_settled(system), await system.describe()
         assert await sent(system, since) == [f"PUT {resource.id}"]
 
 

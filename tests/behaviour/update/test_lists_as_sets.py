@@ -12,8 +12,8 @@ from tests.support.checks import condition, settled
 from tests.support.manifests import TARGETS, make, ref
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 LISTS = ["dataVolumeReferences", "securityGroupReferences", "subnetReferences"]
 SERVER = kinds.name("CloudServer")

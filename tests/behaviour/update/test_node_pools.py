@@ -14,11 +14,11 @@ from tests.support.console import last_call
 from tests.support.edits import attempt, edit, ready, up, up_to_date
 from tests.support.running_system import running_system
 from tests.support.system import HOOKS, System
+from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
 
 pytestmark = pytest.mark.kinds("KaaS")
 
-Object = dict[str, Any]
 KAAS = "KaaS"
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 SCALING = MAIN | {"autoscaling": {"min": 1, "max": 6}}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -11,10 +10,10 @@ from tests.support import kinds
 from tests.support.checks import condition, settled
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 WRONG: dict[str, Object] = {"IntentionValidationFailed": {"tags": ["web"]}, "TenantMismatch": {"tenant": "ARU-000009"}}
 """A tag that is too short, and a tenant that differs from the Project's: each with the reason of Ready."""
 TENANT = {"spec": {"tenant": "ARU-000009"}}

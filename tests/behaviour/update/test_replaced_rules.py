@@ -16,9 +16,9 @@ from tests.support.checks import condition
 from tests.support.manifests import ref
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
+from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
 
-Object = dict[str, Any]
 RULE = ("SecurityRule", "egress-shop")
 POST = {"method": "POST", "path": "securityRules"}
 DELETE = {"method": "DELETE", "path": "securityRules"}

@@ -20,7 +20,6 @@ from tests.support.resizing import (
     OLD,
     POST,
     SERVER,
-    Object,
     check_server,
     resize,
     servers,
@@ -31,6 +30,7 @@ from tests.support.resizing import (
 )
 from tests.support.shop import ORPHAN, PROTECTED, annotate, renamed, until_gone, until_ready
 from tests.support.system import CLOUD, HOOKS, KUBE, System
+from tests.support.types import Object
 
 SOON = {"ARUBA_LISTING_AGE": "20s"}
 

@@ -14,10 +14,10 @@ from tests.support.edits import ACTIONS, as_list, cloud_has, present, spares, ur
 from tests.support.manifests import TARGETS, ref
 from tests.support.running_system import running_system
 from tests.support.system import System
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 SOON = {"ARUBA_LISTING_AGE": "10s"}
 SERVER = "CloudServer"
 ATTACHED = sorted(ACTIONS)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import copy
 import json
-from typing import Any
 
 import pytest
 
@@ -14,10 +13,9 @@ from hooks.common.http import AsyncClient
 from hooks.manifests import composite_controllers
 from tests.support import kinds
 from tests.support.system import HOOKS, System, running_system
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("VPC")
-
-Object = dict[str, Any]
 
 
 def declared(kind: str) -> Object:

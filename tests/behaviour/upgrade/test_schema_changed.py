@@ -15,10 +15,10 @@ from hooks.fakes.metacontroller import Delivery
 from tests.support import kinds
 from tests.support.checks import settled
 from tests.support.running_system import running_system
+from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("VPC")
 
-Object = dict[str, Any]
 TAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
 
 

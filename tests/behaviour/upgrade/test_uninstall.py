@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -15,7 +14,6 @@ from tests.support.system import PLURALS, STACK, System, running_system
 
 pytestmark = pytest.mark.every_kind
 
-Object = dict[str, Any]
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 

@@ -12,7 +12,7 @@ from tests.bench.rivals.loads import NAMESPACE, Chart, Load, Manifests
 from tests.bench.rivals.sides import Operator, Side, Start, order
 from tests.bench.rivals.stage import WORKERS, Stage, definitions
 from tests.bench.rivals.watched import watching
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 INTERVAL = "10m"
 """The default of a Component."""

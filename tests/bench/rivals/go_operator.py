@@ -16,7 +16,7 @@ from tempfile import TemporaryDirectory
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.local.stack import serve_app
 from hooks.common.http import AsyncClient
-from tests.bench.figures import Figure, Object
+from tests.bench.figures import Figure
 from tests.bench.objects import for_each
 from tests.bench.process import Process, cpu_seconds, running
 from tests.bench.rig import Cloud
@@ -26,6 +26,7 @@ from tests.bench.rivals.watched import watching
 from tests.bench.stacks import stacks
 from tests.e2e.controlplane.cluster import HOST, Cluster, free_ports
 from tests.support.stacks import stack_of
+from tests.support.types import Object
 
 NAMESPACE, NAME = "aruba-system", "aruba-controller-manager"
 """Where the Go operator looks for its ConfigMap and Secret."""

@@ -15,7 +15,7 @@ from tests.bench.rivals.sides import Helm, Side, Start
 from tests.bench.rivals.stage import Stage
 from tests.e2e.installing import expected
 from tests.e2e.waiting import until
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 
 class Life:

@@ -10,7 +10,8 @@ from typing import NamedTuple
 import yaml
 
 from tests.support.artifacts import Repository, pack
-from tests.support.component.user import Object, marks
+from tests.support.component.user import marks
+from tests.support.types import Object
 
 NAMESPACE = "bench"
 FIRST, SECOND = "v1", "v2"

@@ -21,7 +21,7 @@ from tests.bench.rivals.watched import Watched, watching
 from tests.bench.shipped import PYTHON, metacontroller_flags
 from tests.e2e.controlplane.cluster import HOST, free_ports
 from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, install_controllers
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 
 class Ours(Operator):

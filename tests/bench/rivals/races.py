@@ -18,7 +18,7 @@ from tests.bench.rivals.life import Life, prepared
 from tests.bench.rivals.ours import ours
 from tests.bench.rivals.sides import Start, helm, plain
 from tests.bench.rivals.stage import Stage, staged
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 RUNS = int(os.environ.get("RUNS") or 3)
 PHASES = ("apply", "change", "delete")

@@ -19,7 +19,7 @@ from tests.bench.rivals.loads import FIRST, NAMESPACE, Chart, Load, Manifests
 from tests.bench.rivals.stage import WORKERS, Admin, Stage
 from tests.bench.rivals.watched import Watched
 from tests.e2e.programs import binary
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 
 class Side(Protocol):

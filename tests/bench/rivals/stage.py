@@ -31,7 +31,7 @@ from tests.e2e.installing.absent import WITHOUT_WEBHOOKS
 from tests.e2e.waiting import PATIENCE
 from tests.support.artifacts import GROUP, KINDS, Flux, listening
 from tests.support.component.app import AppUser
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 CHART = "component-operator"
 WORKERS = workers(CHART)

@@ -10,7 +10,7 @@ from typing import Any
 from hooks.common.http import AsyncClient
 from tests.e2e.controlplane.watching import changes
 from tests.e2e.waiting import PATIENCE
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 Wanted = Callable[[Object | None], bool]
 """Gets None for an object that does not exist."""

@@ -10,7 +10,7 @@ import asyncio
 from hooks.common.http import AsyncClient
 from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane.watching import changes
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 GROUPS = {"deployments": "apps", "statefulsets": "apps", "daemonsets": "apps", "jobs": "batch"}
 

@@ -15,7 +15,6 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
 
 import trustme
 import yaml
@@ -25,8 +24,8 @@ from hooks.component.names import ACCOUNT, NAMESPACE
 from hooks.kube import connect
 from tests.e2e.controlplane.children import die_with_us
 from tests.e2e.programs import binary
+from tests.support.types import Object
 
-Object = dict[str, Any]
 HOST = "127.0.0.1"
 UP_WITHIN = 60.0
 CONTROLLERS = (

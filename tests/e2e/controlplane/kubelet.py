@@ -19,7 +19,6 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from itertools import count
-from typing import Any
 
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes.kinds.readiness import FAILED, READY_AFTER, parse_delay
@@ -27,8 +26,8 @@ from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane import pod_status
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.controlplane.watching import changes
+from tests.support.types import Object
 
-Object = dict[str, Any]
 EXIT_CODE = "simulated/exit-code"
 NODE = "stand-in"
 LABELS = {"kubernetes.io/hostname": NODE, "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 def running(pod: Object, since: str, *, ready: bool, restarts: int = 0) -> Object:

@@ -5,11 +5,9 @@ from __future__ import annotations
 import asyncio
 import json
 from collections.abc import AsyncIterator
-from typing import Any
 
 from hooks.common.http import AsyncClient
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 async def changes(kube: AsyncClient, path: str, **params: str) -> AsyncIterator[tuple[str, Object]]:

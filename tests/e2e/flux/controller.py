@@ -15,7 +15,7 @@ from tests.e2e.flux.servers import Servers
 from tests.e2e.installed import serving
 from tests.support.artifacts import Artifacts, Flux, Meanwhile, Repository
 from tests.support.component.app import AppUser
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 BINARY = os.environ.get("SOURCE_CONTROLLER", "")
 LABEL = "real-flux"

@@ -15,7 +15,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from tests.support.artifacts import Repository, chart_version, digest_of
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 MANIFEST = "application/vnd.oci.image.manifest.v1+json"
 MODIFIED = "Wed, 01 Jan 2025 00:00:00 GMT"

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import json
-from typing import Any
 
 from tests.e2e.gooperator.left import One, leave, make_resources, tree
 from tests.e2e.site import Site
 from tests.support.adoption import Key, key
 from tests.support.kinds import OF_GO
 from tests.support.system import GROUP, PLURALS
+from tests.support.types import Object
 
-Object = dict[str, Any]
 KINDS = [f"{PLURALS[kind]}.{GROUP}" for kind in OF_GO]
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import shutil
 from copy import deepcopy
 from pathlib import Path
-from typing import Any
 
 import yaml
 
@@ -13,8 +12,8 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from tests.e2e.looser import loosen
 from tests.support.kinds import OF_GO
+from tests.support.types import Object
 
-Object = dict[str, Any]
 HERE = Path(__file__).parent
 CHART = "arubacloud/arubacloud-resource-operator"
 """The name that its users type. Helm prefers a folder of this name to a repository."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from copy import deepcopy
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status_of, theirs
@@ -13,8 +13,8 @@ from tests.support import kinds
 from tests.support.adoption import Key, key
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
+from tests.support.types import Object
 
-Object = dict[str, Any]
 OWNERS = {"Subnet": "vpcReference", "SecurityGroup": "vpcReference", "SecurityRule": "securityGroupReference"}
 """The reference to the owner. For all other kinds except for Project it is `projectReference`."""
 TARGETS = {"vpcReference": "VPC", "securityGroupReference": "SecurityGroup", "projectReference": "Project"}

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import json
-from typing import Any
 
 import yaml
 
 from tests.e2e.controlplane.kubelet import EXIT_CODE, READY_AFTER
 from tests.e2e.histories.story import ALWAYS, FIRST, MISSING, RUNNING, Story, Thing, among
 from tests.support.component.user import definition
+from tests.support.types import Object
 
-Object = dict[str, Any]
 LABEL, TEXT = "example.org/compared", "example.org/text"
 """Each object has the label, and its content in the annotation."""
 KEEP, POLICY = "helm.sh/resource-policy", "helm.sh/hook-delete-policy"

@@ -15,14 +15,12 @@ Each function below makes up for one more.
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
 
 from hooks.component.model.names import PREFIX
 from tests.e2e.histories.chart import KEEP, POLICY
 from tests.e2e.histories.journal import is_hook
 from tests.e2e.histories.story import BEFORE, FAILED, RUNNING, Story, Thing
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 def for_helm(story: Story) -> Story:

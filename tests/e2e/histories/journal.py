@@ -6,15 +6,15 @@ import asyncio
 import re
 from bisect import insort
 from collections import Counter, defaultdict
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
 from tests.e2e.controlplane.watching import changes
 from tests.e2e.histories.chart import LABEL, TEXT
 from tests.e2e.histories.story import RANDOM_PREFIX
+from tests.support.types import Object
 
-Object = dict[str, Any]
 PATHS = {
     "ConfigMap": "/api/v1/configmaps",
     "Secret": "/api/v1/secrets",

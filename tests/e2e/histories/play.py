@@ -9,7 +9,7 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from difflib import unified_diff
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.common.http import AsyncClient
 from tests.e2e.components import real_components
@@ -23,8 +23,8 @@ from tests.e2e.histories.sides import DONE, FAILED, Side, WithComponent, WithHel
 from tests.e2e.histories.story import Story, story_of
 from tests.e2e.installed import PATHS
 from tests.e2e.waiting import PATIENCE, until
+from tests.support.types import Object
 
-Object = dict[str, Any]
 QUIET = 90.0
 """Seconds without any change after which a Component that differs is taken to have ended its step."""
 

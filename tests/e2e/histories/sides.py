@@ -9,7 +9,6 @@ import os
 import re
 from base64 import b64decode
 from pathlib import Path
-from typing import Any
 
 import yaml
 
@@ -24,8 +23,8 @@ from tests.e2e.histories.journal import PATHS, Journal, stable_name
 from tests.e2e.histories.story import Step, Story
 from tests.e2e.programs import binary
 from tests.support.component.user import blueprint, component
+from tests.support.types import Object
 
-Object = dict[str, Any]
 NAME = "app"
 DONE, FAILED = "succeeded", "failed"
 

@@ -6,7 +6,6 @@ import asyncio
 import os
 from pathlib import Path
 from tempfile import mkdtemp
-from typing import Any
 
 import yaml
 
@@ -14,8 +13,8 @@ from hooks.common.http import AsyncClient
 from hooks.kube.discovery import ACCEPT, ROOTS
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.programs import binary
+from tests.support.types import Object
 
-Object = dict[str, Any]
 RUNNING = ("Job", "Pod")
 
 

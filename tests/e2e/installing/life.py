@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import re
 from pathlib import Path
-from typing import Any
 
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster
@@ -15,8 +14,8 @@ from tests.e2e.installing.absent import standing_in
 from tests.e2e.waiting import PATIENCE
 from tests.support.artifacts import Artifacts, digest_of, listening, pack
 from tests.support.component.user import User, component
+from tests.support.types import Object
 
-Object = dict[str, Any]
 LASTING_ERROR = 30.0
 """Seconds after which the state Error counts as final."""
 

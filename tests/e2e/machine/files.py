@@ -8,11 +8,10 @@ from __future__ import annotations
 import base64
 import shutil
 from pathlib import Path
-from typing import Any
 
 from hooks.common.http import AsyncClient
+from tests.support.types import Object
 
-Object = dict[str, Any]
 PATHS = {"configMap": "configmaps", "secret": "secrets"}
 
 

@@ -15,15 +15,14 @@ import ssl
 import sys
 import tempfile
 from pathlib import Path
-from typing import Any
 
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.fakes.metacontroller import Metacontroller
 from hooks.kube import connect
 from hooks.server import HealthChecks, Server, build_not_ready_app
+from tests.support.types import Object
 
-Object = dict[str, Any]
 CONTROLLERS = [f"/apis/metacontroller.k8s.io/v1alpha1/{kind}controllers" for kind in ("composite", "decorator")]
 TRUST = ("authorization", "caBundle", "clientTLS")
 

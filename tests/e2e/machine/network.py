@@ -11,11 +11,11 @@ import itertools
 import re
 from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.common.http import AsyncClient
+from tests.support.types import Object
 
-Object = dict[str, Any]
 HOST = "127.0.0.1"
 LAG = 1.0
 """Seconds for which a list of endpoints is cached."""

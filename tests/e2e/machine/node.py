@@ -7,7 +7,6 @@ import os
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, closing, suppress
 from pathlib import Path
-from typing import Any
 
 import yaml
 
@@ -17,8 +16,7 @@ from tests.e2e.machine.images import token_of
 from tests.e2e.machine.logs import serve_logs
 from tests.e2e.machine.network import HOST, Network
 from tests.e2e.machine.pod import STEP, Address, Pod
-
-Object = dict[str, Any]
+from tests.support.types import Object
 
 
 class Node:

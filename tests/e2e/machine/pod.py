@@ -10,14 +10,14 @@ import os
 import signal
 from contextlib import suppress
 from pathlib import Path
-from typing import Any, NamedTuple, Protocol
+from typing import NamedTuple, Protocol
 
 from hooks.common.http import AsyncClient, HTTPError
 from tests.e2e.controlplane.children import die_with_us
 from tests.e2e.machine import files
 from tests.e2e.machine.images import Container, Process, process
+from tests.support.types import Object
 
-Object = dict[str, Any]
 STEP = 0.3
 """Seconds between two checks of a Pod."""
 TOP = Path(__file__).parents[3]

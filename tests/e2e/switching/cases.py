@@ -6,15 +6,15 @@ import os
 import re
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import yaml
 
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
 from tests.e2e.flux.controller import LABEL
+from tests.support.types import Object
 
-Object = dict[str, Any]
 Files = dict[str, bytes]
 KUSTOMIZE, HELM_CLIENT, HELM_SERVER, HELM_CONTROLLER = TOOLS = (
     "kustomize-controller",

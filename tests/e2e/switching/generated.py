@@ -9,9 +9,10 @@ from typing import TypeVar
 import yaml
 
 from tests.e2e.switching import cases
-from tests.e2e.switching.cases import APP, Case, Commit, Object, helm_release, kustomization, manifest
+from tests.e2e.switching.cases import APP, Case, Commit, helm_release, kustomization, manifest
 from tests.e2e.switching.generated_charts import CHART, cluster_role, generated_chart, small_chart, widget_definition
 from tests.e2e.switching.generated_folders import FROM_CONFIG_MAP, RBAC, Folder
+from tests.support.types import Object
 
 T = TypeVar("T")
 PARENT_FOLDER = "cluster"

@@ -6,8 +6,9 @@ import random
 
 import yaml
 
-from tests.e2e.switching.cases import Files, Object, manifest
+from tests.e2e.switching.cases import Files, manifest
 from tests.e2e.switching.generated_folders import RBAC, STORAGE
+from tests.support.types import Object
 
 CHART = "shop"
 _RELEASE = "{{ .Release.Name }}"

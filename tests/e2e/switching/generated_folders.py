@@ -9,7 +9,8 @@ from collections.abc import Callable
 import yaml
 
 from tests.e2e.flux import controller
-from tests.e2e.switching.cases import Edit, Files, Object, manifest
+from tests.e2e.switching.cases import Edit, Files, manifest
+from tests.support.types import Object
 
 FLUX = "kustomize.toolkit.fluxcd.io"
 RBAC = "rbac.authorization.k8s.io/v1"

@@ -7,9 +7,9 @@ import shlex
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.e2e.switching.cases import Object
 from tests.e2e.switching.stage import Failed
 from tests.e2e.switching.tools import Tool, objects_in
+from tests.support.types import Object
 
 Command = list[str]
 

@@ -8,10 +8,11 @@ from typing import NamedTuple
 
 from hooks.component.model.names import API_VERSION
 from tests.e2e.switching import snapshots
-from tests.e2e.switching.cases import Case, Object
+from tests.e2e.switching.cases import Case
 from tests.e2e.switching.snapshots import Difference, Event, Key, Kinds, Snapshot, differences
 from tests.e2e.switching.stage import CONTROLLERS, EVERYTHING, Failed, Stage, path_of
 from tests.e2e.switching.tools import hook_events
+from tests.support.types import Object
 
 SYSTEM_NAMESPACES = ("default", "kube-system", "kube-public")
 _DERIVED_KINDS = ("Namespace", "Pod", "ReplicaSet", "ControllerRevision", "PersistentVolumeClaim", "Secret")

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from hooks.cli.shared.deployed import is_deployed
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import GROUP, OWNER_ID, SAP_OPERATOR_NAME
-from tests.e2e.switching.cases import Object
+from tests.support.types import Object
 
 _DISCOVERY = {"Accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
 _NOT_COMPARED = ("Event", "EndpointSlice", "Endpoints", "Lease", "ComponentStatus")

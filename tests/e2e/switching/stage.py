@@ -22,10 +22,10 @@ from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.e2e.flux import controller
 from tests.e2e.flux.definitions import flux_definitions
 from tests.e2e.installing.absent import standing_in
-from tests.e2e.switching.cases import Object
 from tests.e2e.switching.sources import PlayedSources
 from tests.e2e.waiting import PATIENCE
 from tests.support.artifacts import KINDS, Flux, listening
+from tests.support.types import Object
 
 FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=5s", "--requeue-dependency=1s")
 """With these addresses, a controller listens on no socket."""

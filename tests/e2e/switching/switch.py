@@ -16,13 +16,14 @@ from typing import NamedTuple
 from hooks.component.model.names import CONFIRM, RECONCILE_AT
 from hooks.component.model.status import Reason
 from tests.e2e.switching import snapshots
-from tests.e2e.switching.cases import Case, Object, manifest
+from tests.e2e.switching.cases import Case, manifest
 from tests.e2e.switching.importing import Imported, run_import
 from tests.e2e.switching.scope import AfterCommit, Moment, Scope
 from tests.e2e.switching.snapshots import belongs_to, differences, has_all_replicas, without_identity
 from tests.e2e.switching.stage import Failed, Stage, path_of, ready_condition
 from tests.e2e.switching.tolerated import faults_among
 from tests.e2e.switching.tools import FluxControllers, Helm
+from tests.support.types import Object
 
 
 class Verdict(StrEnum):

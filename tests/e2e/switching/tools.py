@@ -19,10 +19,11 @@ from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
 from hooks.component.render.sandbox import kubectl_path
 from tests.e2e.installing.expected import capabilities
 from tests.e2e.programs import binary
-from tests.e2e.switching.cases import APP, HELM_SERVER, REPOSITORY, TIMEOUT, Case, Files, Object
+from tests.e2e.switching.cases import APP, HELM_SERVER, REPOSITORY, TIMEOUT, Case, Files
 from tests.e2e.switching.generated import PARENT_FOLDER
 from tests.e2e.switching.stage import Failed, Stage, path_of, ready_condition
 from tests.support.artifacts import Repository, pack
+from tests.support.types import Object
 
 
 class _Loader(yaml.CSafeLoader):

@@ -12,8 +12,8 @@ from importlib import import_module
 from typing import Any, NamedTuple
 
 from tests.support.manifests import ref
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SHOP = ref("shop")
 """The subject of the referenced kind."""
 SECOND, ELSEWHERE = ref("second"), ref("elsewhere")

@@ -8,10 +8,10 @@ from tests.kinds.data import (
     TAGS,
     Fixed,
     KindData,
-    Object,
     by_cloud,
     by_rule,
 )
+from tests.support.types import Object
 
 SCALING = {"enabled": True, "freeGB": 2, "stepGB": 5}
 

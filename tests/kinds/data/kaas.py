@@ -8,10 +8,10 @@ from tests.kinds.data import (
     TAGS,
     Fixed,
     KindData,
-    Object,
     by_cloud,
     by_rule,
 )
+from tests.support.types import Object
 
 MAIN = {"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", "nodes": 2}
 JOBS = {"name": "jobs", "flavorName": "K4A8", "zone": "ITBG-2", "nodes": 1}

@@ -9,10 +9,10 @@ from tests.kinds.data import (
     TAGS,
     Fixed,
     KindData,
-    Object,
     by_rule,
 )
 from tests.support.manifests import ref
+from tests.support.types import Object
 
 IKE = {"encryption": "aes256", "hash": "sha256", "dhGroup": "14", "lifetime": 86400}
 IKE |= {"dpdAction": "restart", "dpdInterval": 30, "dpdTimeout": 120}

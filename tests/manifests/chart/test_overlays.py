@@ -17,10 +17,10 @@ from hooks.cli import generate
 from tests.manifests.chart.charted import NAME, objects, of, only
 from tests.manifests.chart.test_render import CLUSTER_WIDE, FOREIGN, complaints
 from tests.support.pages import steps
+from tests.support.types import Object
 from tools import overlays
 from tools.charts import NAMESPACE, REPO_ROOT, merge_values
 
-Object = dict[str, Any]
 KUBECTL = Path(sys.executable).parent / "kubectl"
 GUIDE = "docs/operate/install-without-helm.md"
 PAGE = "".join((REPO_ROOT / page).read_text() for page in (GUIDE, "docs/reference/installation.md"))

@@ -16,8 +16,8 @@ from hooks.common.http import AsyncClient
 from hooks.kube import connect
 from tests.process.local.command import Local
 from tests.support.system import PLURALS, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
@@ -34,9 +34,9 @@ class Outside(System):
         """Reads the objects from the API. Items of a list have no kind there."""
         return [{"kind": kind, **item} for kind in PLURALS for item in await self.list(kind)]
 
-    async def until(self, condition: Callable[[], Any], within: float = 120.0, every: float = 0.25) -> float:
+    async def until(self, condition: Callable[[], Any], within: float | None = None, every: float | None = None) -> Any:
         """Waits in real time, three times as long as in the simulated system, since machines may be busy."""
-        return await super().until(condition, 3 * within, every)
+        return await super().until(condition, 3 * (within or self.timeout), every)
 
     async def clean_up(self) -> None:
         """Removes what a failed scenario left behind."""

@@ -16,8 +16,9 @@ from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy
-from tests.support.manifests import Object, make, project, ref
+from tests.support.manifests import make, project, ref
 from tests.support.system import API, PLURALS
+from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
 

@@ -11,9 +11,10 @@ from hooks.fakes.aruba_cloud import token_path
 from tests.process.vault.bao import Bao
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy, Spoilt
-from tests.support.manifests import Object, make, project, ref, vpc
+from tests.support.manifests import make, project, ref, vpc
 from tests.support.running_system import running_system
 from tests.support.system import HOOKS, System
+from tests.support.types import Object
 
 CLIENTS = {"id-100": "secret-100", "id-200": "secret-200"}
 
@@ -129,7 +130,7 @@ async def test_case_75_a_tenant_without_permission_does_not_delay_others(place: 
         await known(system)
         await system.apply(*(project(f"bad-{n}", tenant="t-100") for n in range(20)))
         await system.apply(project("good", tenant="t-200"), net("good-net", "good", "t-200"))
-        took = await system.until(lambda: is_(system, "VPC", "good-net", "Available"))
+        took = await system.seconds_until(lambda: is_(system, "VPC", "good-net", "Available"))
         assert took < 10
         _, why, told = await ready(system, "Project", "bad-0")
         assert why == "CredentialsUnavailable"

@@ -21,8 +21,8 @@ from tests.properties.campaign.plan import Plan
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.traffic import MOMENTS, Traffic, Write
 from tests.support.system import CLOUD, KUBE, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 App = Callable[[Any, Any, Any], Awaitable[None]]
 LONGEST_POST = 28.0
 LONGEST_LAG = 20.0

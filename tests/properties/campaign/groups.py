@@ -32,8 +32,8 @@ from tests.support.databases import allow_adoption, set_password, word
 from tests.support.manifests import name_of
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.system import CLOUD, NEEDED, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 JOB = "ScheduledJob"
 RESTORES = {"VolumeRestore": "/restores", "DBaaSRestore": "/restore"}
 """The kinds that overwrite data, with the end of the path of their requests."""

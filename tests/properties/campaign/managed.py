@@ -14,7 +14,7 @@ from collections import Counter
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from itertools import count
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_ID
 from hooks.common.clock import Random, seeded_random
@@ -32,8 +32,8 @@ from tests.support.checks import condition, settled, twins
 from tests.support.databases import FLAT, allow_adoption, database, grant, password_in_cloud, set_password, user, word
 from tests.support.manifests import name_of
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 CONTESTED = "blog"
 """A database that both an object and the person want."""
 WEIGHTS = {name: weight for name, weight in FAULTS.items() if not name.endswith(("_in_console", "_removed"))}

@@ -21,8 +21,9 @@ from tests.properties.campaign.user import User
 from tests.support.checks import condition
 from tests.support.console import call, row
 from tests.support.manifests import make, ref
-from tests.support.resizing import ATTACHED, OLD, SERVER, Object, data, servers, stack
+from tests.support.resizing import ATTACHED, OLD, SERVER, data, servers, stack
 from tests.support.system import System
+from tests.support.types import Object
 
 FLAVORS = (OLD, "CSO2A4", "CSO4A8")
 JOB = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}

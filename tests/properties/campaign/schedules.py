@@ -85,7 +85,7 @@ class Trial:
             name = f"nightly-{due:%Y%m%d-%H%M}"
             await self._watch(3 * RESYNC, until=lambda: name in self.good)  # the backoff of earlier faults
             if name not in self.good:
-                self.result.problems.append(f"no copy for {due}\n{await system.told()}")
+                self.result.problems.append(f"no copy for {due}\n{await system.describe()}")
         if day == CHANGES[0]:  # the same local time comes again
             await self._skip_to(due + timedelta(hours=1))
             await self._watch(20)
@@ -157,7 +157,7 @@ class Trial:
         counts = Counter(row["name"] for row in ever)
         problems += [f"{count} copies {name}" for name, count in counts.items() if count > (name in allowed)]
         if surplus := self._surplus():
-            problems.append(f"still billed: {surplus}\n{await self.system.told()}")
+            problems.append(f"still billed: {surplus}\n{await self.system.describe()}")
         if self.replicas.answers[500] or self.replicas.hot:
             problems.append(f"responses: {self.replicas.answers}, seconds with endless calls: {self.replicas.hot}")
         self.result.figures = f"{len(self.days)} nights, {len(ever)} copies, keep {self.keep}"

@@ -24,8 +24,8 @@ from tests.support.edits import spares
 from tests.support.second_cluster import restore_database, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 ENVIRON = {"ARUBA_LISTING_AGE": "30s"}
 """The operator soon notices resources that were removed in the console."""
 NO_DELAY = {"ARUBA_DELETION_DELAY": "0s"}

@@ -16,8 +16,8 @@ from tests.properties.campaign.traffic import MOMENTS, Traffic
 from tests.support.checks import condition, settled
 from tests.support.manifests import name_of
 from tests.support.system import System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 LONGEST_RETRY = 360.0
 """Seconds after which the operator has tried again, whatever had failed."""
 USED = ("BlockStorage", "ElasticIP", "KeyPair", "Subnet")

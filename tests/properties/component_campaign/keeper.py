@@ -12,12 +12,13 @@ from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.properties.component_campaign.chaos import THIEF, Chaos
 from tests.properties.component_campaign.manifests import SHARED, draw, key_of
-from tests.properties.component_campaign.observer import KEEP, Object, owner_of
+from tests.properties.component_campaign.observer import KEEP, owner_of
 from tests.properties.component_campaign.setup import Setup
 from tests.properties.component_campaign.sources import DAMAGES, Source
 from tests.properties.component_campaign.user import User
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import blueprint, component, secret
+from tests.support.types import Object
 
 CLAIM = Key("", "PersistentVolumeClaim", "default", "data")
 """The object that moves."""

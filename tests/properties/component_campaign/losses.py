@@ -16,7 +16,8 @@ from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.model.status import Key
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
 from tests.properties.component_campaign.manifests import PASSWORD, is_purged, key_of
-from tests.properties.component_campaign.observer import INTERNAL, Object, Observer, containers_of, is_kept, owner_of
+from tests.properties.component_campaign.observer import INTERNAL, Observer, containers_of, is_kept, owner_of
+from tests.support.types import Object
 
 BY_HAND = "is kept by hand"
 WITH_DATA = ("Namespace", "CustomResourceDefinition", "PersistentVolumeClaim")

@@ -9,8 +9,8 @@ from hooks.common.clock import Random
 from hooks.component.model.names import PREFIX
 from hooks.component.model.status import Key
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
+from tests.support.types import Object
 
-Object = dict[str, Any]
 SHARED = "shared"
 """Name of the ConfigMap that all Components can ask for."""
 PASSWORD = "-password"

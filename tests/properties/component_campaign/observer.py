@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import Any
 
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.engine.observe.ownership import owner_id
@@ -12,8 +11,8 @@ from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
+from tests.support.types import Object
 
-Object = dict[str, Any]
 MOST_REVISIONS = 4
 """No user keeps more than three, and a new one is stored before the oldest goes."""
 INTERNAL = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}

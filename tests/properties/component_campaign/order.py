@@ -10,8 +10,8 @@ from hooks.component.model.resources import COMPONENT
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.component_campaign.losses import Losses
-from tests.properties.component_campaign.observer import Object
 from tests.support.component.running import RunningCluster
+from tests.support.types import Object
 
 Components = dict[str, Object]
 _BEGAN = ContextVar[int]("began")

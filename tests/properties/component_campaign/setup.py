@@ -5,10 +5,11 @@ from __future__ import annotations
 from hooks.common.clock import Random, seeded_random
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.properties.component_campaign.losses import Losses
-from tests.properties.component_campaign.observer import Object, Observer
+from tests.properties.component_campaign.observer import Observer
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import secret
 from tests.support.rights import WRITE, binding, role, rule, username
+from tests.support.types import Object
 
 FAR = "far.test"
 ACCOUNT = "deployer"

@@ -8,8 +8,9 @@ import yaml
 
 from hooks.common.clock import Random
 from hooks.component.model.names import PREFIX, RESOURCE_POLICY
-from tests.properties.component_campaign.manifests import PASSWORD, Object
+from tests.properties.component_campaign.manifests import PASSWORD
 from tests.properties.component_campaign.observer import is_kept
+from tests.support.types import Object
 
 OPTIONAL_API = "networking.k8s.io/v1"
 """A chart has one object only if the cluster serves this."""

@@ -6,10 +6,11 @@ from hooks.component.model.names import CONFIRM, ROLLBACK
 from hooks.component.model.remedies import CANCEL_ROLLBACK
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.properties.component_campaign.losses import generation_in_use
-from tests.properties.component_campaign.manifests import SHARED, Object, draw, key_of, text
+from tests.properties.component_campaign.manifests import SHARED, draw, key_of, text
 from tests.properties.component_campaign.user import User
 from tests.support.component.app import advised, asked_confirmation
 from tests.support.component.user import component
+from tests.support.types import Object
 
 PATIENCE = 900.0
 

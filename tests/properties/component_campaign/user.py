@@ -7,10 +7,11 @@ from collections.abc import Awaitable, Callable
 from hooks.common.clock import Random
 from hooks.component.model.resources import COMPONENT
 from tests.properties.component_campaign.manifests import SHARED, draw, is_purged, key_of, text
-from tests.properties.component_campaign.observer import Object, owner_of
+from tests.properties.component_campaign.observer import owner_of
 from tests.properties.component_campaign.setup import Setup
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import component
+from tests.support.types import Object
 
 
 class User:

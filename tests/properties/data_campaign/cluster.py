@@ -19,8 +19,8 @@ from tests.properties.campaign.traffic import Traffic
 from tests.properties.campaign.trial import hooks_were_well
 from tests.properties.data_campaign.repository import PREFIX, Change, identity
 from tests.support.system import BEHIND, CLOUD, System, running_system
+from tests.support.types import Object
 
-Object = dict[str, Any]
 USERS_API = "behind.kube.test"
 """A second host name of the Kubernetes API. An outage must not stretch the user's commit."""
 OF_USERS = ("moved-from", "resource-name", "resource-id", "delete-policy", "deletion-protection")

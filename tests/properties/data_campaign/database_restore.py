@@ -6,10 +6,11 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 from tests.properties.data_campaign.observer import ViolationError
-from tests.properties.data_campaign.repository import Change, Object, identity
+from tests.properties.data_campaign.repository import Change, identity
 from tests.properties.data_campaign.scene import Scene
 from tests.support.checks import condition
 from tests.support.manifests import make, ref
+from tests.support.types import Object
 
 KIND, NAME = "DBaaSRestore", "undo"
 ENDS = ("Available", "MayHaveRun", "ConsentMissing")

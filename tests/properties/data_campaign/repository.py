@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from copy import deepcopy
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from tests.support.manifests import make, ref
+from tests.support.types import Object
 
-Object = dict[str, Any]
 PREFIX = "arubacloud.com/"
 CONTENTS = ("DBaaSDatabase", "KMSKey", "KMIP")
 ACCESS = ("DBaaSUser", "DBaaSGrant")

@@ -8,9 +8,10 @@ from typing import NamedTuple
 
 from tests.properties.data_campaign import renames
 from tests.properties.data_campaign.cluster import MERGE
-from tests.properties.data_campaign.repository import Object, Repository, identity
+from tests.properties.data_campaign.repository import Repository, identity
 from tests.properties.data_campaign.scene import Scene
 from tests.support.checks import condition
+from tests.support.types import Object
 
 SAVED_METADATA = ("name", "namespace", "annotations", "labels")
 INSTALLATION_TIME = 60.0

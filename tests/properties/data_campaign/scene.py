@@ -15,11 +15,12 @@ from tests.properties.campaign.result import Result
 from tests.properties.campaign.trial import PATIENCE
 from tests.properties.data_campaign.cluster import Cluster, running_cluster
 from tests.properties.data_campaign.observer import Observer, ViolationError
-from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, Object, identity
+from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, identity
 from tests.properties.data_campaign.stacks import repository_of
 from tests.support.checks import condition, settled
 from tests.support.databases import set_password, word
 from tests.support.time import LoopClock
+from tests.support.types import Object
 
 ONE_COMMIT = 2.9
 """Seconds within which the requests of a commit must arrive if a deletion comes first."""
@@ -51,9 +52,9 @@ class Scene:
     def note(self, text: str) -> None:
         self.result.story.append(f"{self.clock.monotonic():8.2f} {text}")
 
-    async def told(self) -> str:
+    async def describe(self) -> str:
         """Returns the state of the cluster, for a failing seed."""
-        return await self.cluster.system.told()
+        return await self.cluster.system.describe()
 
     def sometimes(self, share: float) -> bool:
         return self.chance.random() < share

@@ -23,7 +23,7 @@ async def judge(scene: Scene, story: Awaitable[None]) -> Result:
         try:
             await story
         except ViolationError as violation:
-            result.problems.append(f"{violation}\n{await scene.told()}")
+            result.problems.append(f"{violation}\n{await scene.describe()}")
     result.figures = f"{scene.clock.monotonic():.0f} s, {scene.observer.last_call()} cloud calls"
     result.digest = sha256(result.digest.encode()).hexdigest()[:12]
     return result

@@ -13,8 +13,8 @@ from hooks.common.http import ConnectError, Request, Response
 from hooks.fakes.aruba_cloud import FAST
 from tests.support.manifests import make, name_of, ref
 from tests.support.system import HOOKS, System
+from tests.support.types import Object
 
-Object = dict[str, Any]
 ENVIRON = {"ARUBA_LISTING_AGE": "60s"}
 """The operator notices changes in the cloud within about a minute."""
 STRANGER = "k8s-stranger"

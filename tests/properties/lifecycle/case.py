@@ -9,8 +9,8 @@ from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.lifecycle.fulfilled import differences
 from tests.support.checks import condition
 from tests.support.manifests import TARGETS
+from tests.support.types import Object
 
-Object = dict[str, Any]
 DETACHABLE = ("dataVolumeReferences", "elasticIPReference")
 """References that a server gives up while it is being deleted."""
 

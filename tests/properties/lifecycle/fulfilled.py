@@ -10,8 +10,8 @@ from typing import Any
 
 from hooks.fakes.aruba_cloud.resource import Resource
 from tests.support.checks import OWNER_TAG
+from tests.support.types import Object
 
-Object = dict[str, Any]
 Ids = Callable[[str, Any], set[str]]
 """Returns the IDs of the objects in a reference field with this value."""
 MUTABLE_TAGS = ("Project", "VPC", "Subnet", "SecurityGroup", "SecurityRule", "ElasticIP", "BlockStorage")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 from hypothesis import strategies as st
 from hypothesis.stateful import invariant, precondition, rule
@@ -16,8 +15,8 @@ from tests.properties.lifecycle import ANSWERS, PLACES, QUIRKS, SPECS, SPOKEN
 from tests.properties.lifecycle import truth as lifecycle_truth
 from tests.properties.lifecycle.stage import NAMES, Stage
 from tests.support.checks import condition, twins
+from tests.support.types import Object
 
-Object = dict[str, Any]
 STEPS = 14
 """The number of steps in one life."""
 PATIENCE = 2400.0
@@ -194,7 +193,7 @@ class Life(Stage):
         return not left
 
     async def _told(self, found: list[str]) -> str:
-        logged = await self.system.told()
+        logged = await self.system.describe()
         return "\n".join([*found, "", *(line for line in logged.splitlines() if not line.startswith("{"))])
 
 

@@ -16,8 +16,8 @@ from tests.properties.lifecycle import strange
 from tests.properties.lifecycle.case import Case, leaving
 from tests.properties.lifecycle.fulfilled import bound
 from tests.support.checks import condition, owner_tags
+from tests.support.types import Object
 
-Object = dict[str, Any]
 WAITS = re.compile(r"(\w+) default/([\w-]+) (does not exist|is being deleted|has failed|is not Active yet)")
 REFERENCE = re.compile(r"(\w+) \(([A-Z]\w+) default/([\w-]+)\)")
 VALUES = re.compile(r"spec\.([\w.]+) is (.+?), the cloud has (.+?)(?=; spec\.|\. [A-Z]|\.?$)")

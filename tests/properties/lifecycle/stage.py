@@ -17,8 +17,8 @@ from tests.properties import lifecycle
 from tests.properties.lifecycle import ANNOTATIONS, EDITS, FIRST, SPECS, Watched
 from tests.support.system import System, running_system
 from tests.support.time import virtual_loop
+from tests.support.types import Object
 
-Object = dict[str, Any]
 NAMES = st.sampled_from(list(SPECS))
 
 

@@ -16,8 +16,9 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call, Listing, ProjectVisibility, Reading
 from hooks.common.deadline import Deadline
-from tests.properties.no_dead_ends.world import Object, World, live_of, row_of
+from tests.properties.no_dead_ends.world import World, live_of, row_of
 from tests.support.time import EPOCH
+from tests.support.types import Object
 
 LATE = 20.0
 """The longest delay until reads show a new resource, which is shorter than the propagation window."""

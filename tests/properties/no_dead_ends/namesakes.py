@@ -12,7 +12,8 @@ from hooks.aruba.model.annotations import RESOURCE_ID
 from tests.properties.no_dead_ends.platform import home, name_of, settled
 from tests.properties.no_dead_ends.ports import step
 from tests.properties.no_dead_ends.user import annotates, seen
-from tests.properties.no_dead_ends.world import NAMESPACE, STRANGER, TAG, Object, World, finalizer, fresh
+from tests.properties.no_dead_ends.world import NAMESPACE, STRANGER, TAG, World, finalizer, fresh
+from tests.support.types import Object
 
 
 @cache

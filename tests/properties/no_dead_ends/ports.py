@@ -16,7 +16,8 @@ from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 from tests.properties.no_dead_ends.cloud import Clock, CloudSide, Weather
-from tests.properties.no_dead_ends.world import CATALOG, Object, World, finalizer, stamp
+from tests.properties.no_dead_ends.world import CATALOG, World, finalizer, stamp
+from tests.support.types import Object
 
 FINE = Weather()
 

@@ -20,8 +20,9 @@ from tests.properties.no_dead_ends import moves as ways_moves
 from tests.properties.no_dead_ends import way_out as ways_out
 from tests.properties.no_dead_ends.ports import FINE, step
 from tests.properties.no_dead_ends.stations import stations
-from tests.properties.no_dead_ends.world import Object, World
+from tests.properties.no_dead_ends.world import World
 from tests.support.time import EPOCH
+from tests.support.types import Object
 
 FARES = {
     "post": "semantic, not ready, account, odd, forbidden, conflict, throttled, away, lost, late, thin, not found",

@@ -23,7 +23,8 @@ from hooks.aruba.model.live import last_segment
 from tests.properties.no_dead_ends.moves import heal
 from tests.properties.no_dead_ends.ports import step
 from tests.properties.no_dead_ends.user import FIXED, deleted, parts
-from tests.properties.no_dead_ends.world import REST, SPECS, Object, World, ref
+from tests.properties.no_dead_ends.world import REST, SPECS, World, ref
+from tests.support.types import Object
 
 PASSES, SECONDS = 90, 3 * 3600.0
 """The most passes and the longest time until the end is reached."""

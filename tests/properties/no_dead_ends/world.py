@@ -9,7 +9,6 @@ from __future__ import annotations
 from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import timedelta
-from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import owner_tag
@@ -18,8 +17,8 @@ from hooks.aruba.model.phases import GROUP
 from hooks.common.times import format_time
 from hooks.common.webhook_api.controller import finalizer_name
 from tests.support.time import EPOCH
+from tests.support.types import Object
 
-Object = dict[str, Any]
 CATALOG = discover()
 NAMESPACE = "team"
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"

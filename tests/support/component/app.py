@@ -10,7 +10,8 @@ import yaml
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import CONFIRM
-from tests.support.component.user import Object, User, blueprint, component, marks
+from tests.support.component.user import User, blueprint, component, marks
+from tests.support.types import Object
 
 GROUP = "things.example"
 """API group of the kind Widget."""

@@ -20,9 +20,9 @@ from hooks.fakes.lean_client import LeanClient
 from hooks.kube.dynamic import DynamicClient
 from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
+from tests.support.types import Object
 
 KUBE = "kube.test"
-Object = dict[str, Any]
 
 
 class Cluster:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import yaml
 
 from tests.support.component.app import AppUser
-from tests.support.component.user import Object, User, definition
+from tests.support.component.user import User, definition
+from tests.support.types import Object
 
 GROUPS = {"Kustomization": "kustomize.toolkit.fluxcd.io", "HelmRelease": "helm.toolkit.fluxcd.io"}
 _REQUIRED = {

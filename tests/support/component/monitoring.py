@@ -12,7 +12,8 @@ from starlette.responses import Response
 
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from tests.support.component.running import HOOKS, RunningCluster
-from tests.support.component.user import Object, User
+from tests.support.component.user import User
+from tests.support.types import Object
 
 ADDRESS = "http://flux.test/events/"
 

@@ -23,9 +23,10 @@ from hooks.component.planning.planner import ComponentPlanner
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from tests.support.component.app import AppUser, manifest
-from tests.support.component.user import Object, blueprint, component, config_map, definition, instance
+from tests.support.component.user import blueprint, component, config_map, definition, instance
 from tests.support.loopback import Loopback
 from tests.support.rendering import InProcess
+from tests.support.types import Object
 
 GROUP, NAMESPACE = "plans.example", "planned"
 _LISTS = (

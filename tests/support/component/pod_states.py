@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 IMAGE = "example.org/app:1"
 NO_IMAGE = f'failed to pull and unpack image "{IMAGE}": failed to resolve reference "{IMAGE}": {IMAGE}: not found'

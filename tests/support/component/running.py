@@ -26,8 +26,10 @@ from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import OperatorNames, all_controllers
 from hooks.server import assembly
 from tests.support.component.app import AppUser
-from tests.support.component.cluster import KUBE, Cluster, Object
+from tests.support.component.cluster import KUBE, Cluster
 from tests.support.rendering import InProcess
+from tests.support.types import Object
+from tests.support.waiting import Waiting
 
 HOOKS = "hooks.test"
 BEHIND = "behind.kube.test"
@@ -39,8 +41,10 @@ def with_flux(names: OperatorNames) -> list[Object]:
     return all_controllers(operator_names(names.base_url, tuple(kind.plural for kind in flux.KINDS)))
 
 
-class RunningCluster(Cluster):
+class RunningCluster(Cluster, Waiting):
     """A test acts as the user, and the operator does the rest."""
+
+    timeout = 60.0
 
     def __init__(
         self,
@@ -103,16 +107,6 @@ class RunningCluster(Cluster):
     async def status(self, name: str = "app") -> Object:
         return ((await self.get(COMPONENT, name)) or {}).get("status", {})
 
-    async def until(self, condition: Callable[[], Awaitable[Any]], within: float = 60.0) -> float:
-        """Waits in virtual time until a condition holds. Returns the seconds it took, fails after `within`."""
-        began = self.clock.monotonic()
-        while not await condition():
-            waited = self.clock.monotonic() - began
-            if waited > within:
-                raise AssertionError(f"not within {within} s:\n{await self.told()}")
-            await asyncio.sleep(max(0.1, waited / 30))
-        return self.clock.monotonic() - began
-
     async def until_state(self, state: str, name: str = "app", within: float = 60.0) -> Object:
         """Waits until the Component shows this state for its present generation. Returns its status."""
 
@@ -129,9 +123,9 @@ class RunningCluster(Cluster):
         async def gone() -> bool:
             return await self.get(COMPONENT, name) is None
 
-        return await self.until(gone, within)
+        return await self.seconds_until(gone, within)
 
-    async def told(self) -> str:
+    async def describe(self) -> str:
         """Returns all Components and the end of the log, for a failing test."""
         components = [json.dumps(item.get("status"), indent=1) for item in await self.list(COMPONENT)]
         return "\n".join([*components, self.log.getvalue()[-3000:]])

@@ -12,7 +12,7 @@ import yaml
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.support.component.app import AppUser, job
 from tests.support.component.running import RunningCluster, running_components
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 
 class Runs:

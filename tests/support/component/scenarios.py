@@ -9,7 +9,8 @@ from collections.abc import Awaitable, Callable, Iterator
 
 from hooks.component.model.names import DIGEST, OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.component.app import GATES, GROUP, AppUser, gate, manifest, widget
-from tests.support.component.user import Object, User, config_map, definition
+from tests.support.component.user import User, config_map, definition
+from tests.support.types import Object
 
 DEFINITION, GATE_DEFINITION = f"widgets.{GROUP}", f"gates.{GATES}"
 API_SERVICE = f"v1.{GROUP}"

@@ -12,8 +12,9 @@ from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.runs import hook_job
 from tests.support.component.scenarios_edits import another, texts, workload
 from tests.support.component.scenarios_protection import remove
-from tests.support.component.user import Object, blueprint, component, definition, instance
+from tests.support.component.user import blueprint, component, definition, instance
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 LONG = 240.0
 

@@ -10,7 +10,8 @@ from hooks.component.model.names import UPDATE_POLICY
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.plans import plan
 from tests.support.component.scenarios_protection import KEEP, change, deploy, remove, uid
-from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance, marks
+from tests.support.component.user import User, blueprint, component, config_map, definition, instance, marks
+from tests.support.types import Object
 
 SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {}
 SERVER = "The Kubernetes API answered"

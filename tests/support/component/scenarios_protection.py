@@ -8,7 +8,8 @@ import yaml
 
 from hooks.component.model.names import API_VERSION, CONFIRM, DELETE_POLICY, OWNER_ID
 from tests.support.component.app import manifest
-from tests.support.component.user import Object, User, blueprint, component, config_map, definition, instance, marks
+from tests.support.component.user import User, blueprint, component, config_map, definition, instance, marks
+from tests.support.types import Object
 
 KEEP = {"helm.sh/resource-policy": "keep"}
 SCENARIOS: dict[str, Callable[[User, str], Awaitable[None]]] = {}

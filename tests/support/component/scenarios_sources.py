@@ -9,7 +9,8 @@ from starlette.responses import Response
 
 from hooks.common.kube_types.conditions import conditions_by_type
 from tests.support.artifacts import KINDS, Flux, Repository, chart_version, entry, pack
-from tests.support.component.user import Object, component, config_map
+from tests.support.component.user import component, config_map
+from tests.support.types import Object
 
 
 def version(name: str, text: str = "one") -> bytes:

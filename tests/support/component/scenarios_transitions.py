@@ -9,7 +9,8 @@ import yaml
 from hooks.component.model.names import API_VERSION, RECONCILE_AT
 from tests.support.component.app import confirm, deployment, job, manifest
 from tests.support.component.scenarios_protection import change, deploy, remove, revised, uid
-from tests.support.component.user import Object, User, blueprint, component, config_map, definition
+from tests.support.component.user import User, blueprint, component, config_map, definition
+from tests.support.types import Object
 
 PVC = "PersistentVolumeClaim"
 SCENARIOS: dict[str, Callable[[User, str], Awaitable[None]]] = {}

@@ -12,8 +12,9 @@ from hooks.component.model.names import MOVED, OWNER_ID, ROLLBACK
 from tests.support.component.app import AppUser
 from tests.support.component.commands import Commands
 from tests.support.component.runs import helm
-from tests.support.component.user import Object, blueprint, component, config_map, definition
+from tests.support.component.user import blueprint, component, config_map, definition
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {}
 OLD, NEW = "v1beta1", "v1"

@@ -13,7 +13,8 @@ from hooks.component.settings import Settings
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
 from tests.support.component.app import AppUser, deployment
-from tests.support.component.user import Object, User, blueprint, component, config_map
+from tests.support.component.user import User, blueprint, component, config_map
+from tests.support.types import Object
 
 WEB = deployment("web", ready_after="0s").replace("replicas: 1", "replicas: 0")
 """It becomes ready also in a cluster without nodes."""

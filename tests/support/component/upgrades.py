@@ -7,7 +7,8 @@ from typing import Any
 import yaml
 
 from tests.support.component.app import manifest
-from tests.support.component.user import Object, User
+from tests.support.component.user import User
+from tests.support.types import Object
 
 PVC = "PersistentVolumeClaim"
 

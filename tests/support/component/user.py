@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from typing import Any
 
 import yaml
@@ -15,19 +15,21 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import Stale
 from hooks.component.model.names import API_VERSION, PREFIX
 from hooks.kube.dynamic import DynamicClient
+from tests.support.types import Object
+from tests.support.waiting import Waiting
 
-Object = dict[str, Any]
 
+class User(Waiting):
+    """Applies, reads and deletes objects. `read_log` returns the operator's log, for a failing test."""
 
-class User:
-    """Applies, reads and deletes objects. `told` returns more about the operator, for a failing test."""
+    timeout = 60.0
 
     def __init__(
-        self, client: AsyncClient, clock: Clock, told: Callable[[], str] = str, manager: str = "kubectl"
+        self, client: AsyncClient, clock: Clock, read_log: Callable[[], str] = str, manager: str = "kubectl"
     ) -> None:
         self.client = client
         self.clock = clock
-        self._told = told
+        self._read_log = read_log
         self._objects = DynamicClient(client, clock, manager)
 
     async def apply(self, *objects: Object | str) -> Object:
@@ -71,15 +73,6 @@ class User:
             if not isinstance(answer, Stale):  # the operator may have written the status meanwhile
                 break
         assert answer is None or isinstance(answer, dict), answer
-
-    async def until(self, condition: Callable[[], Awaitable[Any]], within: float = 60.0) -> None:
-        """Waits until a condition holds."""
-        began = self.clock.monotonic()
-        while not await condition():
-            waited = self.clock.monotonic() - began
-            if waited > within:
-                raise AssertionError(f"not within {within} s:\n{await self._components()}\n{self._told()}")
-            await self.clock.sleep(max(0.1, waited / 30))
 
     async def until_gone(self, kind: str, name: str, namespace: str = "default", within: float = 60.0) -> None:
         async def gone() -> bool:
@@ -126,9 +119,11 @@ class User:
                     return resource
         return None
 
-    async def _components(self) -> str:
+    async def describe(self) -> str:
+        """Returns the status of all Components and the log, for a failing test."""
         found = await self._objects.list(await self._resource("Component"), self._soon())
-        return yaml.safe_dump([item.get("status") for item in found] if isinstance(found, list) else found)
+        statuses = [item.get("status") for item in found] if isinstance(found, list) else found
+        return f"{yaml.safe_dump(statuses)}\n{self._read_log()}"
 
     def _soon(self) -> Deadline:
         return Deadline(self.clock.monotonic() + 30)

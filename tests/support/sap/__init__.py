@@ -15,7 +15,8 @@ from hooks.common.times import format_time
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
 from hooks.kube.transport import MERGE_PATCH
-from tests.support.component.user import Object, User
+from tests.support.component.user import User
+from tests.support.types import Object
 
 GIVEN, LEFT = (Path(__file__).parent / name for name in ("given.yaml", "left.jsonl"))
 DEPENDENTS = {

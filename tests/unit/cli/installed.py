@@ -16,8 +16,8 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
 from hooks.manifests import composite_controllers
 from tests.support.time import LoopClock
+from tests.support.types import Object
 
-Object = dict[str, Any]
 NAMESPACE, NAME = "aruba-system", "aruba-cloud-operator-hooks"
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 COMPOSITES = "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"

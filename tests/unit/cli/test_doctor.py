@@ -17,10 +17,10 @@ from hooks.common.http import AsyncClient
 from hooks.manifests import webhooks_rbac
 from tests.support import kinds
 from tests.support.time import LoopClock
+from tests.support.types import Object
 from tests.unit.cli import installed
 from tests.unit.cli.installed import Installed, status
 
-Object = dict[str, Any]
 VPCS = f"{installed.DEFINITIONS}/vpcs.arubacloud.com"
 ENGINE_CRD = f"{installed.DEFINITIONS}/compositecontrollers.metacontroller.k8s.io"
 

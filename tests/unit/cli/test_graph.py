@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import pytest
 
 from hooks.__main__ import main
@@ -28,9 +26,9 @@ from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.manifests import TARGETS, project, references, vpc
 from tests.support.time import LoopClock
+from tests.support.types import Object
 from tests.unit.cli.installed import KINDS, Installed, status
 
-Object = dict[str, Any]
 SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.ALL}
 
 

@@ -20,9 +20,9 @@ from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from tests.support import kinds
 from tests.support.manifests import vpc
 from tests.support.system import KUBE, System
+from tests.support.types import Object
 from tests.unit.cli.installed import DEPLOYMENTS, Installed, go_operator, status
 
-Object = dict[str, Any]
 COMMANDS = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
 KINDS = discover()
 VPC = KINDS["VPC"]

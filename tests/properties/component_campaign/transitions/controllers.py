@@ -7,7 +7,7 @@ from hooks.fakes.kubernetes.registry.lifecycle import WriteOptions
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Part
 from tests.support.component.upgrades import claim_spec
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 CLAIMS = "persistentvolumeclaims"
 

@@ -13,7 +13,7 @@ from hooks.common.telemetry.log import CONTEXT_FIELDS
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.component_campaign.transitions.source import PVC, VERSION, Version, is_kept, part_of
 from tests.support.component.running import RunningCluster
-from tests.support.component.user import Object
+from tests.support.types import Object
 
 IN_FLIGHT = 20.0
 """Seconds for which a pass that has begun may still follow a request that the user has replaced."""

@@ -11,7 +11,8 @@ from tests.properties.component_campaign.transitions.observer import Observer, R
 from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Part, Version, draw_part, is_kept
 from tests.support.component.app import asked_confirmation
 from tests.support.component.running import RunningCluster
-from tests.support.component.user import Object, User, blueprint, component
+from tests.support.component.user import User, blueprint, component
+from tests.support.types import Object
 
 PATIENCE = 900.0
 

@@ -12,8 +12,9 @@ from hooks.component.model.names import DELETE_POLICY, MOVED, RESOURCE_POLICY, U
 from tests.support.component.app import deployment, job
 from tests.support.component.runs import hook_job
 from tests.support.component.upgrades import claim_spec
-from tests.support.component.user import Object, config_map
+from tests.support.component.user import config_map
 from tests.support.rendering import chart
+from tests.support.types import Object
 
 NAMESPACE = "shop"
 PVC = "PersistentVolumeClaim"

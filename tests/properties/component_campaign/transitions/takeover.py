@@ -8,7 +8,8 @@ from base64 import b64encode
 
 from tests.properties.component_campaign.transitions.scene import Scene
 from tests.properties.component_campaign.transitions.source import NAMESPACE
-from tests.support.component.user import Object, secret
+from tests.support.component.user import secret
+from tests.support.types import Object
 
 _HELM = {"meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": NAMESPACE}
 _FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}

@@ -16,13 +16,14 @@ from tests.properties.data_campaign.cluster import MERGE
 from tests.properties.data_campaign.components.expectations import Departure
 from tests.properties.data_campaign.components.sources import FIRST, KEEP, SECOND, Sources, core_object
 from tests.properties.data_campaign.observer import ViolationError
-from tests.properties.data_campaign.repository import DATA, PREFIX, Change, Entry, Object, identity
+from tests.properties.data_campaign.repository import DATA, PREFIX, Change, Entry, identity
 from tests.properties.data_campaign.scene import LONG_ENOUGH, Scene
 from tests.support import schedules
 from tests.support.checks import condition, settled
 from tests.support.component.running import RunningCluster
 from tests.support.component.user import blueprint, component, marks
 from tests.support.system import GROUP
+from tests.support.types import Object
 
 AFTERMATH = 12.0
 """Seconds in which the deletion of an object would reach the cloud."""
@@ -90,8 +91,8 @@ class ComponentScene(Scene):
         errors = [line for line in self.operator.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
         self.result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]
 
-    async def told(self) -> str:
-        return "\n".join([*map(self.shown, self.versions), await super().told()])
+    async def describe(self) -> str:
+        return "\n".join([*map(self.shown, self.versions), await super().describe()])
 
     def keeps(self, entry: Entry) -> bool:
         return entry in Departure(self.git, [entry]).kept

@@ -7,9 +7,10 @@ from dataclasses import dataclass, field
 
 import yaml
 
-from tests.properties.data_campaign.repository import DATA, PREFIX, Entry, Object, Repository
+from tests.properties.data_campaign.repository import DATA, PREFIX, Entry, Repository
 from tests.support.component.app import deployment
 from tests.support.component.user import marks
+from tests.support.types import Object
 
 FIRST, SECOND = "base", "data"
 KEEP = (marks({"delete-policy": "orphan"}), {"helm.sh/resource-policy": "keep"})

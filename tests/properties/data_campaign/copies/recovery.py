@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from tests.properties.data_campaign.copies.observer import Copy
 from tests.properties.data_campaign.copies.scene import CopyScene
-from tests.properties.data_campaign.repository import Change, Entry, Object, identity
+from tests.properties.data_campaign.repository import Change, Entry, identity
 from tests.properties.data_campaign.situations import ORPHAN
 from tests.support.checks import condition, settled
 from tests.support.manifests import make, ref
+from tests.support.types import Object
 
 
 async def use_last_good_copies(scene: CopyScene) -> None:

@@ -6,9 +6,10 @@ from tests.properties.data_campaign import renames
 from tests.properties.data_campaign.copies import removals, runs
 from tests.properties.data_campaign.copies.repository import Series
 from tests.properties.data_campaign.copies.scene import CopyScene
-from tests.properties.data_campaign.repository import Change, Object
+from tests.properties.data_campaign.repository import Change
 from tests.properties.data_campaign.scene import ONE_COMMIT
 from tests.support.checks import condition
+from tests.support.types import Object
 
 
 async def rename_source(scene: CopyScene) -> None:

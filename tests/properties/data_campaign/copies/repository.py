@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from tests.properties.data_campaign.repository import Entry, Object, Repository
+from tests.properties.data_campaign.repository import Entry, Repository
 from tests.support.manifests import make
 from tests.support.schedules import SCHEDULE
+from tests.support.types import Object
 
 
 @dataclass(eq=False)

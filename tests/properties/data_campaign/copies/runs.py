@@ -9,8 +9,9 @@ from tests.properties.data_campaign.cluster import MERGE
 from tests.properties.data_campaign.copies.observer import Copy
 from tests.properties.data_campaign.copies.repository import Series
 from tests.properties.data_campaign.copies.scene import CopyScene
-from tests.properties.data_campaign.repository import PREFIX, Object
+from tests.properties.data_campaign.repository import PREFIX
 from tests.support.checks import condition
+from tests.support.types import Object
 
 
 async def nights(scene: CopyScene, count: int) -> None:

@@ -8,11 +8,12 @@ from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.copies.observer import Copy, CopyObserver
 from tests.properties.data_campaign.copies.repository import ScheduledRepository, Series
-from tests.properties.data_campaign.repository import Entry, Object, identity
+from tests.properties.data_campaign.repository import Entry, identity
 from tests.properties.data_campaign.scene import Scene
 from tests.support import schedules
 from tests.support.checks import condition
 from tests.support.system import GROUP
+from tests.support.types import Object
 
 CUT_LIST = ", and more"
 """Ends a list of names that is too long for a message."""
@@ -41,10 +42,10 @@ class CopyScene(Scene):
         """Without tags, the user would have to confirm each create whose reply is lost: see `OPERATOR=managed`."""
         return self.cluster.disturbed(4.0) if self._has_tags and self.sometimes(0.25) else nullcontext()
 
-    async def told(self) -> str:
+    async def describe(self) -> str:
         shown = [f"{identity(item)}: {item.get('status')}" for item in self.live_schedules()]
         copies = [f"{copy} of {copy.source.id}: {copy.resource.state}" for copy in self.observer.copies if copy.exists]
-        return "\n".join([*shown, *copies, await super().told()])
+        return "\n".join([*shown, *copies, await super().describe()])
 
     # what the user sees
 

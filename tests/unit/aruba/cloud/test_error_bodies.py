@@ -9,8 +9,8 @@ import pytest
 
 from hooks.aruba.cloud.errors import classify_response
 from hooks.aruba.model.failure import Cause, Failure
+from tests.support.types import Object
 
-Object = dict[str, Any]
 PROBLEM = {"content-type": "application/problem+json"}
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 MANY = "One or more validation errors occurred."

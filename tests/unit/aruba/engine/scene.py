@@ -30,8 +30,8 @@ from hooks.common.deadline import Deadline
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.support.time import EPOCH
+from tests.support.types import Object
 
-Object = dict[str, Any]
 CATALOG = discover()
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
 NOW = EPOCH

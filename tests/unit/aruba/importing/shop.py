@@ -8,8 +8,8 @@ from typing import Any
 from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, build_import
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.live import Live
+from tests.support.types import Object
 
-Object = dict[str, Any]
 CATALOG = discover()
 PLACE = ImportTarget("shop")
 P = "/projects/p1"

@@ -10,8 +10,8 @@ import pytest
 from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
 from hooks.common.webhook_api.requests import Parent
+from tests.support.types import Object
 
-Object = dict[str, Any]
 LIVE: Object = {
     "apiVersion": "arubacloud.com/v1alpha1",
     "kind": "VPC",

@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.engine.read.validation import Violation
-from tests.unit.aruba.engine.scene import Object, ref, scene, shown
+from tests.support.types import Object
+from tests.unit.aruba.engine.scene import ref, scene, shown
 
 PLACE = {"tenant": "t-1", "region": "ITBG-Bergamo", "projectReference": ref("shop-prod")}
 
