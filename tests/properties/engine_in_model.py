@@ -133,7 +133,7 @@ class OneListing:
     async def project_visibility(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
     ) -> ProjectVisibility:
-        return ProjectVisibility.PROJECT_ANSWERS
+        return ProjectVisibility.PROJECT_EXISTS
 
 
 def _row(seen: Seen) -> Live:

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
 from hooks.aruba.kinds import discover
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
@@ -106,7 +106,7 @@ class Life:
         if not self.script and active != oldest:
             self.faults.append("the oldest object has not got the name")
         self.kube.delete_all(filter(None, map(self.kube.get, self.keys)), ())
-        self.kube.stamp_deletions(format_time(self.at))
+        self.kube.set_deletion_timestamps(format_time(self.at))
         await self._settle()
         by_person = any(item.startswith(PERSON) for item in self.script.values())
         if not by_person and any(map(self.kube.get, self.keys)):
@@ -147,7 +147,7 @@ class Life:
             raise Killed
         if disturbance == "person creates much later":
             self.at += timedelta(minutes=5)
-        path = unstamped(path) or self._path(self.scene.services[0])
+        path = strip_id_suffix(path) or self._path(self.scene.services[0])
         during = bool(self.unclear and self.at < self.unclear + SETTINGS.create_window)
         live = self._live(path)
         unseen = during and all(self._status(key).get("resourceID") != (live and live.id) for key in self.keys)
@@ -186,7 +186,7 @@ class Life:
         return "account"
 
     async def project_visibility(self, *_: object) -> ProjectVisibility:
-        return ProjectVisibility.PROJECT_ANSWERS
+        return ProjectVisibility.PROJECT_EXISTS
 
     async def list_resources(self, _tenant: str, path: str, *_: object, proof: bool) -> Listing:
         listing = Listing(tuple(filter(None, [self._live(path)])), True, self.at)
@@ -200,7 +200,7 @@ class Life:
         return Reading(live if live and wanted in (live.id, live.name) else None, self.at)
 
     async def write(self, _tenant: str, call: Any, *_: object) -> Live | Failure:
-        path = "/".join(unstamped(call.path).split("/")[:8])
+        path = "/".join(strip_id_suffix(call.path).split("/")[:8])
         disturbance, row = self.point(call.method, path), self.rows.get(path)
         unknown = Failure(Cause.TECHNICAL, "no answer")
         if disturbance == "fails unclearly":

@@ -10,7 +10,7 @@ import yaml
 from hooks.aruba.importing import FoundResource, ImportResult, ImportTarget, build_import, read_project
 from hooks.aruba.importing.discovery import ProjectContents
 from hooks.aruba.importing.scope import find_matching
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.settings import Settings
 from hooks.cli.import_.output import format_stream
 from hooks.cli.shared.cloud import RetryingCloud
@@ -60,7 +60,7 @@ async def check_adoption(system: System, items: list[Object]) -> None:
     parts = {own.id for original in originals for own in original.hidden.get("own", ())}
     rows = {key: row for key, row in before.items() if key not in parts}
     named = {key: row["name"] for key, row in rows.items() if system.catalog[row["kind"]].collection.by_name}
-    assert set(map(unstamped, ids)) == {named.get(key, key) for key in rows}
+    assert set(map(strip_id_suffix, ids)) == {named.get(key, key) for key in rows}
     await asyncio.sleep(400)  # longer than the interval between two reads
     assert await all_settled(system), await system.describe()
     for item in await system.objects():

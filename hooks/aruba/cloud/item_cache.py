@@ -14,7 +14,7 @@ from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.session import CloudSession
 from hooks.aruba.cloud.shapes import DEFAULT_PARSER, BodyParser
 from hooks.aruba.cloud.tasks import DetachedTasks, wait_for
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.live import Live, last_segment
 from hooks.common.clock import Clock
@@ -134,7 +134,11 @@ class ItemCache:
         path, _, item_id = url.rpartition("/")
         live = self._parser.parse(path, body) if isinstance(body, dict) else None
         has_other_id = live is not None and item_id != live.id
-        if live is not None and has_other_id and unstamped(item_id).lower() == live.name.lower() != item_id.lower():
+        if (
+            live is not None
+            and has_other_id
+            and strip_id_suffix(item_id).lower() == live.name.lower() != item_id.lower()
+        ):
             return ItemRead(None, started)  # another resource has this name now
         if live is None or last_segment(url) not in (live.id.lower(), live.name.lower()):
             text = f"the response to GET {url} (HTTP {response.status}) does not contain this resource"

@@ -41,9 +41,9 @@ class VisibilityCheck:
             return read
         if read.live is not None:
             failure = await self._read_again(path, resource_id, read.started + TICK, deadline)
-            return failure or ProjectVisibility.PROJECT_ANSWERS
+            return failure or ProjectVisibility.PROJECT_EXISTS
         result = await self._check_project_list(project, since, deadline)
-        return ProjectVisibility.PROJECT_GONE if result is ProjectVisibility.PROJECT_ANSWERS else result
+        return ProjectVisibility.PROJECT_GONE if result is ProjectVisibility.PROJECT_EXISTS else result
 
     async def _read_again(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> Failure | None:
         """Reads the missing resource again after the project has responded. Returns a failure if it exists now."""
@@ -77,4 +77,4 @@ class VisibilityCheck:
         if read.rows and not read.proves_absence:
             text = f"project {project} was not found, and the list of projects is incomplete"
             return Failure(Cause.TECHNICAL, text)
-        return ProjectVisibility.PROJECT_ANSWERS if read.rows else ProjectVisibility.NOTHING_VISIBLE
+        return ProjectVisibility.PROJECT_EXISTS if read.rows else ProjectVisibility.NOTHING_VISIBLE

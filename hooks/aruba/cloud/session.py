@@ -24,7 +24,7 @@ from hooks.aruba.cloud.token_cache import TokenCache
 from hooks.aruba.cloud.token_endpoint import TokenEndpoint
 from hooks.aruba.cloud.transport import MAX_SLOT_WAIT, MIN_REQUEST_TIME, CloudRequest, CloudTransport
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call
 from hooks.common.clock import Clock, Random
@@ -250,7 +250,7 @@ class CloudSession:
         if content is not None:
             headers["content-type"] = "application/json"
         query = {"api-version": call.version} | dict(call.query)
-        url, name = self._gateway + unstamped(call.path), collection_label(call.path)
+        url, name = self._gateway + strip_id_suffix(call.path), collection_label(call.path)
         message = CloudRequest(call.method, url, name, headers, query, content, leave_by=request.leave_by)
         return await self._transport.exchange(message, request.deadline, project_of(call.path))
 

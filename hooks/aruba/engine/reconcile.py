@@ -24,7 +24,7 @@ from hooks.aruba.engine.observe.attachments import observe_attachments
 from hooks.aruba.engine.observe.claimants import CandidateCache
 from hooks.aruba.engine.observe.deletion import observe_deletion
 from hooks.aruba.engine.observe.deletion_facts import DeletionState
-from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, was_just_deleted
+from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, is_deletion_recent
 from hooks.aruba.engine.observe.detach_guard import block_protected_detach
 from hooks.aruba.engine.observe.diff import compute_diff, prioritize_changes
 from hooks.aruba.engine.observe.exchanges import detach_first, forget_moved
@@ -182,7 +182,7 @@ async def _read_context(
         return live
     ctx = build_context(kind, catalog, call, settings, ports.clock.now(), live)
     awaited = awaited_dependents(ctx, call.related)
-    if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and was_just_deleted(ctx)):
+    if not call.parent.metadata.deleting or ctx.previous.deletion_sent or (awaited and is_deletion_recent(ctx)):
         return ctx, awaited
     live = await read_deletion_state(kind, catalog, call.parent, live, ports.kube, deadline)
     _, cached_namespace = ctx.namespaces_used[0]

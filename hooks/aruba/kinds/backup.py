@@ -6,7 +6,7 @@ from pydantic import Field
 
 from hooks.aruba.model.kind import Collection, Holder, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live, creation_time, dig
-from hooks.aruba.model.marks import At, Column, Seen, Source, To
+from hooks.aruba.model.marks import At, Column, ReadBy, Source, To
 from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
 
 
@@ -31,9 +31,9 @@ class BackupStatus(CommonStatus):
 
     volumeName: Annotated[str | None, At("sourceVolume.name"), Column("Volume")] = None
     """Name of the volume in the cloud."""
-    expiryTime: Annotated[str | None, Seen(expiry), Column("Expires")] = None
+    expiryTime: Annotated[str | None, ReadBy(expiry), Column("Expires")] = None
     """Time when the retention ends, if the cloud reports it."""
-    creationTime: Annotated[str | None, Seen(creation_time)] = None
+    creationTime: Annotated[str | None, ReadBy(creation_time)] = None
     """Time when the cloud created the backup."""
 
 

@@ -8,7 +8,7 @@ from pydantic import Field
 from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, used_by
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, Seed, Seen, To, UsedBy
+from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, ReadBy, Seed, To, UsedBy
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec
 
 CREATE_ONLY = Ignored("it is only used at creation")
@@ -27,7 +27,7 @@ class BlockStorageSpec(RegionalSpec):
     """Data center of the volume, for example ITBG-1. "" means no zone, so a server in any zone can use it."""
     sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384)] = 20
     """Size in GB. It can be increased later, but not decreased."""
-    billingPeriod: Annotated[Period, At("billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the volume. The API accepts only Hour."""
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None
     """Type of the disk. By default the platform chooses it."""
@@ -98,7 +98,7 @@ BLOCK_STORAGE = Kind(
     ),
     impossible=IMPOSSIBLE,
     recreate=False,
-    patience=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.1)
+    max_job_duration=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.1)
     free_when={name: f"!has(self.spec.{name})" for name in ("snapshotReference", "backupReference")},
     sample={"sizeGB": 20, "projectReference": {"name": "shop-prod", "namespace": "default"}},
     full_sample={

@@ -13,11 +13,11 @@ from hooks.aruba.model.marks import (
     CaseInsensitive,
     Column,
     Confidential,
+    DefaultFrom,
     Exclusive,
-    Follows,
     Ignored,
     Of,
-    Seen,
+    ReadBy,
     To,
 )
 from hooks.aruba.model.resize import Resize, ResizeRecord
@@ -82,29 +82,31 @@ class UserDataSource(Schema):
 class CloudServerSpec(InVpcSpec):
     """A virtual server."""
 
-    zone: Annotated[str, At("dataCenter"), CaseInsensitive(), Follows("bootVolumeReference")] = "ITBG-1"
+    zone: Annotated[str, At("dataCenter"), CaseInsensitive(), DefaultFrom("bootVolumeReference")] = "ITBG-1"
     """Data center of the server, for example ITBG-1. "" means the zone of the boot volume."""
-    flavorName: Annotated[str, At("flavorName"), Seen(flavor), CaseInsensitive(), Column("Flavor")]
+    flavorName: Annotated[str, At("flavorName"), ReadBy(flavor), CaseInsensitive(), Column("Flavor")]
     """Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory."""
     resizePolicy: Annotated[Literal["Refuse", "Replace"] | None, Ignored("it only permits a resize")] = None
     """With Replace, an edit of flavorName replaces the server, which is down meanwhile. If omitted, it is Refuse."""
     vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
     """The VPC of the server's subnets."""
-    subnetReferences: Annotated[tuple[Ref, ...], To("Subnet"), At("subnets"), Seen(subnet_ids), Field(min_length=1)]
+    subnetReferences: Annotated[tuple[Ref, ...], To("Subnet"), At("subnets"), ReadBy(subnet_ids), Field(min_length=1)]
     """The subnets that the server is connected to."""
     securityGroupReferences: Annotated[
-        tuple[Ref, ...], To("SecurityGroup"), At("securityGroups"), Seen(security_group_ids), Field(min_length=1)
+        tuple[Ref, ...], To("SecurityGroup"), At("securityGroups"), ReadBy(security_group_ids), Field(min_length=1)
     ]
     """The security groups that apply to the server."""
     keyPairReference: Annotated[Ref | None, To("KeyPair"), At("keyPair")] = None
     """The SSH key for logging in to the server. Without it, the user data must set up a login."""
     bootVolumeReference: Annotated[Ref, To("BlockStorage"), At("bootVolume"), Exclusive()]
     """The bootable volume from which the server starts."""
-    dataVolumeReferences: Annotated[tuple[Ref, ...] | None, To("BlockStorage"), Seen(data_volumes), Exclusive()] = None
+    dataVolumeReferences: Annotated[tuple[Ref, ...] | None, To("BlockStorage"), ReadBy(data_volumes), Exclusive()] = (
+        None
+    )
     """Additional volumes. They are attached when the server is active."""
-    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("elasticIp"), Seen(elastic_ips), Exclusive()] = None
+    elasticIPReference: Annotated[Ref | None, To("ElasticIP"), At("elasticIp"), ReadBy(elastic_ips), Exclusive()] = None
     """The public address of the server."""
-    powerState: Annotated[Literal["On", "Off"] | None, Seen(power_state), Added()] = None
+    powerState: Annotated[Literal["On", "Off"] | None, ReadBy(power_state), Added()] = None
     """Keeps the server "On" or "Off"; YAML needs the quotes. If omitted, the power state is not managed."""
     userData: Annotated[str | None, Confidential("userData"), Field(repr=False)] = None
     """Plain text for cloud-init at the first start. If it contains secrets, use userDataFrom."""
@@ -115,7 +117,7 @@ class CloudServerSpec(InVpcSpec):
 class CloudServerStatus(CommonStatus):
     """Observed state of a CloudServer."""
 
-    addresses: Annotated[str | None, Seen(private_addresses), Column("Addresses", priority=1)] = None
+    addresses: Annotated[str | None, ReadBy(private_addresses), Column("Addresses", priority=1)] = None
     """Private addresses of the network interfaces."""
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP")] = None
     """Address of the ElasticIP that is bound to the server."""

@@ -11,7 +11,7 @@ from hooks.aruba.kinds.securityrule import allows_tcp
 from hooks.aruba.model.impossible import matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Prerequisite, Put, ReferenceCheck
 from hooks.aruba.model.live import Live, dig
-from hooks.aruba.model.marks import At, Column, Exclusive, Seen, To
+from hooks.aruba.model.marks import At, Column, Exclusive, ReadBy, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
 
 
@@ -22,7 +22,7 @@ class ContainerRegistrySpec(InVpcSpec):
     """Size of the registry, by the number of concurrent clients."""
     adminUsername: Annotated[str, At("adminUser.username"), Field(min_length=1, max_length=255)]
     """Name of the administrator. It must not be admin."""
-    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the registry."""
     vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
     """The VPC of the registry's subnet."""
@@ -48,9 +48,9 @@ def password_state(live: Live) -> str | None:
 class ContainerRegistryStatus(CommonStatus):
     """Observed state of a ContainerRegistry."""
 
-    url: Annotated[str | None, Seen(public_url), Column("URL")] = None
+    url: Annotated[str | None, ReadBy(public_url), Column("URL")] = None
     """Public URL of the registry."""
-    passwordState: Annotated[str | None, Seen(password_state)] = None
+    passwordState: Annotated[str | None, ReadBy(password_state)] = None
     """Set, or Missing while the administrator has no password. The operator cannot set it: use Aruba's console."""
 
 
@@ -115,9 +115,9 @@ CONTAINER_REGISTRY = Kind(
     prerequisites=_RULES,
     may_delete=("volumeReference",),
     recreate=False,
-    precious=True,
+    irreplaceable=True,
     privileged=True,
-    patience=timedelta(minutes=60),
+    max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
     full_sample={
         "tenant": "ARU-000001",

@@ -10,7 +10,7 @@ from hooks.aruba.model.fields import raw_at, without_none
 from hooks.aruba.model.impossible import has
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put, Refusal, Translation
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, AtLeast, CaseInsensitive, Column, Exclusive, Grows, Of, Seen, To
+from hooks.aruba.model.marks import At, AtLeast, CaseInsensitive, Column, Exclusive, Grows, Of, ReadBy, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
 from hooks.common.kube_types.objects import Raw
 
@@ -42,7 +42,7 @@ class DBaaSSpec(InVpcSpec):
     """Minimum storage size in GB. Autoscaling may exceed it."""
     autoscaling: Autoscaling | None = None
     """Lets the cloud increase the storage. If it is omitted, the cloud keeps its setting."""
-    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the server."""
     vpcReference: Annotated[Ref, To("VPC"), At("networking.vpcUri")]
     """The VPC of the server's subnet."""
@@ -64,7 +64,7 @@ class DBaaSStatus(CommonStatus):
 
     sizeGB: Annotated[int | None, At("storage.sizeGb"), Column("Size", type="integer")] = None
     """Size of the storage in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
-    privateIP: Annotated[str | None, At("privateIpAddress"), Seen(private_address), Column("Private IP")] = None
+    privateIP: Annotated[str | None, At("privateIpAddress"), ReadBy(private_address), Column("Private IP")] = None
     """Address of the server in its subnet."""
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP", priority=1)] = None
     """Address of the ElasticIP that is bound to the server."""
@@ -156,9 +156,9 @@ DBAAS = Kind(
     refusals=(Refusal(r"\bEngine\b.*not found", engine_advice), Refusal(r"\bFlavor\b.*not found", flavor_advice)),
     held_by=(Holder("Aruba.Database/backups", "dbaas", "nothing confirms that a backup outlives its DBaaS"),),
     recreate=False,
-    precious=True,
+    irreplaceable=True,
     privileged=True,
-    patience=timedelta(minutes=45),
+    max_job_duration=timedelta(minutes=45),
     sample=_SAMPLE,
     full_sample={
         "tenant": "ARU-000001",

@@ -3,11 +3,11 @@
 from datetime import timedelta
 from typing import Annotated
 
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Collection, Kind, Names, Refusal, Translation
 from hooks.aruba.model.live import Live, creation_time
-from hooks.aruba.model.marks import At, CaseInsensitive, Column, Follows, Inherited, Seen, Source, To
+from hooks.aruba.model.marks import At, CaseInsensitive, Column, DefaultFrom, Inherited, ReadBy, Source, To
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
 from hooks.common.kube_types.objects import Raw
 
@@ -21,7 +21,7 @@ class DBaaSBackupSpec(LocatedSpec):
     """The database to back up. It and its DBaaS cannot be deleted while this object exists."""
     dbaasReference: Annotated[Ref | None, To("DBaaS"), At("dbaas"), Inherited("databaseReference"), Source()] = None
     """The DBaaS that contains the database. Defaults to the database's DBaaS."""
-    zone: Annotated[str, At("dataCenter"), CaseInsensitive(), Follows("dbaasReference")] = ""
+    zone: Annotated[str, At("dataCenter"), CaseInsensitive(), DefaultFrom("dbaasReference")] = ""
     """Data center of the backup. "" means the zone of the DBaaS."""
 
 
@@ -32,17 +32,20 @@ def cloud_name(live: Live) -> str | None:
 class DBaaSBackupStatus(CommonStatus):
     """Observed state of a DBaaSBackup."""
 
-    cloudName: Annotated[str | None, Seen(cloud_name), Column("Cloud name")] = None
+    cloudName: Annotated[str | None, ReadBy(cloud_name), Column("Cloud name")] = None
     """Name that the cloud gave the backup."""
     sizeBytes: Annotated[int | None, At("storage.size"), Column("Bytes", type="integer")] = None
     """Size of the backup."""
-    creationTime: Annotated[str | None, Seen(creation_time)] = None
+    creationTime: Annotated[str | None, ReadBy(creation_time)] = None
     """Time when the cloud created the backup."""
 
 
 def to_request(properties: Raw) -> Raw:
     """Replaces the path of the database with its name, as the API requires."""
-    return {**properties, "database": {"name": unstamped(raw_at(properties, "database.name.uri")).rpartition("/")[2]}}
+    return {
+        **properties,
+        "database": {"name": strip_id_suffix(raw_at(properties, "database.name.uri")).rpartition("/")[2]},
+    }
 
 
 def database_advice(spec: DBaaSBackupSpec) -> str:
@@ -61,11 +64,11 @@ DBAAS_BACKUP = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Database/backups", cloud_names=True),
     fixed={"billingPlan": {"billingPeriod": "Hour"}},
     translation=Translation(to_request, lambda live: live, lambda values: values),
-    refusals=(Refusal(r"Database name is not found", database_advice, early=timedelta(minutes=45)),),
+    refusals=(Refusal(r"Database name is not found", database_advice, temporary_for=timedelta(minutes=45)),),
     recreate=False,
-    precious=True,
+    irreplaceable=True,
     privileged=True,
-    patience=timedelta(minutes=60),
+    max_job_duration=timedelta(minutes=60),
     sample={"databaseReference": {"name": "shop", "namespace": "default"}},
     full_sample={
         "tenant": "ARU-000001",

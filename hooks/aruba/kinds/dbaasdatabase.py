@@ -8,7 +8,7 @@ from pydantic import Field
 from hooks.aruba.model.by_name import ByName
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names
 from hooks.aruba.model.live import creation_time
-from hooks.aruba.model.marks import At, Column, Seen, To
+from hooks.aruba.model.marks import At, Column, ReadBy, To
 from hooks.aruba.model.naming import SQL_NAME, SQL_NAME_RULE
 from hooks.aruba.model.schema import CommonStatus, InDbaasSpec, Ref
 from hooks.aruba.model.states import States
@@ -26,7 +26,7 @@ class DBaaSDatabaseSpec(InDbaasSpec):
 class DBaaSDatabaseStatus(CommonStatus):
     """Observed state of a DBaaSDatabase."""
 
-    creationTime: Annotated[str | None, Seen(creation_time)] = None
+    creationTime: Annotated[str | None, ReadBy(creation_time)] = None
     """Time when the cloud created the database."""
 
 
@@ -50,7 +50,7 @@ DBAAS_DATABASE = Kind(
         ),
     ),
     recreate=False,
-    precious=True,
+    irreplaceable=True,
     privileged=True,
     group="databases",
     checks=(Check(("name",), name_fits),),

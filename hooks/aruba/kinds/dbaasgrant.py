@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from hooks.aruba.model.by_name import ByName, unstamped
+from hooks.aruba.model.by_name import ByName, strip_id_suffix
 from hooks.aruba.model.kind import Collection, Kind, Names
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Ignored, Inherited, To
 from hooks.aruba.model.output import Accepted, ConnectedStatus, ConnectionSecret, From, Output
@@ -59,8 +59,8 @@ DBAAS_GRANT = Kind(
             From("host", "dbaasReference", "status.privateIP"),
             From("publicHost", "dbaasReference", "status.publicIP", required=False),
             From("port", "dbaasReference", "spec.engine", port, required=False),
-            From("database", "databaseReference", "status.resourceID", unstamped),
-            From("username", "userReference", "status.resourceID", unstamped),
+            From("database", "databaseReference", "status.resourceID", strip_id_suffix),
+            From("username", "userReference", "status.resourceID", strip_id_suffix),
         ),
     ),
     sample={

@@ -48,7 +48,7 @@ DBAAS_RESTORE = Kind(
     located=False,
     recreate=False,
     privileged=True,
-    patience=timedelta(minutes=60),
+    max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
     sample_needs={
         "databaseReference": {"name": "scratch"},

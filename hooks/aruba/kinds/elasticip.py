@@ -4,7 +4,7 @@ from typing import Annotated, Any, Literal
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import Live, holders
-from hooks.aruba.model.marks import At, Column, Seen, UsedBy
+from hooks.aruba.model.marks import At, Column, ReadBy, UsedBy
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
 Period = Literal["Hour", "Month", "Year"]
@@ -25,7 +25,7 @@ def used_by(live: Live) -> str | None:
 class ElasticIPSpec(RegionalSpec):
     """A public IPv4 address."""
 
-    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the address."""
 
 

@@ -11,7 +11,7 @@ from hooks.aruba.model.fields import version_numbers, without_none
 from hooks.aruba.model.impossible import ADDRESS, PREFIX
 from hooks.aruba.model.kind import Collection, Kind, Names, Part, Put, Refusal, Translation
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, AtLeast, Column, Grows, Ignored, Keyed, OnDelete, Seen, To, Version
+from hooks.aruba.model.marks import At, AtLeast, Column, Grows, Ignored, Keyed, OnDelete, ReadBy, To, Version
 from hooks.aruba.model.output import ConnectedStatus, ConnectionSecret, Download, Output, kubeconfig
 from hooks.aruba.model.schema import InVpcSpec, Ref, Schema
 from hooks.common.kube_types.objects import Raw
@@ -32,7 +32,7 @@ class ApiServer(Schema):
     allowedCIDRs: Annotated[
         tuple[Annotated[str, _CIDR], ...] | None,
         At(f"{_ACCESS}.authorizedIpRanges"),
-        Seen(allowed_ranges),
+        ReadBy(allowed_ranges),
         Field(max_length=100),
     ] = None
     """Address ranges that may connect to the API server. An empty list allows all."""
@@ -66,7 +66,7 @@ class KaaSSpec(InVpcSpec):
     """Limit in GB for all volumes of the cluster together."""
     apiServer: ApiServer | None = None
     """Who can reach the API server."""
-    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the cluster."""
     deleteLoadBalancerIPs: Annotated[bool, OnDelete("deleteOnCascade"), Ignored("it is only used at deletion")] = False
     """Whether deleting the cluster deletes its load balancers' addresses, even those with an ElasticIP object."""
@@ -79,7 +79,7 @@ class KaaSStatus(ConnectedStatus):
 
     kubernetesVersion: Annotated[str | None, At("kubernetesVersion.value"), Column("Version")] = None
     """Version that the cluster runs. If an upgrade was refused, the spec can be set back to this version."""
-    nodes: Annotated[int | None, Seen(nodepool.node_count), Column("Nodes", type="integer")] = None
+    nodes: Annotated[int | None, ReadBy(nodepool.node_count), Column("Nodes", type="integer")] = None
     """Number of nodes in all pools."""
     managementIP: Annotated[str | None, At("managementIp"), Column("Management IP", priority=1)] = None
     """Management address of the cluster, if the cloud reports it."""
@@ -171,7 +171,7 @@ KAAS = Kind(
         Put(
             ("tags", *_MUTABLE_FIELDS, "apiServer.allowedCIDRs", "apiServer.private"),
             body=("kubernetesVersion", "nodePools", "ha", "storage", "billingPlan", _ACCESS),
-            doubtful=("nodePools",),  # each PUT disturbs the cluster for minutes
+            may_be_ignored=("nodePools",),  # each PUT disturbs the cluster for minutes
             translated=True,
         ),
     ),
@@ -187,9 +187,9 @@ KAAS = Kind(
     output=Output(Download("value", "download", kubeconfig, "kubernetesVersion.value")),
     recreate=False,
     group="containers",
-    precious=True,
+    irreplaceable=True,
     privileged=True,
-    patience=timedelta(minutes=45),
+    max_job_duration=timedelta(minutes=45),
     sample=_SAMPLE,
     full_sample={
         "tenant": "ARU-000001",

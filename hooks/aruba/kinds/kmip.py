@@ -55,9 +55,9 @@ KMIP = Kind(
     ),
     located=False,
     recreate=False,
-    precious=True,
+    irreplaceable=True,
     privileged=True,
-    patience=timedelta(minutes=60),
+    max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
     full_sample={
         "tenant": "ARU-000001",

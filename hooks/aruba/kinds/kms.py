@@ -6,14 +6,14 @@ from typing import Annotated
 from hooks.aruba.kinds.blockstorage import billing_period
 from hooks.aruba.kinds.elasticip import Period
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
-from hooks.aruba.model.marks import At, Seen
+from hooks.aruba.model.marks import At, ReadBy
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
 
 class KMSSpec(RegionalSpec):
     """A key management service. A Project deletes it last, because remaining resources may need its keys."""
 
-    billingPeriod: Annotated[Period, At("billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the service. The published API has only Hour, so the cloud may refuse the others."""
 
 
@@ -32,10 +32,10 @@ KMS = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Security/kms"),
     changes=(Put(("tags", "billingPeriod"), body=("billingPeriod",)),),
     recreate=False,
-    precious=True,
+    irreplaceable=True,
     privileged=True,
-    goes_last=True,
-    patience=timedelta(minutes=20),
+    deleted_last=True,
+    max_job_duration=timedelta(minutes=20),
     sample=_SAMPLE,
     full_sample={
         "tenant": "ARU-000001",

@@ -37,7 +37,7 @@ KMS_KEY = Kind(
     ),
     located=False,
     recreate=False,
-    precious=True,
+    irreplaceable=True,
     privileged=True,
     sample=_SAMPLE,
     full_sample={"tenant": "ARU-000001", "projectReference": {"name": "shop-prod", "namespace": "default"}, **_SAMPLE},

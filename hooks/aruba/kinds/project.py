@@ -6,7 +6,7 @@ from pydantic import Field
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, Seen
+from hooks.aruba.model.marks import At, ReadBy
 from hooks.aruba.model.schema import CommonSpec, CommonStatus, Tenant
 from hooks.aruba.model.states import States
 
@@ -22,7 +22,7 @@ class ProjectSpec(CommonSpec):
     tenant: Tenant = None
     """Tenant whose credentials the operator uses for this project and its contents. Required with Vault."""
 
-    description: Annotated[str | None, At("description"), Seen(read_description), Field(max_length=1000)] = None
+    description: Annotated[str | None, At("description"), ReadBy(read_description), Field(max_length=1000)] = None
     """Description of the project. If omitted, the current description is kept; an empty string removes it."""
 
 

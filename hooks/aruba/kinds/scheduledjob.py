@@ -9,7 +9,7 @@ from hooks.aruba.model.fields import raw_at, without_none
 from hooks.aruba.model.impossible import matches
 from hooks.aruba.model.kind import Collection, Kind, Names, Put, ReferenceCheck, Refusal, Replace, Translation
 from hooks.aruba.model.live import Live, last_segment
-from hooks.aruba.model.marks import At, Column, Inherited, Seen, To
+from hooks.aruba.model.marks import At, Column, Inherited, ReadBy, To
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
 from hooks.aruba.model.states import States
 from hooks.common.kube_types.objects import Raw
@@ -57,15 +57,15 @@ class ScheduledJobSpec(LocatedSpec):
 
     projectReference: Annotated[Ref | None, To("Project"), Inherited("serverReference")] = None
     """The Project that this resource belongs to. Defaults to the Project of the server."""
-    serverReference: Annotated[Ref, To("CloudServer"), At("server"), Seen(server_id), Column("Server")]
+    serverReference: Annotated[Ref, To("CloudServer"), At("server"), ReadBy(server_id), Column("Server")]
     """The server. It must not have spec.powerState, which would undo the job."""
-    action: Annotated[Literal["PowerOn", "PowerOff"], At("action"), Seen(read_action), Column("Action")]
+    action: Annotated[Literal["PowerOn", "PowerOff"], At("action"), ReadBy(read_action), Column("Action")]
     """What happens to the server."""
     cron: Annotated[str | None, At("cron"), Column("Cron"), Field(max_length=200)] = None
     """Minute, hour, day, month and weekday of the runs, in UTC, such as "0 20 * * 1-5". Requires spec.until."""
-    until: Annotated[str | None, At("executeUntil"), Seen(end_time), Field(max_length=40)] = None
+    until: Annotated[str | None, At("executeUntil"), ReadBy(end_time), Field(max_length=40)] = None
     """Time when cron ends, such as "2035-12-31T00:00:00Z"."""
-    at: Annotated[str | None, At("scheduleAt"), Seen(single_run_time), Field(max_length=40)] = None
+    at: Annotated[str | None, At("scheduleAt"), ReadBy(single_run_time), Field(max_length=40)] = None
     """Time of a single run, instead of cron."""
     enabled: Annotated[bool, At("enabled"), Column("Enabled", type="boolean")] = True
     """Set it to false to pause the job."""
@@ -74,7 +74,7 @@ class ScheduledJobSpec(LocatedSpec):
 class ScheduledJobStatus(CommonStatus):
     """Observed state of a ScheduledJob."""
 
-    nextExecution: Annotated[str | None, Seen(next_run), Column("Next run")] = None
+    nextExecution: Annotated[str | None, ReadBy(next_run), Column("Next run")] = None
     """Time of the next run."""
 
 

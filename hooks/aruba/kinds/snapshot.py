@@ -4,7 +4,7 @@ from typing import Annotated
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import creation_time
-from hooks.aruba.model.marks import At, Column, Seen, Source, To
+from hooks.aruba.model.marks import At, Column, ReadBy, Source, To
 from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
 
 
@@ -22,7 +22,7 @@ class SnapshotStatus(CommonStatus):
     """Name of the volume in the cloud."""
     sizeGB: Annotated[int | None, At("sizeGb"), Column("Size", type="integer")] = None
     """Size of the volume in GB when the snapshot was taken."""
-    creationTime: Annotated[str | None, Seen(creation_time)] = None
+    creationTime: Annotated[str | None, ReadBy(creation_time)] = None
     """Time when the cloud created the snapshot."""
 
 

@@ -20,7 +20,7 @@ from hooks.aruba.kinds.ranges import (
 from hooks.aruba.model.impossible import ADDRESS, has, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, Sibling, Translation
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import Added, At, Column, Seen, To
+from hooks.aruba.model.marks import Added, At, Column, ReadBy, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
 from hooks.common.kube_types.objects import Raw
 
@@ -68,11 +68,13 @@ class Dhcp(Schema):
     """Whether servers get their addresses by DHCP. Enabled by default for a new subnet."""
     range: Range | None = None
     """The addresses to assign. By default the platform chooses them."""
-    routes: Annotated[tuple[Route, ...] | None, At("dhcp.routes"), Seen(read_routes), Added(), Field(max_length=32)] = (
+    routes: Annotated[
+        tuple[Route, ...] | None, At("dhcp.routes"), ReadBy(read_routes), Added(), Field(max_length=32)
+    ] = None
+    """Additional routes for the servers."""
+    dns: Annotated[tuple[Address, ...] | None, At("dhcp.dns"), ReadBy(name_servers), Added(), Field(max_length=32)] = (
         None
     )
-    """Additional routes for the servers."""
-    dns: Annotated[tuple[Address, ...] | None, At("dhcp.dns"), Seen(name_servers), Added(), Field(max_length=32)] = None
     """Addresses of the name servers."""
 
 
@@ -209,7 +211,7 @@ SUBNET = Kind(
             ("tags", "dhcp.enabled"),
             body=("type", "default", "network", "dhcp"),
             metadata=("name", "tags"),
-            doubtful=("dhcp.enabled",),
+            may_be_ignored=("dhcp.enabled",),
             whole=("dhcp.range",),
         ),
     ),

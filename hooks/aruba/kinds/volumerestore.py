@@ -37,7 +37,7 @@ VOLUME_RESTORE = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Storage/backups/{backup}/restores"),
     changes=(Put(("tags",)),),
     recreate=False,
-    patience=timedelta(minutes=60),
+    max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
     full_sample={
         "tenant": "ARU-000001",

@@ -5,7 +5,7 @@ from typing import Annotated
 from hooks.aruba.kinds.elasticip import Period, billing_period
 from hooks.aruba.kinds.ranges import IS_RANGE, exactly_one_rule, range_warnings, subnet_range, validate_range
 from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Refusal
-from hooks.aruba.model.marks import At, Column, Inherited, Seen, Supplies, To, Within
+from hooks.aruba.model.marks import At, Column, Inherited, ReadBy, Supplies, To, Within
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
 
 
@@ -28,7 +28,7 @@ class VPCPeeringRouteSpec(InVpcSpec):
     """Exact range of a local subnet that has no object, instead of the reference."""
     remoteCIDR: Annotated[str | None, At("remoteNetworkAddress"), IS_RANGE] = None
     """Exact range of a remote subnet that has no object, instead of the reference."""
-    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the route."""
 
 

@@ -5,7 +5,7 @@ from typing import Annotated
 from hooks.aruba.kinds.ranges import IS_RANGE, exactly_one_rule, range_warnings, subnet_range, validate_range
 from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, Column, Inherited, Seen, Supplies, To, Within
+from hooks.aruba.model.marks import At, Column, Inherited, ReadBy, Supplies, To, Within
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
 
 _CIDR_PATHS = (
@@ -32,7 +32,7 @@ class VPNRouteSpec(LocatedSpec):
         Ref | None, To("Subnet"), Supplies("localCIDR", subnet_range), Within("tunnelReference", "vpcReference")
     ] = None
     """A Subnet of the tunnel's VPC."""
-    localCIDR: Annotated[str | None, At("cloudSubnet"), Seen(cloud_subnet), IS_RANGE] = None
+    localCIDR: Annotated[str | None, At("cloudSubnet"), ReadBy(cloud_subnet), IS_RANGE] = None
     """Exact range of a subnet that has no object, such as a KaaS node subnet, instead of the reference."""
     remoteCIDR: Annotated[str, At("onPremSubnet"), IS_RANGE, Column("Remote")]
     """Range of the network behind the peer."""
@@ -41,7 +41,7 @@ class VPNRouteSpec(LocatedSpec):
 class VPNRouteStatus(CommonStatus):
     """Observed state of a VPNRoute."""
 
-    localCIDR: Annotated[str | None, Seen(cloud_subnet), Column("Local")] = None
+    localCIDR: Annotated[str | None, ReadBy(cloud_subnet), Column("Local")] = None
     """Range of the subnet."""
 
 

@@ -12,7 +12,7 @@ from hooks.aruba.kinds.ipsec import CLIENT
 from hooks.aruba.kinds.ranges import IS_RANGE, range_warnings, validate_range
 from hooks.aruba.model.impossible import ADDRESS, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Part, Put, Refusal, Rotate, Translation
-from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Exclusive, Of, Seen, To
+from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Exclusive, Of, ReadBy, To
 from hooks.aruba.model.schema import InVpcSpec, Ref, RotatingStatus, Schema, SecretKey
 
 _SITE = Field(min_length=1)
@@ -54,7 +54,7 @@ class VPNTunnelSpec(InVpcSpec):
     """The key exchange."""
     esp: ipsec.Esp | None = None
     """The encryption of the traffic."""
-    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), Seen(billing_period)] = "Hour"
+    billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the tunnel."""
 
 
@@ -130,7 +130,7 @@ VPN_TUNNEL = Kind(
         Impossible("!has(self.psk.secretFrom)", f"spec.psk.secretFrom must name a Secret of the type {PASSWORD}"),
     ),
     refusals=(Refusal("overlaps", cidr_advice), Refusal(r"Psk\.Secret|confidential", key_advice)),
-    patience=timedelta(minutes=20),
+    max_job_duration=timedelta(minutes=20),
     sample=_SAMPLE,
     sample_needs={"elasticIPReference": {}},
     full_sample={

@@ -218,8 +218,8 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
             facts.append(f"{title}: {', '.join(map(_link, others))}")
     action = f"/{{id}}/{kind.invocation.name}" if kind.invocation else ""
     facts.append(f"API path: `{kind.collection.path}{action}`")
-    if kind.patience:
-        minutes = kind.patience.total_seconds() / 60
+    if kind.max_job_duration:
+        minutes = kind.max_job_duration.total_seconds() / 60
         facts.append(f"The cloud may work for {minutes:.0f} minutes before the timeout starts.")
     if kind.overwrites:
         anchor = "restore-a-database" if kind.invocation else "overwrite-a-volume-with-a-backup"

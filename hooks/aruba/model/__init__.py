@@ -2,7 +2,7 @@
 
 The names in `__all__` stay compatible between releases; `hooks.aruba.kinds` uses them. Start with `kind.Kind`, then
 `marks` for the fields of a spec. The other contents of the modules are internal, but their released import paths keep
-working: a renamed one has an alias at the end of its module.
+working: a renamed one has an alias at the end of its module. `released_options` does the same for options.
 """
 
 from hooks.aruba.model.by_name import ByName
@@ -38,6 +38,7 @@ from hooks.aruba.model.marks import (
     CaseInsensitive,
     Column,
     Confidential,
+    DefaultFrom,
     Exclusive,
     Follows,
     Grows,
@@ -47,6 +48,7 @@ from hooks.aruba.model.marks import (
     Of,
     OnDelete,
     Overwrites,
+    ReadBy,
     Remote,
     Seed,
     Seen,
@@ -98,6 +100,7 @@ __all__ = [
     "Confidential",
     "ConnectedStatus",
     "ConnectionSecret",
+    "DefaultFrom",
     "Download",
     "Exclusive",
     "Follows",
@@ -125,6 +128,7 @@ __all__ = [
     "Pointer",
     "Prerequisite",
     "Put",
+    "ReadBy",
     "Ref",
     "ReferenceCheck",
     "Refusal",

@@ -1,10 +1,10 @@
 """Resources without ID, tags and state, such as a database: the API knows each by its name (protocol §17).
 
-A name can be used again, and in many collections. So the operator makes an ID of the name and a stamp, which follows
-from the collection and the time of creation. The stamp never reaches the API.
+A name can be used again, and in many collections. So the operator makes an ID of the name and a suffix, which follows
+from the collection and the time of creation. The suffix never reaches the API.
 
-An example is `shop~3f09c1d2ab45`. Without the stamp, two services would share `shop`, and so would a database and its
-successor, and `shop` would be `Shop`. An accepted POST records the name and the first read adds the stamp, because a
+An example is `shop~3f09c1d2ab45`. Without the suffix, two services would share `shop`, and so would a database and its
+successor, and `shop` would be `Shop`. An accepted POST records the name and the first read adds the suffix, because a
 response without a date would never match a read.
 
 After a lost answer, only a resource from within the window counts, and a refusal claims nothing. Otherwise any later
@@ -23,7 +23,7 @@ from hooks.aruba.model.live import Live, dig
 from hooks.common.times import format_time, parse_time
 
 _SECONDS = len("2000-01-01T00:00:00")
-_STAMP = re.compile(r"~[0-9a-f]{12}(?=/|$)")
+_SUFFIX = re.compile(r"~[0-9a-f]{12}(?=/|$)")
 
 
 class ByName(NamedTuple):
@@ -42,10 +42,13 @@ class ByName(NamedTuple):
             return Live({"properties": body})
         date = format_time(created) if created else None  # a list and a GET may differ in the fraction
         created_text = date or str(body.get("creationDate"))[:_SECONDS]  # a time without a zone is still unique
-        stamp = sha256(f"{unstamped(path)} {name} {created_text}".encode(errors="replace")).hexdigest()[:12]
-        return Live({"metadata": {"id": f"{name}~{stamp}", "name": name, "creationDate": date}, "properties": body})
+        suffix = sha256(f"{strip_id_suffix(path)} {name} {created_text}".encode(errors="replace")).hexdigest()[:12]
+        return Live({"metadata": {"id": f"{name}~{suffix}", "name": name, "creationDate": date}, "properties": body})
 
 
-def unstamped(text: str) -> str:
-    """Returns an ID or a path as the API knows it."""
-    return _STAMP.sub("", text)
+def strip_id_suffix(text: str) -> str:
+    """Returns an ID or a path as the API knows it, without the suffixes that `ByName` adds to names."""
+    return _SUFFIX.sub("", text)
+
+
+unstamped = strip_id_suffix  # released name

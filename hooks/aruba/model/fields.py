@@ -18,17 +18,17 @@ from hooks.aruba.model.marks import (
     AtMeta,
     CaseInsensitive,
     Confidential,
+    DefaultFrom,
     Exclusive,
-    Follows,
     Grows,
     Ignored,
     Inherited,
     Keyed,
     OnDelete,
     Overwrites,
+    ReadBy,
     Remote,
     Seed,
-    Seen,
     Source,
     Supplies,
     To,
@@ -45,7 +45,7 @@ class FieldSpec(NamedTuple):
     name: str
     at: At | None
     at_meta: AtMeta | None
-    seen: Seen | None
+    read_by: ReadBy | None
     to: To | None
     many: bool
     optional: bool
@@ -62,7 +62,7 @@ class FieldSpec(NamedTuple):
     within: Within | None = None
     remote: bool = False
     added: bool = False
-    follows: Follows | None = None
+    default_from: DefaultFrom | None = None
     seed: bool = False
     at_least: bool = False
     version: bool = False
@@ -76,11 +76,11 @@ class FieldSpec(NamedTuple):
     @property
     def attached_later(self) -> bool:
         """Whether this is a reference that is attached only after the resource was created."""
-        return self.to is not None and self.seen is not None and self.at is None
+        return self.to is not None and self.read_by is not None and self.at is None
 
     @property
     def compared(self) -> bool:
-        return self.ignored is None and (self.seen is not None or self.at is not None or self.at_meta is not None)
+        return self.ignored is None and (self.read_by is not None or self.at is not None or self.at_meta is not None)
 
     @property
     def only_for_create(self) -> bool:
@@ -111,8 +111,8 @@ class FieldSpec(NamedTuple):
         """Returns the value of this field in the cloud, or None if the API does not return it."""
         if self.name in live.known:
             return live.known[self.name]
-        if self.seen is not None:
-            seen = self.seen.read(live)
+        if self.read_by is not None:
+            seen = self.read_by.read(live)
             return None if self.ignores_case and seen == "" else seen
         if self.at_meta is not None:
             return live.meta(self.at_meta.path) or None
@@ -153,7 +153,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             name=prefix + name,
             at=_find_mark(info, At),
             at_meta=_find_mark(info, AtMeta),
-            seen=_find_mark(info, Seen),
+            read_by=_find_mark(info, ReadBy),
             to=to,
             many=get_origin(inner) is tuple,
             optional=optional or not info.is_required(),
@@ -168,7 +168,7 @@ def spec_fields(model: type[BaseModel], prefix: str = "") -> Iterator[FieldSpec]
             confidential=confidential,
             within=_find_mark(info, Within),
             remote=_find_mark(info, Remote) is not None,
-            follows=_find_mark(info, Follows),
+            default_from=_find_mark(info, DefaultFrom),
             seed=_find_mark(info, Seed) is not None,
             at_least=_find_mark(info, AtLeast) is not None,
             version=_find_mark(info, Version) is not None,
@@ -219,3 +219,6 @@ def set_at(body: Raw, path: str, value: Any) -> None:
         body[step] = dict(inner) if isinstance(inner, Mapping) else {}
         body = body[step]
     body[last] = value
+
+
+Seen, Follows = ReadBy, DefaultFrom  # released names

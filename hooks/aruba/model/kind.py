@@ -14,6 +14,7 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import UsedBy
 from hooks.aruba.model.output import Output
 from hooks.aruba.model.paths import is_id, segment
+from hooks.aruba.model.released_options import released_options
 from hooks.aruba.model.resize import Resize
 from hooks.aruba.model.schema import BaseSpec, CommonStatus
 from hooks.aruba.model.states import States
@@ -86,6 +87,7 @@ class Collection(NamedTuple):
         return self.path.format_map({name: segment(ids[name]) for name in self.placeholders})
 
 
+@released_options(doubtful="may_be_ignored")
 class Put(NamedTuple):
     """Changes `fields` with a PUT whose body has the members `metadata` and the properties `body`.
 
@@ -95,7 +97,7 @@ class Put(NamedTuple):
     fields: tuple[str, ...]
     body: tuple[str, ...] = ()
     metadata: tuple[str, ...] = ("name", "tags", "location")
-    doubtful: tuple[str, ...] = ()
+    may_be_ignored: tuple[str, ...] = ()
     """Fields that the cloud may accept and then ignore. A difference in only these does not repeat the request."""
     if_changed: tuple[str, ...] = ()
     """Fields outside of `body`. A request contains such a field only if it changes it."""
@@ -186,18 +188,19 @@ class Impossible(NamedTuple):
     text: str
 
 
+@released_options(early="temporary_for")
 class Refusal(NamedTuple):
     """Advice for a create that the cloud calls invalid with a text that `pattern` finds.
 
     `advice` receives the spec, and returns None if it does not apply. `temporary`: the same spec may succeed soon.
-    With `early`, that holds only so long after the source of a copy, or else the owner, has become Active.
+    `temporary_for` says the same for a limited time after the source of a copy, or else the owner, has become Active.
     `retry_for` counts from the same time: the refusal is reported as usual, but the request is repeated every minute.
     """
 
     pattern: str
     advice: Callable[[Any], str | None]
     temporary: bool = False
-    early: timedelta = timedelta()
+    temporary_for: timedelta = timedelta()
     also_changes: bool = False
     retry_for: timedelta = timedelta()
 
@@ -297,6 +300,7 @@ class Translation(NamedTuple):
     plain: Callable[[dict[str, Any]], dict[str, Any]]
 
 
+@released_options(precious="irreplaceable", patience="max_job_duration", goes_last="deleted_last")
 @dataclass(frozen=True)
 class Kind:
     """One kind. Its owner, the order of deletions, the CRD, RBAC rules and reference pages are derived from this."""
@@ -337,9 +341,9 @@ class Kind:
     """Child collection that lists all contents of the resource. Messages about a refused deletion name them."""
     recreate: bool = True
     """Whether a resource that was deleted in the cloud is created again by default. False if data would be missing."""
-    precious: bool = False
+    irreplaceable: bool = False
     """Requires an annotation on the object itself before a lost resource is created again. No default suffices."""
-    patience: timedelta = timedelta()
+    max_job_duration: timedelta = timedelta()
     """How long after a phase starts a running cloud job counts as progress. See `changes_by_itself`."""
     cel: tuple[tuple[str, str, str], ...] = ()
     """Additional CEL rules for `spec`: rule, message, field path."""
@@ -355,7 +359,7 @@ class Kind:
     privileged: bool = False
     """Whether an object gives access to data or a server. Adoptions and cross-Namespace references then need a grant.
     """
-    goes_last: bool = False
+    deleted_last: bool = False
     """Whether its owner deletes it after all other children, which may need it without having a reference to it."""
     ends: tuple[str, ...] = ()
     """Fields with the time after which the resource does nothing. After that, it is neither created nor corrected."""
@@ -465,7 +469,7 @@ class Kind:
     @property
     def changes_by_itself(self) -> bool:
         """Whether long jobs of the cloud change the resource, so that a PUT must be built from a fresh read."""
-        return bool(self.patience)
+        return bool(self.max_job_duration)
 
     @property
     def holds_data(self) -> bool:
@@ -480,7 +484,7 @@ class Kind:
     @property
     def needs_own_consent(self) -> bool:
         """Whether no default for many objects may replace a lost resource. A new copy would have other data."""
-        return self.precious or self.source is not None
+        return self.irreplaceable or self.source is not None
 
     def translated(self, live: Live) -> Live:
         """Returns the resource in the form that the marks of the spec describe."""

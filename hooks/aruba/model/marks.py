@@ -21,11 +21,11 @@ class AtMeta(NamedTuple):
     path: str
 
 
-class Seen(NamedTuple):
+class ReadBy(NamedTuple):
     """A function reads the field, because the response has another shape than the request (api §8.9).
 
-    It returns None if the API does not return the value. A reference with `Seen` but without `At` is not part of the
-    create: it is attached afterwards.
+    It returns None if the API does not return the value. A reference with `ReadBy` but without `At` is not part of
+    the create: it is attached afterwards.
     """
 
     read: Callable[[Live], Any]
@@ -43,7 +43,7 @@ class Inherited(NamedTuple):
     source: str
 
 
-class Follows(NamedTuple):
+class DefaultFrom(NamedTuple):
     """If this field is an empty text, the create takes that of the object that the reference `source` names."""
 
     source: str
@@ -190,3 +190,6 @@ CONNECTION = "arubacloud.com/connection"
 """The type of the Secrets that the operator writes."""
 SECRETS_ROLE = "aruba-cloud-operator-secrets"
 """The ClusterRole that a Namespace binds to let the operator read passwords and write connection Secrets."""
+
+
+Seen, Follows = ReadBy, DefaultFrom  # released names

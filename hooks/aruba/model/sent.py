@@ -22,7 +22,7 @@ class AttachmentRecord(NamedTuple):
     before: Ids
     after: Ids
     stamp: str = ""
-    """When the resource had last changed before that request."""
+    """When the resource had last changed before that request. The annotation stores it under this name."""
 
     @property
     def unsure(self) -> bool:
@@ -30,10 +30,10 @@ class AttachmentRecord(NamedTuple):
 
     def may_have_run(self, live: Live) -> bool:
         """Whether the resource has changed since the request was announced, or does not tell."""
-        return not self.stamp or self.stamp != stamp_of(live)
+        return not self.stamp or self.stamp != state_changed_at(live)
 
 
-def stamp_of(live: Live) -> str:
+def state_changed_at(live: Live) -> str:
     """Returns the time at which the resource entered its state, which every action changes (api §4.3)."""
     return str(dig(live.body, "status.creationDate") or "")[:40]
 
@@ -66,3 +66,4 @@ def mark_attachments(meta: ObjectMeta, fields: Mapping[str, AttachmentRecord]) -
 
 Sent, read_sent, mark_sent = AttachmentRecord, read_attachments, mark_attachments  # released names
 LONGEST_LIST = MAX_LIST_LENGTH
+stamp_of = state_changed_at

@@ -34,7 +34,7 @@ class Call(NamedTuple):
 class ProjectVisibility(Enum):
     """What is visible with the credentials if a resource was not found (protocol §7.3)."""
 
-    PROJECT_ANSWERS = auto()
+    PROJECT_EXISTS = auto()
     """The project exists, so the 404 is about the resource alone."""
     PROJECT_GONE = auto()
     """The project is missing too, but other projects are listed."""
@@ -42,6 +42,7 @@ class ProjectVisibility(Enum):
     """The resource was the only project, and it has shown no contents recently."""
     NOTHING_VISIBLE = auto()
     """No project is visible, as behind a misconfigured gateway."""
+    PROJECT_ANSWERS = PROJECT_EXISTS  # released name
 
 
 class Listing(NamedTuple):

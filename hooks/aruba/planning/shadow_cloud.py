@@ -156,10 +156,10 @@ class ShadowCloud:
             return projects
         project_id = path.split("/")[2].lower() if path.startswith(f"{PROJECTS}/") else ""
         if project_id in projects:
-            return ProjectVisibility.PROJECT_ANSWERS
+            return ProjectVisibility.PROJECT_EXISTS
         if all(project == resource_id.lower() for project in projects):
             return ProjectVisibility.NOTHING_VISIBLE
-        return ProjectVisibility.PROJECT_GONE if project_id else ProjectVisibility.PROJECT_ANSWERS
+        return ProjectVisibility.PROJECT_GONE if project_id else ProjectVisibility.PROJECT_EXISTS
 
     async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
         self.sent.append(call)

@@ -49,7 +49,7 @@ class ShadowObjects(KubePort):
         self._index: dict[_IndexKey, dict[ObjectKey, None]] = defaultdict(dict)
         self._watchers: dict[_IndexKey, dict[ObjectKey, None]] = defaultdict(dict)
         self._changed: set[_IndexKey] = set()
-        self._unstamped: list[ObjectKey] = []
+        self._new_deletions: list[ObjectKey] = []
         self.names: dict[str, str] = {}
         """`namespace/name` by the ID of the resource."""
         self._namespaces = dict(namespaces)
@@ -165,16 +165,16 @@ class ShadowObjects(KubePort):
     def _request_deletion(self, key: ObjectKey) -> None:
         if key not in self.deleted:
             self.deleted[key] = None
-            self._unstamped.append(key)
+            self._new_deletions.append(key)
 
-    def stamp_deletions(self, now: str) -> list[ObjectKey]:
+    def set_deletion_timestamps(self, now: str) -> list[ObjectKey]:
         """Sets the deletionTimestamps that were asked for. Returns the objects that got one."""
-        keys, self._unstamped = self._unstamped, []
+        keys, self._new_deletions = self._new_deletions, []
         existing = (key for key in keys if key in self._items)
-        stamped = [key for key in existing if "deletionTimestamp" not in self._items[key]["metadata"]]
-        for key in stamped:
+        marked = [key for key in existing if "deletionTimestamp" not in self._items[key]["metadata"]]
+        for key in marked:
             self._write(key, self._items[key], {"deletionTimestamp": now})
-        return stamped
+        return marked
 
     def remove(self, key: ObjectKey) -> None:
         item = self._items.pop(key)

@@ -151,7 +151,7 @@ class PlanSimulation:
     async def run(self, keys: list[ObjectKey], on_pass: Callable[[], None]) -> None:
         """Runs the passes when they are due. A change queues its object and the objects that watch it."""
         queue, start, changed_at = _WorkQueue(), self._clock.at, 0.0
-        for key in (*keys, *self._objects.stamp_deletions(format_time(start))):
+        for key in (*keys, *self._objects.set_deletion_timestamps(format_time(start))):
             queue.add(key, 0.0)
         while entry := queue.pop(min(changed_at + QUIET_PERIOD, MAX_DURATION)):
             now, key = entry
@@ -160,7 +160,7 @@ class PlanSimulation:
             on_pass()
             # Whole seconds let the timers of many objects end together, so that their owner has one pass for all.
             queue.add(key, ceil(now + max(after, TICK)))
-            deleted = self._objects.stamp_deletions(format_time(self._clock.at))
+            deleted = self._objects.set_deletion_timestamps(format_time(self._clock.at))
             for other in (*deleted, *self._objects.pop_triggered(), *([key] if changed else ())):
                 queue.wake(other)
             changed_at = now if changed else changed_at

@@ -11,7 +11,7 @@ from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.tenancy import NOT_PERMITTED
 from hooks.aruba.model.annotations import RESOURCE_PATH, is_owner_tag, owner_tag
 from hooks.aruba.model.asker import Activity, Requester
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.kind import Kind
@@ -164,7 +164,7 @@ class _CloudSearch:
     def _has_same_source(self, row: Live) -> bool:
         """Whether the cloud shows the source's ID or, for a database, its name and server."""
         sources = (field for field in self._schedule.kind.references if field.source)
-        return all(field.read(row) == unstamped(str(self._ctx.references.ids(field))) for field in sources)
+        return all(field.read(row) == strip_id_suffix(str(self._ctx.references.ids(field))) for field in sources)
 
     def _has_source_name(self, row: Live) -> bool:
         """Whether the copy is of a database with the source's name, which is all that is left of a lost server."""

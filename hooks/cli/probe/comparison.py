@@ -13,7 +13,7 @@ from typing import Any
 from hooks.aruba.engine.observe.values import Values, actual_values, differs
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.annotations import is_owner_tag
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind, Put
 from hooks.aruba.model.live import Live, dig, last_segment
@@ -96,8 +96,8 @@ def is_hidden(value: Any) -> bool:
 
 
 def _key(found: FoundResource) -> str:
-    """Returns the path without stamps, because the responses about one database may differ in its date."""
-    return unstamped(found.item_path if found.kind.collection.by_name else found.item_path.lower())
+    """Returns the path without ID suffixes, because the responses about one database may differ in its date."""
+    return strip_id_suffix(found.item_path if found.kind.collection.by_name else found.item_path.lower())
 
 
 def _requested_values(kind: Kind, request: Live) -> Values:
@@ -110,7 +110,7 @@ def _requested_values(kind: Kind, request: Live) -> Values:
             if spec_field.many and spec_field.to is not None and sent:
                 values[name] = frozenset(last_segment(dig(item, "uri")) for item in sent)
             elif spec_field.to is not None or spec_field.ignores_case:
-                values[name] = spec_field._replace(seen=None).read(kind.translated(request))
+                values[name] = spec_field._replace(read_by=None).read(kind.translated(request))
     return {name: None if is_hidden(value) else value for name, value in values.items()}
 
 

@@ -97,7 +97,7 @@ async def _back_up_database(session: ProbeSession, net: TrialNetwork, prefix: st
     while True:
         waited = clock.now() - start
         backup = await session.try_create("DBaaSBackup", f"{prefix}-dump", {"zone": "ITBG-1"}, *parents)
-        if waited > too_early.early or not rejection_of(backup):
+        if waited > too_early.temporary_for or not rejection_of(backup):
             break
         await clock.sleep(BACKUP_POLL)
     lag = f"after {waited.total_seconds():.0f} s" if waited.total_seconds() >= BACKUP_POLL else ""

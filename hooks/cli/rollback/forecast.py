@@ -59,7 +59,7 @@ async def forecast_rollback(
     )
     if isinstance(kinds, KubeFailure) or isinstance(stored, Fault):
         return None
-    dependents = {obj.key: obj._replace(instructions=kinds.instructions) for obj in stored if not obj.given_up}
+    dependents = {obj.key: obj._replace(instructions=kinds.instructions) for obj in stored if not obj.unmanaged}
     live = await read_live_objects(inventory, dependents, owner, resources, client, deadline, custom_kinds=READ_WHOLE)
     if isinstance(live, KubeFailure):
         return None

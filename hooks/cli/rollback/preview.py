@@ -105,8 +105,8 @@ class _Preview:
             if key not in bodies and item.lastAppliedAt and (effect := await self._prune(item, forecast)):
                 yield effect
         for key, body in bodies.items():
-            is_given_up = is_skipped(body) or annotations_of(body).get(MOVED, "").lower() == "true"
-            effect = None if is_given_up else await self._apply(key, body, items.get(key))
+            is_unmanaged = is_skipped(body) or annotations_of(body).get(MOVED, "").lower() == "true"
+            effect = None if is_unmanaged else await self._apply(key, body, items.get(key))
             if forecast and (left := forecast.manifests.left.get(key)):
                 verb = "skip" if key not in forecast.manifests.dependents else effect.verb if effect else "keep"
                 other = f"; {effect.remark}" if effect and effect.remark and is_secret(body) else ""

@@ -41,7 +41,7 @@ async def check_versions(cluster: ApiClient, component: Component, stored: Store
     remarks = {}
     for dependent in (*objects, *(hook for group in hooks.values() for hook in group)):
         resource = resources.find(*dependent.key[:2], dependent.version)
-        if resource and dependent.removed_version and not dependent.given_up:
+        if resource and dependent.removed_version and not dependent.unmanaged:
             remark = await _try_version(dependent, resource, client, deadline)
             if isinstance(remark, Fault):
                 return remark

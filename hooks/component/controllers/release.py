@@ -70,7 +70,7 @@ async def _admit_new_objects(
 ) -> tuple[Component, Desired] | Result:
     """Checks the objects that are new to the inventory against those that exist, before anything is written."""
     recorded = {item.key for item in component.status.inventory if item.is_needed}
-    new = {key: obj for key, obj in desired.objects.items() if key not in recorded and not obj.given_up}
+    new = {key: obj for key, obj in desired.objects.items() if key not in recorded and not obj.unmanaged}
     if not new:
         return component, desired
     existing = await rollout.find_existing(component, new)
@@ -79,8 +79,8 @@ async def _admit_new_objects(
     if desired.operation.rollback:
         # Another Component has got these objects since that revision, and a stored revision cannot be edited.
         foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
-        given_up = {key: new[key]._replace(given_up=True) for key in foreign if not new[key].is_chart_crd}
-        desired = desired._replace(objects=desired.objects | given_up)
+        unmanaged = {key: new[key]._replace(unmanaged=True) for key in foreign if not new[key].is_chart_crd}
+        desired = desired._replace(objects=desired.objects | unmanaged)
     is_new, is_chart = not component.status.inventory, desired.rendered.crds is not None
     losses = await replaced.find_losses(desired.objects, existing.live, is_chart) if is_new else []
     if isinstance(losses, KubeFailure):
@@ -148,7 +148,7 @@ async def _store_hooks(component: Component, desired: Desired, rollout: Rollout,
 async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
     """Refuses a render with objects of another owner before its delete hooks are stored; they would harm that owner."""
     recorded = {item.key for item in component.status.inventory if item.is_needed}
-    if all(key in recorded or dependent.given_up for key, dependent in desired.objects.items()):
+    if all(key in recorded or dependent.unmanaged for key, dependent in desired.objects.items()):
         return None
     plan = await rollout.apply_waves(component, desired.objects, dry=True)
     if isinstance(plan, KubeFailure):

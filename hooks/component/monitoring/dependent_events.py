@@ -116,7 +116,7 @@ class PassListener(NamedTuple):
         self.counters.count_operation("read", count)
 
     def on_write(self, step: Step, result: Raw | KubeFailure | None) -> None:
-        if step.action in (WriteAction.RELEASE, WriteAction.MARK):
+        if step.action in (WriteAction.RELEASE, WriteAction.PATCH_METADATA):
             return
         component, verb = self.component, step.action.value
         self.counters.count_operation(verb)

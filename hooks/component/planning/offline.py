@@ -126,7 +126,7 @@ class OfflineComponent(NamedTuple):
         hooks = read_hooks(parts, () if self.spec.skipHooks else (pre, post, *DELETE_EVENTS), defaults, resources)
         if isinstance(hooks, Fault):
             return hooks
-        wanted_objects = (obj for obj in dependents if not (obj.is_chart_crd and obj.given_up))
+        wanted_objects = (obj for obj in dependents if not (obj.is_chart_crd and obj.unmanaged))
         objects = sorted(wanted_objects, key=lambda obj: obj.apply_order)
         early = [obj for obj in objects if is_within_waves(obj, -HOOK_WAVE - 1)] if pre in hooks else []
         post_hooks = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]

@@ -98,10 +98,11 @@ class OfflineCluster:
         return [obj for obj in candidates if matches_selector(selector, obj["metadata"]["labels"])]
 
 
-def _guess_resource(api_version: str, starred: str) -> ApiResource:
-    (group, _, version), kind = api_version.rpartition("/"), starred.removeprefix("*")
+def _guess_resource(api_version: str, marked_kind: str) -> ApiResource:
+    """Guesses the plural of a kind. A `*` before the kind means that it is cluster-scoped."""
+    (group, _, version), kind = api_version.rpartition("/"), marked_kind.removeprefix("*")
     stem = re.sub(r"(?<![aeou])y$", "ie", re.sub(r"ss$", "sse", kind.lower()))
-    return ApiResource(group, version, kind, f"{stem.removesuffix('s')}s", kind == starred, VERBS)
+    return ApiResource(group, version, kind, f"{stem.removesuffix('s')}s", kind == marked_kind, VERBS)
 
 
 def _defined_kinds(manifests: Sequence[Manifest]) -> Iterator[ApiResource]:

@@ -54,7 +54,7 @@ class RenderJob(NamedTuple):
     """Templates write where they are to `TRACE_FILE` in the scratch folder. That is slow."""
     service: str = ""
     """Replaces `Helm` as `.Release.Service`."""
-    tenant: str = ""
+    component_namespace: str = ""
     """The Component's Namespace, whose fair share of the workers the job uses. `namespace` is chosen by the user."""
     release: int = 1
     """`.Release.Revision`; 1 is the installation, unless there is a `takeover`."""
@@ -88,8 +88,9 @@ class RenderJob(NamedTuple):
     """Replaces the build metadata of every version."""
 
 
-def health_check_job(checks: Checks, tenant: str) -> RenderJob:
-    return RenderJob("", {}, "", "", 0, "", 0.0, 0.0, 0.0, (), None, None, {}, {}, {}, tenant=tenant, checks=checks)
+def health_check_job(checks: Checks, component_namespace: str) -> RenderJob:
+    empty = RenderJob("", {}, "", "", 0, "", 0.0, 0.0, 0.0, (), None, None, {}, {}, {})
+    return empty._replace(component_namespace=component_namespace, checks=checks)
 
 
 class UnansweredError(BadInput):

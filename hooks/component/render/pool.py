@@ -97,24 +97,26 @@ class WorkerPool:
         """
         count = len(self.workers)
         while True:
-            limit = count - 1 if job.tenant in self._penalized else count
-            async with self._limiter.acquire(job.tenant, limit, BORROW_SECONDS) as slot:
+            limit = count - 1 if job.component_namespace in self._penalized else count
+            async with self._limiter.acquire(job.component_namespace, limit, BORROW_SECONDS) as slot:
                 borrowed = slot.ordinal == count > 1
-                if borrowed and job.tenant in self._penalized:  # it was found slow while this job waited
+                if borrowed and job.component_namespace in self._penalized:  # it was found slow while this job waited
                     continue
                 if (result := await self._run_in_worker(job, slot, answer_query, borrowed)) is not None:
                     return result
-                self._penalized[job.tenant] = None
+                self._penalized[job.component_namespace] = None
 
     async def _run_in_worker(
         self, job: RenderJob, slot: Slot, answer_query: AnswerQuery | None, borrowed: bool
     ) -> RenderResult | None:
         """Runs the job on an idle worker. Returns None if the job is too slow for a borrowed worker."""
-        if job.tenant not in self._penalized:
+        if job.component_namespace not in self._penalized:
             with slot.paused():
                 await self._wait_for_running_worker()
         # A slow job ends its worker, so a penalized Namespace prefers a worker that has not started.
-        worker = max(reversed(self._idle), key=lambda idle: idle.running != (job.tenant in self._penalized))
+        worker = max(
+            reversed(self._idle), key=lambda idle: idle.running != (job.component_namespace in self._penalized)
+        )
         self._idle.remove(worker)
         warm_up = asyncio.get_running_loop().create_task(self._keep_one_ready())
         assignment = _Assignment(worker, slot, answer_query)

@@ -43,8 +43,8 @@ def to_spec(tar: bytes) -> BlueprintSpec:
     return BlueprintSpec(files={GUARD_PATH: ""}, archive=b64encode(stream.getvalue()).decode())
 
 
-async def read_archive(spec: BlueprintSpec, unpacker: Unpacker, tenant: str) -> Files | str | KubeFailure:
-    """Returns the files in the archive, if there is one, or what is wrong with it. `tenant` gives its fair share."""
+async def read_archive(spec: BlueprintSpec, unpacker: Unpacker, namespace: str) -> Files | str | KubeFailure:
+    """Returns the files in the archive, if any, or what is wrong with it. It uses the share of `namespace`."""
     has_guard = GUARD_PATH in (spec.files or {})
     if not spec.archive:
         return "spec.archive is missing: upgrade the operator's CRDs, and run deploy again" if has_guard else {}
@@ -56,7 +56,7 @@ async def read_archive(spec: BlueprintSpec, unpacker: Unpacker, tenant: str) -> 
         return "spec.archive is not base64: run deploy again"
     try:
         async with asyncio.timeout(UNPACK_WAIT):
-            result = await unpacker.unpack(data, tenant, MAX_UNPACKED_BYTES)
+            result = await unpacker.unpack(data, namespace, MAX_UNPACKED_BYTES)
     except TimeoutError:
         return STILL_UNPACKING
     return f"spec.archive: {result}" if isinstance(result, str) else result.files

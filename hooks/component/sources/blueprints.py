@@ -41,14 +41,14 @@ class BlueprintFiles(NamedTuple):
 async def read_current(
     namespace: str,
     name: str,
-    tenant: str,
+    component_namespace: str,
     spec: ComponentSpec,
     client: DynamicClient,
     unpacker: Unpacker,
     deadline: Deadline,
     store: bool,
 ) -> ResolveResult:
-    """Returns the Blueprint's current files for a Component in the Namespace `tenant`. `store` saves their version."""
+    """Returns the Blueprint's current files for a Component. `store` saves their version."""
     live = await client.get(BLUEPRINT, namespace, name, deadline)
     if isinstance(live, KubeFailure):
         return live
@@ -57,7 +57,7 @@ async def read_current(
     if live["metadata"].get("deletionTimestamp"):
         return missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
     content = BlueprintSpec.model_validate(live.get("spec") or {})
-    files = await read_all_files(namespace, name, content, tenant, client, unpacker, deadline)
+    files = await read_all_files(namespace, name, content, component_namespace, client, unpacker, deadline)
     if not isinstance(files, BlueprintFiles):
         return files
     version = BlueprintVersionId.of(namespace, name, content)
@@ -74,7 +74,7 @@ def revision_of(generation: int) -> str:
 
 
 async def read_stored(
-    artifact: Artifact, tenant: str, client: DynamicClient, unpacker: Unpacker, deadline: Deadline
+    artifact: Artifact, component_namespace: str, client: DynamicClient, unpacker: Unpacker, deadline: Deadline
 ) -> FetchedSource | KubeFailure | None:
     """Returns the files of a version that a Component's status names, also if the Blueprint has changed or is gone.
 
@@ -86,7 +86,9 @@ async def read_stored(
     content = await _read_version(version, client, deadline)
     if not isinstance(content, BlueprintSpec):
         return content
-    files = await read_all_files(version.namespace, version.blueprint, content, tenant, client, unpacker, deadline)
+    files = await read_all_files(
+        version.namespace, version.blueprint, content, component_namespace, client, unpacker, deadline
+    )
     if isinstance(files, BlueprintFiles):
         return files.as_source(artifact)
     return files if isinstance(files, KubeFailure) else None
@@ -96,7 +98,7 @@ async def read_all_files(
     namespace: str,
     name: str,
     content: BlueprintSpec,
-    tenant: str,
+    component_namespace: str,
     client: ObjectGetter,
     unpacker: Unpacker,
     deadline: Deadline,
@@ -104,13 +106,13 @@ async def read_all_files(
     """Returns all files of a Blueprint or none, because the objects of a missing file would be pruned."""
     encoded: dict[str, str] | Fault | KubeFailure = {}
     if digest := content.secretFilesDigest:
-        encoded = await read_secret_files(namespace, name, digest, tenant, client, deadline)
+        encoded = await read_secret_files(namespace, name, digest, component_namespace, client, deadline)
     if not isinstance(encoded, dict):
         return encoded
     if digest:
         texts = {path: text for path, text in (content.files or {}).items() if path != GUARD_PATH}
         content = content.model_copy(update={"files": texts, "binaryFiles": (content.binaryFiles or {}) | encoded})
-    archived = await blueprint_archive.read_archive(content, unpacker, tenant)
+    archived = await blueprint_archive.read_archive(content, unpacker, component_namespace)
     if isinstance(archived, KubeFailure):
         return archived
     files = archived if isinstance(archived, str) else decode_files(content, archived)

@@ -39,14 +39,14 @@ def encode(files: Mapping[str, bytes]) -> tuple[bytes, str]:
 
 
 async def read_secret_files(
-    namespace: str, blueprint: str, digest: str, tenant: str, client: ObjectGetter, deadline: Deadline
+    namespace: str, blueprint: str, digest: str, component_namespace: str, client: ObjectGetter, deadline: Deadline
 ) -> dict[str, str] | Fault | KubeFailure:
-    """Returns the files in base64, for a Component in the Namespace `tenant`."""
+    """Returns the files in base64. Only a Component in the Blueprint's Namespace may read them."""
     name, owner = secret_name(blueprint), f"Blueprint {namespace}/{blueprint}"
-    if tenant != namespace:
+    if component_namespace != namespace:
         return refused(
             f"{owner} keeps files in a Secret (spec.secretFilesDigest), which only Components in its Namespace may "
-            f"use: deploy the files to the Namespace {tenant}"
+            f"use: deploy the files to the Namespace {component_namespace}"
         )
     live = await client.get(SECRET, namespace, name, deadline)
     if isinstance(live, KubeFailure):

@@ -25,7 +25,7 @@ CACHE_SIZE = 10_000
 
 
 class SourceThrottles:
-    """Keeps the waits by Namespace and source, so that no tenant can delay the requests of another tenant."""
+    """Keeps the waits by Namespace and source, so that no Namespace can delay the requests of another one."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock

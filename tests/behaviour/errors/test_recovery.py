@@ -75,7 +75,7 @@ async def test_case_08_an_object_that_timed_out_is_deleted(kind: str) -> None:
         item = await kinds.prepared(system, kind)
         await system.quirks(neverSettle=kind)
         await system.apply(item)
-        await asyncio.sleep(TIMEOUT + kinds.KINDS[kind].patience.total_seconds())
+        await asyncio.sleep(TIMEOUT + kinds.KINDS[kind].max_job_duration.total_seconds())
         assert await told(system, kind) == ("Failed", "Timeout", "False")
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(30)

@@ -17,7 +17,7 @@ WANTED = "deleted .*, which is still wanted"
 
 
 def _without_moved(found: Any, *_: Any) -> Any:
-    return found if isinstance(found, Fault) else tuple(item for item in found if not item.given_up)
+    return found if isinstance(found, Fault) else tuple(item for item in found if not item.unmanaged)
 
 
 PLANTED = {

@@ -96,7 +96,7 @@ class CloudSide:
         failure = FAILURES.get(self._weather.read)
         if failure is not None:
             return failure
-        blind = path != "/projects" and self._around() is not ProjectVisibility.PROJECT_ANSWERS
+        blind = path != "/projects" and self._around() is not ProjectVisibility.PROJECT_EXISTS
         rows = () if blind else tuple(live_of(row) for row in self._rows(path))
         return Listing(rows, self._weather.read != "incomplete", self._clock.now())
 
@@ -107,7 +107,7 @@ class CloudSide:
         failure = FAILURES.get(self._weather.read)
         if failure is not None:
             return failure
-        rows = self._rows(path) if self._around() is ProjectVisibility.PROJECT_ANSWERS else []
+        rows = self._rows(path) if self._around() is ProjectVisibility.PROJECT_EXISTS else []
         found = next((live_of(row) for row in rows if row["id"] == resource_id.lower()), None)
         return Reading(found, self._clock.now())
 
@@ -122,7 +122,7 @@ class CloudSide:
     async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
         sort, write = self._write(call)
         self._used.add(sort)
-        if self._around() is not ProjectVisibility.PROJECT_ANSWERS:
+        if self._around() is not ProjectVisibility.PROJECT_EXISTS:
             return FAILURES["not found"]
         weather = "not ready" if _in_the_way(self._world, sort, call) else getattr(self._weather, sort)
         row = write(call, weather) if weather in WORKS else None
@@ -143,10 +143,10 @@ class CloudSide:
     def _around(self) -> ProjectVisibility:
         """Returns the visibility. For a project itself it is wrong only if the whole tenant looks empty."""
         found = {"nothing": ProjectVisibility.NOTHING_VISIBLE, "project gone": ProjectVisibility.PROJECT_GONE}.get(
-            self._weather.read, ProjectVisibility.PROJECT_ANSWERS
+            self._weather.read, ProjectVisibility.PROJECT_EXISTS
         )
         return (
-            ProjectVisibility.PROJECT_ANSWERS
+            ProjectVisibility.PROJECT_EXISTS
             if self._world.kind == "Project" and found is ProjectVisibility.PROJECT_GONE
             else found
         )

@@ -12,7 +12,7 @@ from hooks.component.render.process import RenderResult
 from tests.support.rendering import job_of
 from tests.unit.component.render.test_renderer import Scripted
 
-OTHER = job_of({})._replace(tenant="blue")
+OTHER = job_of({})._replace(component_namespace="blue")
 
 
 @pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])

@@ -15,7 +15,7 @@ from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.ports import Ports
-from hooks.aruba.model.sent import AttachmentRecord, mark_attachments, read_attachments, stamp_of
+from hooks.aruba.model.sent import AttachmentRecord, mark_attachments, read_attachments, state_changed_at
 from hooks.aruba.model.states import StateClass
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched
@@ -32,7 +32,7 @@ async def send_attachment(
     assert observed is not None, "decide changes only a resource that is ready"
     field, record = assessment.kind.by_name[pending.fields[0]], read_attachments(meta)
     before = as_set(field.read(observed)) & (managed_ids(assessment, field) | as_set(assessment.references.ids(field)))
-    sent = AttachmentRecord(before, (before | pending.add) - pending.remove, stamp_of(live))
+    sent = AttachmentRecord(before, (before | pending.add) - pending.remove, state_changed_at(live))
     earlier = record.get(field.name) if field.name in observed.assumed else None
     earlier = earlier if earlier is not None and earlier.unsure else None
     if earlier is not None and (earlier.before, earlier.after) == (sent.before, sent.after):

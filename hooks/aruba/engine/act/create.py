@@ -11,7 +11,7 @@ from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_sel
 from hooks.aruba.engine.act.refused_replacement import RefusedReplacement
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe import overwrite_consent
-from hooks.aruba.engine.observe.invocation import acceptance, check_references_ready
+from hooks.aruba.engine.observe.invocation import accepted_resource, check_references_ready
 from hooks.aruba.engine.observe.name_checks import check_name_free
 from hooks.aruba.engine.observe.owned_items import added_items_annotation
 from hooks.aruba.engine.observe.ownership import check_no_rival, confirms_create
@@ -123,8 +123,10 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if isinstance(response, Failure):
         redacted = confidential.redact_quotes(response, values.by_path.values())
         return await _handle_failure(assessment, ports, deadline, fence, redacted)
-    response = acceptance(assessment) if kind.invocation else response
-    if name:  # it is unique, so this request has made it. A lookup adds the stamp, as all later ones will see it
+    response = accepted_resource(assessment) if kind.invocation else response
+    if name:
+        # The cloud refuses a name that is in use, so this request has created the resource. The suffix of its ID
+        # depends on the creation date, which this response may lack, so the next lookup adds the suffix.
         response = Live({"metadata": {"id": name}})
     elif not confirms_create(assessment, response):
         return Done(Live({}))  # the reply names no resource, or another one: later lookups search for it

@@ -64,14 +64,14 @@ class RefusedReplacement:
         assessment, refusal = self._assessment, self._refusal
         for old in assessment.pending_replaced:  # the series of refusals continues only if this one confirms it
             self._update(old.id, obstructs_since=None)
-        own, patience = await self._read_own(), self._patience()
-        if own is None or patience is None:
+        own, grace_period = await self._read_own(), self._grace_period()
+        if own is None or grace_period is None:
             return refusal
         ready = [live for live in own if self._is_in_effect(live)]
         wanted = create_only_digest(assessment)
         if same := next((live for live in ready if shown_values_digest(assessment, live) == wanted), None):
             return await self._keep(same)
-        obstacle = await self._free_name(own, patience)
+        obstacle = await self._free_name(own, grace_period)
         obstacle = obstacle or await find_obstacle(assessment, own, self._ports, self._deadline)
         if self._blames_new_value():
             return refusal
@@ -79,7 +79,7 @@ class RefusedReplacement:
             return self._name_missing_members(own)
         if obstacle.own is None or (self._records[obstacle.own.id.lower()].deleted_at and obstacle.own not in ready):
             return self._explain(f"{obstacle.text}, so the operator waits until it is deleted")
-        return await self._delete_when_due(obstacle.text, obstacle.own, patience)
+        return await self._delete_when_due(obstacle.text, obstacle.own, grace_period)
 
     def _name_missing_members(self, own: list[Live]) -> Failure:
         """Adds to the refusal that a replaced resource may be its cause, if the cloud hides what would tell that."""
@@ -89,7 +89,7 @@ class RefusedReplacement:
                 return self._refusal._replace(advice=f"{cause}. If that one is in the way, delete it in the cloud")
         return self._refusal
 
-    def _patience(self) -> timedelta | None:
+    def _grace_period(self) -> timedelta | None:
         """Returns how long this kind of refusal must last. None if another resource cannot be its cause."""
         refusal = self._refusal
         if refusal.status in (400, 409, 422) and refusal.cause in (Cause.SEMANTIC, Cause.CONFLICT):
@@ -113,7 +113,7 @@ class RefusedReplacement:
             if isinstance(reading, Failure):
                 return None
             state = StateClass.GONE if reading.live is None else state_of(assessment, reading.live)
-            if state in (StateClass.DELETING, StateClass.GONE) and self._patience():
+            if state in (StateClass.DELETING, StateClass.GONE) and self._grace_period():
                 self._update(old.id, deleted_at=old.deleted_at or now)
             if reading.live is not None and state is not StateClass.GONE and is_ours(assessment, old, reading.live):
                 found.append(reading.live)
@@ -132,14 +132,14 @@ class RefusedReplacement:
         await self._store(records)
         return Stale(f"the replaced resource {live.id} matches the spec again")
 
-    async def _free_name(self, own: list[Live], patience: timedelta) -> Obstacle | None:
+    async def _free_name(self, own: list[Live], grace_period: timedelta) -> Obstacle | None:
         """Renames a replaced resource whose name may be in the way. The next create shows whether that has worked."""
         is_about_name = self._refusal.cause is Cause.CONFLICT or _MENTIONS_NAME.search(self._refusal.text)
         live = next((live for live in own if is_about_name and live.name == self._assessment.name), None)
         if live is None:
             return None
         text = f"The replaced resource {live.id} has the same name"
-        if self._is_in_effect(live) and self._ports.clock.now() < self._obstructs_since(live) + patience:
+        if self._is_in_effect(live) and self._ports.clock.now() < self._obstructs_since(live) + grace_period:
             response = await self._rename(live)
             is_failure = isinstance(response, Failure)
             text += ", and the request to rename it has failed" if is_failure else ", so the operator has sent a rename"
@@ -154,16 +154,16 @@ class RefusedReplacement:
         call = Call("PUT", self._records[live.id.lower()].path, body)
         return await self._ports.cloud.write(assessment.tenant, call, self._deadline)
 
-    async def _delete_when_due(self, cause: str, live: Live, patience: timedelta) -> Outcome:
+    async def _delete_when_due(self, cause: str, live: Live, grace_period: timedelta) -> Outcome:
         """Deletes the obstacle after an unbroken series of such refusals, unless a dependency explains them."""
         now, old_id = self._ports.clock.now(), live.id.lower()
         since = self._obstructs_since(live)
-        if now >= since + patience and not await self._are_references_ready():
+        if now >= since + grace_period and not await self._are_references_ready():
             since = now
         self._update(old_id, obstructs_since=since)
-        if now < since + patience:
+        if now < since + grace_period:
             return self._explain(
-                f"{cause}. If the cloud still refuses at {format_time(since + patience)}, the operator deletes "
+                f"{cause}. If the cloud still refuses at {format_time(since + grace_period)}, the operator deletes "
                 f"{live.id} first, and nothing is in effect until the new one is ready. To keep it, revert the edit"
             )
         if rival := await check_no_rival(self._assessment, live, self._ports.kube, self._deadline):

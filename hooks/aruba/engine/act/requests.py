@@ -207,8 +207,8 @@ def _request_value(field: FieldSpec, references: ResolvedRefs) -> Any:
         return keyed.request(field, references.spec, {})
     if field.to is None:
         value = value_at(references.spec, field.name) if references.spec is not None else None
-        if value == "" and field.follows is not None:
-            sources = references.for_field(field.follows.source)
+        if value == "" and field.default_from is not None:
+            sources = references.for_field(field.default_from.source)
             return next((source.spec.get(field.name) for source in sources), "") or field.default
         return None if field.ignores_case and value == "" else plain(value)
     uris = [{"uri": reference_uri(reference)} for reference in references.for_field(field.name) if reference.id]

@@ -24,7 +24,7 @@ from hooks.aruba.engine.read.policies import own_deletion_policy
 from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, MOVED_FROM, PROTECTION, SUSPEND
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import To
@@ -358,7 +358,9 @@ def _is_data(contents: UnmanagedContents) -> bool:
 
 
 def _describe_row(contents: UnmanagedContents, row: Live) -> str:
-    return f"{contents.kind or row.meta('category.typology.name') or 'resource'} {row.name!r} ({unstamped(row.id)})"
+    return (
+        f"{contents.kind or row.meta('category.typology.name') or 'resource'} {row.name!r} ({strip_id_suffix(row.id)})"
+    )
 
 
 GUARDS = (

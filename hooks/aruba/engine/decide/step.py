@@ -298,7 +298,7 @@ def _is_request_due(ctx: Context, observation: Observation, changes: tuple[Pendi
     first = changes[0]
     if first.digest != ctx.previous.last_change:
         return True
-    may_be_ignored = isinstance(first.change, Put) and set(first.fields) <= set(first.change.doubtful)
+    may_be_ignored = isinstance(first.change, Put) and set(first.fields) <= set(first.change.may_be_ignored)
     return not (may_be_ignored and ctx.previous.change_accepted) and (ctx.backoff_over or not _is_backoff_current(ctx))
 
 

@@ -18,7 +18,7 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.tenancy import may_adopt_from
 from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, MOVED_TO, RESOURCE_ID, RESOURCE_NAME
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName
@@ -128,7 +128,7 @@ def _claim_basis(target: OtherObject, other: OtherObject, names: set[str], old_e
         return ClaimBasis.ID
     if not _may_have_same_parent(target, other):
         return None
-    if not names.isdisjoint(_cloud_names(other)) or unstamped(target.id).lower() in named_ids:
+    if not names.isdisjoint(_cloud_names(other)) or strip_id_suffix(target.id).lower() in named_ids:
         return ClaimBasis.NAME
     never_active = Phase.ACTIVE not in conditions_by_type(other.status.get("conditions"))
     unresolved = bool(other.annotation(MOVED_FROM)) and not old_exists and never_active
@@ -143,7 +143,7 @@ def _cloud_names(other: OtherObject) -> set[str]:
     """Returns the names that the object's resource has, or would be looked for under."""
     collection = other.kind.collection
     if collection.by_name is not None:
-        name = unstamped(other.id) or raw_at(other.spec, collection.by_name.field)
+        name = strip_id_suffix(other.id) or raw_at(other.spec, collection.by_name.field)
         return {name} if isinstance(name, str) else set()
     if name := other.annotation(RESOURCE_NAME):
         return {name}

@@ -77,8 +77,8 @@ class Dependents(NamedTuple):
         deferred |= {name for name, source in sources.items() if any(refers(kind, source) for kind in non_copies)}
         endangering = (kind for kind in kinds.values() if kind.may_delete)
         deferred |= {str(kind) for kind in endangering if any(refers(kind, source) for source in sources.values())}
-        if not all(kind.goes_last for kind in kinds.values()):
-            deferred |= {name for name, kind in kinds.items() if kind.goes_last}
+        if not all(kind.deleted_last for kind in kinds.values()):
+            deferred |= {name for name, kind in kinds.items() if kind.deleted_last}
         remaining = (child for child in self.children if not child.deleting)
         return tuple(child for child in remaining if child.kind.names.kind not in deferred and _has_finalizer(child))
 
@@ -106,7 +106,7 @@ def has_cascade_started(status: Raw) -> bool:
     return bool(condition_of(status, "Ready").get("reason") == "ChildrenExist")
 
 
-def was_just_deleted(ctx: Context) -> bool:
+def is_deletion_recent(ctx: Context) -> bool:
     """Whether the deletion is so recent that a later pass can check whether the CRD is being deleted too."""
     began = ctx.parent.metadata.deletionTimestamp or ctx.now
     return (ctx.now - began).total_seconds() < MAX_WAIT

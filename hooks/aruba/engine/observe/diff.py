@@ -27,7 +27,7 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import keyed
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Action, Change, Kind, Put
 from hooks.aruba.model.live import Live, last_segment
@@ -239,7 +239,7 @@ def _moved_references(ctx: Context) -> Iterator[ImmutableField]:
     for name, created_in in ctx.kind.collection.ids(ctx.path or "").items():
         field = ctx.kind.parent_field(name)
         desired = ctx.references.ids(field)
-        if isinstance(desired, str) and unstamped(desired) != unstamped(created_in).lower():
+        if isinstance(desired, str) and strip_id_suffix(desired) != strip_id_suffix(created_in).lower():
             yield ImmutableField(field.name, desired, created_in)
     by_name, wanted = ctx.kind.collection.by_name, ctx.references.resource_name(ctx.kind)
     if by_name and not ctx.kind.by_name[by_name.field].compared and wanted not in ("", ctx.name):

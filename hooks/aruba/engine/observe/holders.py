@@ -8,7 +8,7 @@ from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import tag_of
 from hooks.aruba.model.backup_chain import ChainLink, later_increments
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Holder
 from hooks.aruba.model.live import Live, dig, last_segment
@@ -99,7 +99,7 @@ def _depends_on(row: Live, holder: Holder, uri: str, allows_deletion: bool) -> b
     if not holder.risk:
         source = _source_of(row, holder.by)
         return (source == last_segment(uri) or not (source or allows_deletion)) and state is not StateClass.GONE
-    expected = {holder.by: unstamped(uri.rpartition("/")[2]).lower()}
+    expected = {holder.by: strip_id_suffix(uri.rpartition("/")[2]).lower()}
     if holder.parent:
         expected[holder.parent] = last_segment(uri.rsplit("/", 2)[0])
     # Nothing but this check protects the copy, so one that does not show its source counts too.

@@ -24,7 +24,7 @@ from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import CREATED_ID, CreateMark, listing_delay, owner_tag, tag_of
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live, dig
 from hooks.aruba.model.paths import is_id
@@ -39,7 +39,7 @@ ACCEPTED = "accepted-"
 RUNNING = "The cloud has accepted the request and may still be working on it"
 
 
-def acceptance(ctx: Context, state: str = "", reason: str = "") -> Live:
+def accepted_resource(ctx: Context, state: str = "", reason: str = "") -> Live:
     """Returns a resource with the state of an accepted request, for which the cloud keeps no record."""
     resource_id = ctx.previous.resource_id or f"{ACCEPTED}{ctx.parent.metadata.uid}"
     metadata = {"id": resource_id, "name": ctx.name, "tags": [ctx.owner_tag]}
@@ -115,7 +115,7 @@ async def _check_source(ctx: Context, cloud: CloudPort, deadline: Deadline) -> V
 def _has_id(reference: OtherObject, actual: str) -> bool:
     """Whether this is the API's ID of the resource. Two databases may differ only in the case of their names."""
     if reference.kind.collection.by_name:
-        return actual == unstamped(reference.id)
+        return actual == strip_id_suffix(reference.id)
     return actual.lower() == reference.id.lower()
 
 
@@ -142,7 +142,7 @@ async def _read_reference(
 
 async def _observe_work(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observation:
     """Returns whether the cloud may still work on the accepted request. Once it has ended, nothing is read."""
-    done = Observation(ResourceState.READY, acceptance(ctx, "Active"))
+    done = Observation(ResourceState.READY, accepted_resource(ctx, "Active"))
     if ctx.previous.was_active:
         return done
     if ctx.tenant_violations:
@@ -155,13 +155,13 @@ async def _observe_work(ctx: Context, cloud: CloudPort, deadline: Deadline) -> O
         state = classify_state(states, live.state) if live else StateClass.GONE
         if live and state is StateClass.FAILED:
             reason = f"this is the state of the {name}, so check the data"
-            return Observation(ResourceState.FAILED, acceptance(ctx, live.state, reason))
+            return Observation(ResourceState.FAILED, accepted_resource(ctx, live.state, reason))
         if live and state not in (StateClass.READY, StateClass.GONE):
-            return Observation(ResourceState.IN_PROGRESS, acceptance(ctx, live.state))
+            return Observation(ResourceState.IN_PROGRESS, accepted_resource(ctx, live.state))
     # The cloud may show the start of its work late, or never.
     at, has_shown_work = ctx.attempt.at, bool(ctx.previous.cloud_state)
     too_early = at is not None and not has_shown_work and ctx.now < at + listing_delay(ctx.settings.create_window)
-    return Observation(ResourceState.IN_PROGRESS, acceptance(ctx)) if too_early else done
+    return Observation(ResourceState.IN_PROGRESS, accepted_resource(ctx)) if too_early else done
 
 
 def _resources_with_state(ctx: Context) -> Iterator[tuple[str, States, str, str]]:

@@ -9,7 +9,7 @@ from hooks.aruba.engine.observe.ownership import list_others
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import CREATE_PENDING, REQUESTED
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.live import Live
@@ -44,7 +44,7 @@ def _has_priority(other: OtherObject, ctx: Context, path: str, name: str) -> boo
     parents = {key: other.status.get(kind.parent_field(key).id_field) for key in kind.collection.placeholders}
     if parents != kind.collection.ids(path):
         return False
-    if (unstamped(other.id) or other.recorded_value(REQUESTED)) == name:
+    if (strip_id_suffix(other.id) or other.recorded_value(REQUESTED)) == name:
         return bool(other.id) or not other.annotation(CREATE_PENDING).startswith("none")
     field = kind.collection.by_name.field
     same_name = raw_at(other.spec, field) == raw_at(long_form(kind, ctx.parent.spec, meta.namespace), field)

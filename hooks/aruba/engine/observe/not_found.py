@@ -9,8 +9,8 @@ project is visible, only a deletion accepts it, after two windows.
 A missing Project that was the only one, and had shown no content for 15 minutes, counts as gone. A deletion accepts
 that at once if a DELETE was sent or no ID is known, and otherwise after two windows.
 
-The check is skipped after an accepted DELETE, unless the API key has changed or the kind is `precious`. The cloud may
-drop the accepted DELETE of a KMS or a registry (api §14).
+The check is skipped after an accepted DELETE, unless the API key has changed or the kind is `irreplaceable`. The cloud
+may drop the accepted DELETE of a KMS or a registry (api §14).
 """
 
 from datetime import datetime
@@ -41,18 +41,18 @@ async def confirm_not_found(
     """
     account = await cloud.account(ctx.tenant, deadline)
     same_account = _recorded_account(ctx) in ("", account)
-    if is_deletion_accepted(ctx) and (same_account or not _project_id(ctx)) and not ctx.kind.precious:
+    if is_deletion_accepted(ctx) and (same_account or not _project_id(ctx)) and not ctx.kind.irreplaceable:
         return None  # in other cases, a wrong 404 could hide a deletion that the cloud has accepted and then dropped
     result = await cloud.project_visibility(ctx.tenant, ctx.path or "", resource_id, missing_at, deadline)
     if isinstance(result, Failure):
         return result
-    if result is ProjectVisibility.PROJECT_ANSWERS and _project_id(ctx):
+    if result is ProjectVisibility.PROJECT_EXISTS and _project_id(ctx):
         return None
     if isinstance(account, Failure):
         return account
     if not same_account:
         return _other_account_failure(ctx)
-    if result is ProjectVisibility.PROJECT_ANSWERS or _is_project_loss_expected(ctx, result, resource_id, sent):
+    if result is ProjectVisibility.PROJECT_EXISTS or _is_project_loss_expected(ctx, result, resource_id, sent):
         return None
     if _is_missing_long_enough(ctx):
         return None

@@ -7,7 +7,7 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import Policies, keeps_resource, namespace_annotations, read_policies
 from hooks.aruba.engine.read.status import ADOPTED, origin_of, read_status
 from hooks.aruba.model.annotations import REQUESTED, create_attempt
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.phases import API_VERSION
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
@@ -50,5 +50,5 @@ def was_recovered(other: OtherObject) -> bool:
     """Whether the object adopted the result of its own create after a lost response. It is deleted with its owner."""
     attempt = create_attempt(other.meta)
     attempted = attempt.at is not None and not attempt.refused
-    requested = attempted and other.recorded_value(REQUESTED) == unstamped(other.id)
+    requested = attempted and other.recorded_value(REQUESTED) == strip_id_suffix(other.id)
     return bool(other.kind.collection.by_name) and requested and other.status.get("origin") == ADOPTED

@@ -27,7 +27,7 @@ from hooks.aruba.model.annotations import (
     CreateMark,
     is_copy,
 )
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.ports import Ports
 from hooks.common.advice import Advice
@@ -103,7 +103,7 @@ async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, 
     if isinstance(listing, Failure):
         note = f"Nothing confirms that a restore leaves the other {collection} of the server untouched. "
     else:
-        names = list_first(sorted(repr(row.name) for row in listing.rows if row.name != unstamped(target.id)))
+        names = list_first(sorted(repr(row.name) for row in listing.rows if row.name != strip_id_suffix(target.id)))
         note = names and f"Nothing confirms that a restore leaves the server's other {collection} untouched: {names}. "
     return Observation(ResourceState.NOT_OURS, violation=refusal._replace(text=f"{note}{refusal.text}"))
 

@@ -28,7 +28,7 @@ from hooks.aruba.model.annotations import (
     proven_tag,
     recorded_value,
 )
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.live import Live
@@ -82,7 +82,7 @@ def confirms_create(ctx: Context, response: Live) -> bool:
     if ctx.owner_tag in response.tags:
         return True
     has_other_name = response.name not in ("", ctx.name) and not ctx.kind.collection.cloud_names
-    sources = ((f.read(response), unstamped(str(ctx.references.ids(f)))) for f in ctx.kind.references if f.source)
+    sources = ((f.read(response), strip_id_suffix(str(ctx.references.ids(f)))) for f in ctx.kind.references if f.source)
     copies_other = any(shown not in (None, wanted) for shown, wanted in sources)
     return not (foreign_tag(ctx, response) or has_other_name or copies_other)
 
@@ -101,7 +101,7 @@ def has_matching_name(ctx: Context, live: Live) -> bool:
 def has_other_source(ctx: Context, live: Live) -> bool:
     """Whether a copy is, or may be, of another original than the spec names. The object's own tag outweighs that."""
     sources = () if proven_tag(ctx.parent.metadata, live.tags) else [f for f in ctx.kind.references if f.source]
-    return any(f.read(live) != unstamped(str(ctx.references.ids(f))) for f in sources)
+    return any(f.read(live) != strip_id_suffix(str(ctx.references.ids(f))) for f in sources)
 
 
 def _ownership_by_name(ctx: Context, live: Live) -> Ownership:

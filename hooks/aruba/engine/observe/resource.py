@@ -40,7 +40,7 @@ from hooks.aruba.model.annotations import (
     is_owner_tag,
     recorded_value,
 )
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS, Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
@@ -187,7 +187,9 @@ async def _confirm_absent_by_listing(
     listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
     if isinstance(listing, Failure) or not listing.complete:
         return None
-    rows = (row for row in listing.rows if ctx.previous.resource_id.lower() in (row.id.lower(), unstamped(row.id)))
+    rows = (
+        row for row in listing.rows if ctx.previous.resource_id.lower() in (row.id.lower(), strip_id_suffix(row.id))
+    )
     return None if any(state_of(ctx, row) is not StateClass.GONE for row in rows) else Reading(None, listing.started)
 
 
@@ -237,7 +239,9 @@ async def _fetch_missing_tags(
         return listing
     for row in candidate_rows(ctx, listing):
         if has_matching_name(ctx, row) and not row.tags and is_id(row.id) and state_of(ctx, row) is not StateClass.GONE:
-            read = await cloud.get_resource(ctx.tenant, path, unstamped(row.id), listing.started, deadline, proof=True)
+            read = await cloud.get_resource(
+                ctx.tenant, path, strip_id_suffix(row.id), listing.started, deadline, proof=True
+            )
             if isinstance(read, Failure):
                 return read
             rows = tuple((read.live or row) if item is row else item for item in listing.rows)

@@ -14,7 +14,7 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.remembered import read_remembered
 from hooks.aruba.model.annotations import REQUESTED, tag_of
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
@@ -74,7 +74,7 @@ class _UnmanagedFinder:
         self._listed: dict[str, Live] = {}
         # An object has no ID yet while its create is under way, and a replaced resource keeps the tag.
         self._tags = {tag_of(other.meta) for other in tree}
-        self._requested = {other.recorded_value(REQUESTED) for other in tree if unstamped(other.id) == other.id}
+        self._requested = {other.recorded_value(REQUESTED) for other in tree if strip_id_suffix(other.id) == other.id}
         self._deletes_addresses = any(raw_at(o.spec, f.name) for o in tree for f in o.kind.fields if f.on_delete)
 
     async def register_parts(self, kind: Kind) -> list[UnmanagedContents]:

@@ -12,7 +12,7 @@ from typing import Any
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live
@@ -38,9 +38,9 @@ def differs(kind: Kind, field: FieldSpec, desired: Any, actual: Any) -> bool:
     if actual is None:
         return False
     if field.to is not None:
-        if field.source and desired and unstamped(desired) == actual:
+        if field.source and desired and strip_id_suffix(desired) == actual:
             return False  # a copy shows only the name of a database
-        return (desired is not None or field.seen is not None) and as_set(desired) != as_set(actual)
+        return (desired is not None or field.read_by is not None) and as_set(desired) != as_set(actual)
     unspecified = desired is None or (field.ignores_case and desired == "")
     if unspecified or (kind.collection.cloud_names and actual == frozenset()):
         return False

@@ -49,7 +49,7 @@ from hooks.aruba.model.annotations import (
     resource_name,
     tag_of,
 )
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.installation import Installation
@@ -255,7 +255,7 @@ class Context:
         if self.kind.collection.by_name is None:
             return resource_name(self.parent.metadata)
         sent = recorded_value(self.parent.metadata, REQUESTED) if self.create_mark not in NOTHING_PENDING else ""
-        return unstamped(self.previous.resource_id) or sent or self.references.resource_name(self.kind)
+        return strip_id_suffix(self.previous.resource_id) or sent or self.references.resource_name(self.kind)
 
     @property
     def names(self) -> tuple[str, ...]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM, REPLACED, SCHEDULE_LABEL
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import FieldSpec, raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
@@ -145,7 +145,7 @@ class OtherObject:
         servers, copied, created = self.recorded_ids(source.kind.owner), self.created_in_cloud, source.created_in_cloud
         if not servers <= source.recorded_ids(source.kind.owner) or (copied and created and copied < created):
             return False
-        if recorded != unstamped(current):
+        if recorded != strip_id_suffix(current):
             return recorded == current
         return True if servers and copied and created else None
 

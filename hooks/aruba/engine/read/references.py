@@ -10,7 +10,7 @@ from pydantic import ValidationError
 
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import INSTALLATION, OWNER_REFERENCES
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.fields import FieldSpec, set_at, value_at
 from hooks.aruba.model.installation import Installation
@@ -102,7 +102,9 @@ class ResolvedRefs(NamedTuple):
     def resource_name(self, kind: Kind) -> str:
         """Returns the name that the spec gives a resource of a kind without IDs; empty while it is unknown."""
         field = kind.collection.by_name.field if kind.collection.by_name else ""
-        name = next((unstamped(item.id) for item in self.for_field(field)), self.spec and value_at(self.spec, field))
+        name = next(
+            (strip_id_suffix(item.id) for item in self.for_field(field)), self.spec and value_at(self.spec, field)
+        )
         return name if isinstance(name, str) else ""
 
     def parent_ids(self, kind: Kind) -> dict[str, str] | None:

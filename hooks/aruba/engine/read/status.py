@@ -29,7 +29,7 @@ from hooks.aruba.model.annotations import (
     reconcile_at,
     recorded_value,
 )
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
@@ -196,7 +196,7 @@ def read_status(parent: Parent) -> PreviousStatus:
     return PreviousStatus(
         raw=raw,
         phase=text["phase"],
-        resource_id=text["resourceID"] if marked_id in ("", unstamped(text["resourceID"])) else marked_id,
+        resource_id=text["resourceID"] if marked_id in ("", strip_id_suffix(text["resourceID"])) else marked_id,
         origin=text["origin"],
         phase_start=last_progress(raw),
         next_attempt=parse_time(raw.get("nextAttemptTime")),
@@ -224,7 +224,7 @@ def _is_from_backup(parent: Parent) -> bool:
     meta, status = parent.metadata, parent.status or {}
     if not status.get("resourceID") or meta.creationTimestamp is None or not is_copy(meta):
         return False
-    needs_tag = status.get("origin") == CREATED and unstamped(str(status["resourceID"])) == status["resourceID"]
+    needs_tag = status.get("origin") == CREATED and strip_id_suffix(str(status["resourceID"])) == status["resourceID"]
     if recorded_value(meta, INSTALLATION) is not None and not create_attempt(meta).present and not needs_tag:
         return False  # an earlier release has accepted this status, and the object works with it
     conditions = conditions_by_type(status.get("conditions")).values()

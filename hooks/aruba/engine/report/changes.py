@@ -19,7 +19,7 @@ from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.sent import read_attachments
@@ -251,7 +251,7 @@ def _annotation_notes(assessment: Assessment) -> Iterator[Message]:
     """Reports annotations that name another resource, or another name, than the resource has."""
     meta, resource_id, live = assessment.parent.metadata, assessment.previous.resource_id, assessment.observation.live
     named_id, name = assessment.annotated_id, meta.annotations.get(RESOURCE_NAME, "")
-    if named_id and named_id.lower() not in (resource_id.lower(), unstamped(resource_id).lower()):
+    if named_id and named_id.lower() not in (resource_id.lower(), strip_id_suffix(resource_id).lower()):
         cause = f"the annotation {RESOURCE_ID} is {named_id[:64]}, but the resource is {resource_id}"
         yield Message(cause, (remedies.CORRECT_ID.advise(assessment.subject, id=resource_id),))
     if name and live is not None and live.name and name != live.name:

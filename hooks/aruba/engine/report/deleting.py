@@ -47,7 +47,7 @@ COPIES_ADVICE = "these first, if you no longer need their data"
 RESTORES_ADVICE = "these first, if you no longer need them"
 OWNER_HEAD_START = 0.25
 """Seconds in which an owner usually checks its tree and stores the result."""
-OWNER_PATIENCE = 10.0
+OWNER_CHECK_TIMEOUT = 10.0
 """Seconds after the delay for which a child expects that result without reporting it, which saves two writes."""
 
 
@@ -251,7 +251,7 @@ def _report_other_deletion(assessment: Assessment, message: Message, reason: str
     other = owner.object if owner else source and (source.user or source.source)
     late = (assessment.now - deletion_requested_at(assessment) - assessment.settings.deletion_delay).total_seconds()
     undecided = other is not None and other.reason in (DELAYED, "Available")
-    if undecided and late < OWNER_PATIENCE:
+    if undecided and late < OWNER_CHECK_TIMEOUT:
         return report_unchanged(assessment, after=max(OWNER_HEAD_START, late / 2))
     report = _report(assessment, Reason.SHALL_SYNCHRONIZE, "", reason, after=status_retry_delay(assessment))
     return report.with_message(message)

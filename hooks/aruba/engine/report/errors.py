@@ -98,7 +98,7 @@ def _explain_refusal(assessment: Assessment, failure: Failure) -> tuple[Failure,
     for refusal in (item for item in assessment.kind.refusals if like_create or item.also_changes):
         match = re.search(refusal.pattern, failure.text, re.IGNORECASE)
         if match and (advice := refusal.advice(assessment.references.spec)):
-            if refusal.temporary or _dependency_is_new(assessment, refusal.early):
+            if refusal.temporary or _dependency_is_new(assessment, refusal.temporary_for):
                 failure = failure._replace(cause=Cause.NOT_READY)
             return failure, advice, _dependency_is_new(assessment, refusal.retry_for)
     return failure, published.correction_advice(assessment.parent.spec, failure.text) if like_create else "", False

@@ -1,7 +1,7 @@
 """The report of a pass before it becomes a status: phase, reason, message and the time of the next pass.
 
-For a kind with `patience`, a reading that shows the cloud at work counts as progress. The status records that once in
-each `HEARTBEAT_INTERVAL`.
+For a kind with `max_job_duration`, a reading that shows the cloud at work counts as progress. The status records that
+once in each `HEARTBEAT_INTERVAL`.
 """
 
 from datetime import datetime, timedelta
@@ -124,7 +124,11 @@ def _is_heartbeat_due(assessment: Assessment) -> bool:
     state = classify_state(kind.states, live.state) if live is not None and live.state else None
     too_early = bool(kind.source) and assessment.previous.condition("Ready").get("reason") == "DependencyNotReady"
     working = too_early or state in (StateClass.IN_PROGRESS, StateClass.DELETING)
-    return working and now - began < kind.patience and now - last >= min(HEARTBEAT_INTERVAL, assessment.timeout / 2)
+    return (
+        working
+        and now - began < kind.max_job_duration
+        and now - last >= min(HEARTBEAT_INTERVAL, assessment.timeout / 2)
+    )
 
 
 def has_progressed(assessment: Assessment) -> bool:

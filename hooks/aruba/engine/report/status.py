@@ -32,12 +32,12 @@ from hooks.aruba.engine.report.messages import failure_digest
 from hooks.aruba.engine.report.progress import PassReport, has_progressed, next_attempt
 from hooks.aruba.engine.report.resizing import resize_fields
 from hooks.aruba.model.annotations import NOTHING_PENDING
-from hooks.aruba.model.by_name import unstamped
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import omitted
-from hooks.aruba.model.marks import At, Of, Seen, UsedBy
+from hooks.aruba.model.marks import At, Of, ReadBy, UsedBy
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.common.advice.details import details_of
 from hooks.common.kube_types.objects import Raw
@@ -256,7 +256,7 @@ def _kind_fields(assessment: Assessment, live: Live) -> Raw:
     """Returns the status fields that the kind reads from the resource, such as an address."""
     fields: Raw = {}
     for name, marker in assessment.kind.status_marks:
-        if isinstance(marker, Seen):
+        if isinstance(marker, ReadBy):
             fields[name] = _scalar(marker.read(live))
         elif isinstance(marker, At):
             fields[name] = _scalar(live.get(marker.path))
@@ -266,7 +266,7 @@ def _kind_fields(assessment: Assessment, live: Live) -> Raw:
             attached = [user for user in assessment.users if is_attached(assessment.kind, user, live.id)]
             users = list_first([f"{user.namespace}/{user.name}" for user in attached])
             fields[name] = _scalar(users or marker.read(live))
-        is_missing = isinstance(marker, (Seen, At)) and fields[name] in (None, "")
+        is_missing = isinstance(marker, (ReadBy, At)) and fields[name] in (None, "")
         if is_missing and live.id == assessment.previous.text_of("resourceID"):
             del fields[name]  # a list may show less than a GET did
     return fields
@@ -310,7 +310,7 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
         if field.source:
             fields[field.id_field] = _source_id(assessment, field, live)
             continue
-        desired, actual = assessment.references.ids(field), field.read(live) if field.at or field.seen else None
+        desired, actual = assessment.references.ids(field), field.read(live) if field.at or field.read_by else None
         recorded = assessment.previous.ids_of(field.id_field)
         confirmed = isinstance(actual, frozenset) and field.name not in live.assumed
         if not assessment.previous.confirmed and assessment.attempt.at is not None and confirmed:
@@ -338,7 +338,7 @@ def _source_id(assessment: Assessment, field: FieldSpec, live: Live) -> str | No
             known = source.id.lower()
         elif is_copy is False and known == source.id.lower():  # an earlier release did not compare the times
             known = ""
-    return (known if shown in (None, unstamped(known)) else str(shown)) or None
+    return (known if shown in (None, strip_id_suffix(known)) else str(shown)) or None
 
 
 def _id_value(many: bool, desired: Any, actual: Any, recorded: frozenset[str]) -> Any:
@@ -346,7 +346,7 @@ def _id_value(many: bool, desired: Any, actual: Any, recorded: frozenset[str]) -
     if isinstance(actual, frozenset):
         ids = sorted(actual & managed)
     elif actual:
-        ids = [next((item for item in (*recorded, *as_set(desired)) if unstamped(item) == actual), str(actual))]
+        ids = [next((item for item in (*recorded, *as_set(desired)) if strip_id_suffix(item) == actual), str(actual))]
     else:
         ids = sorted(managed if many else [desired] if desired else recorded)
     if many:

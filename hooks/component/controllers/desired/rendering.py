@@ -275,7 +275,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         rollback_hooks=spec.rollback is not None,
         packaged=is_packaged(spec.sourceRef, files, folder),
         service=status.get("releaseService") or "",
-        tenant=meta["namespace"],
+        component_namespace=meta["namespace"],
         release=upcoming.release_revision,
         takeover=None
         if takeover is None

@@ -37,7 +37,7 @@ async def record_revision(
     if was_done and outcome.state is not State.READY:
         return outcome
     history, store, rendered = component.status.history, ports.history, desired.rendered
-    digests = [dependent.digest for dependent in desired.objects.values() if not dependent.given_up]
+    digests = [dependent.digest for dependent in desired.objects.values() if not dependent.unmanaged]
     manifests_digest = combined_digest(digests)
     existing = find_revision(history, operation.revision)
     # A lookup can change the objects within one revision.

@@ -145,7 +145,7 @@ async def is_installed(
 ) -> bool | KubeFailure:
     """Says whether an object of this release exists, other than those that a deletion leaves behind."""
     workloads = {(kind.group, kind.kind) for kind in WORKLOADS}
-    applied = (obj for obj in dependents if not obj.given_up and not default_kinds()[obj.key[:2]].data)
+    applied = (obj for obj in dependents if not obj.unmanaged and not default_kinds()[obj.key[:2]].data)
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
     samples = sorted(candidates, key=lambda obj: obj.key[:2] not in workloads or obj.tracks_result)[:SAMPLE_SIZE]
     found = await _read_live(samples, client, deadline)

@@ -130,8 +130,8 @@ class RefusalExplainer(NamedTuple):
         Only a Job or Pod gets the policy `recreate`, because that deletes the object with each later change too.
         """
         key, description = step.item.key, self.kinds[step.item.key[:2]]
-        is_precious = description.data or description.external or description.unsafeToCreate or key[:2] == STATEFUL_SET
-        if is_precious or own_delete_policy(live) not in (None, DeletePolicy.DELETE):
+        needs_care = description.data or description.external or description.unsafeToCreate or key[:2] == STATEFUL_SET
+        if needs_care or own_delete_policy(live) not in (None, DeletePolicy.DELETE):
             return Message()
         if (
             key[:2] in RUN_KINDS

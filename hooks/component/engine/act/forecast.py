@@ -36,8 +36,8 @@ async def forecast_writes(
     component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, client: DynamicClient, deadline: Deadline
 ) -> dict[Key, str] | KubeFailure:
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
-    given_up = frozenset(key for key, obj in wanted.items() if obj.given_up)
-    wanted = {key: obj for key, obj in wanted.items() if not obj.given_up}
+    unmanaged = frozenset(key for key, obj in wanted.items() if obj.unmanaged)
+    wanted = {key: obj for key, obj in wanted.items() if not obj.unmanaged}
     resources = await client.resources(deadline)
     if isinstance(resources, KubeFailure):
         return resources
@@ -53,7 +53,7 @@ async def forecast_writes(
     reapplied = await run_concurrently(_try_reapply(wanted[key], resources, client, deadline) for key in in_sync)
     verbs.update(zip(in_sync, reapplied, strict=True))
     now = client.transport.time.now()
-    snapshot = Snapshot(wanted, live, owner, component.deleting, (), now, policies=policies, given_up=given_up)
+    snapshot = Snapshot(wanted, live, owner, component.deleting, (), now, policies=policies, unmanaged=unmanaged)
     removal = await forecast_removal(component.status.inventory, snapshot, resources, client, deadline)
     if isinstance(removal, KubeFailure):
         return removal
@@ -92,7 +92,7 @@ async def forecast_removal(
 ) -> RemovalForecast | KubeFailure:
     snapshot, records = snapshot.with_live(snapshot.live), {item.key: item for item in inventory}
     unneeded = (
-        item for key, item in records.items() if key not in snapshot.dependents and key not in snapshot.given_up
+        item for key, item in records.items() if key not in snapshot.dependents and key not in snapshot.unmanaged
     )
     verdicts = find_verdicts(unneeded, snapshot)
     candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}

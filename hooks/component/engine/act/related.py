@@ -70,9 +70,9 @@ class RelatedReader:
         config = await self._read_config()
         if isinstance(config, KubeFailure):
             return config
-        late_claims = await self._find_late_claims(snapshot) if current_rules else frozenset()
-        if isinstance(late_claims, KubeFailure):
-            return late_claims
+        pvcs_awaiting_pod = await self._find_pvcs_awaiting_pod(snapshot) if current_rules else frozenset()
+        if isinstance(pvcs_awaiting_pod, KubeFailure):
+            return pvcs_awaiting_pod
         growing = [obj for obj in self._stateful_sets if current_rules and _may_grow(obj, snapshot)]
         steps = plan.steps if plan else ()
         created = (step.item.key for step in steps if step.action is WriteAction.CREATE)
@@ -90,7 +90,7 @@ class RelatedReader:
         if isinstance(relatives, KubeFailure):
             return relatives
         targets, unschedulable = related.scale_targets | targets, related.unschedulable | unschedulable
-        related = RelatedState(config, targets, late_claims, unschedulable, remains=remains, relatives=relatives)
+        related = RelatedState(config, targets, pvcs_awaiting_pod, unschedulable, remains=remains, relatives=relatives)
         growth = await self._check_growth(growing, snapshot._replace(related=related))
         return growth if isinstance(growth, KubeFailure) else related._replace(growth=growth)
 
@@ -126,7 +126,7 @@ class RelatedReader:
         found = await gather_or_fail(map(read_source, self._sources))
         return found if isinstance(found, KubeFailure) else {Key.of(obj): obj for obj in found if obj}
 
-    async def _find_late_claims(self, snapshot: Snapshot) -> frozenset[Key] | KubeFailure:
+    async def _find_pvcs_awaiting_pod(self, snapshot: Snapshot) -> frozenset[Key] | KubeFailure:
         """Finds the PVCs that wait for their first Pod.
 
         Without the permission to read the class, a PVC counts if a workload mounts it, because that is waited for.

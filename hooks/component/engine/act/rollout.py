@@ -90,11 +90,11 @@ class Rollout(NamedTuple):
 
         With `dry`, it returns the first plan without its steps.
         """
-        given_up = frozenset(key for key, dependent in dependents.items() if dependent.given_up)
-        dependents = {key: dependent for key, dependent in dependents.items() if not dependent.given_up}
+        unmanaged = frozenset(key for key, dependent in dependents.items() if dependent.unmanaged)
+        dependents = {key: dependent for key, dependent in dependents.items() if not dependent.unmanaged}
 
         def planner(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
-            plan = plan_waves(inventory, snapshot._replace(given_up=given_up, last_wave=until))
+            plan = plan_waves(inventory, snapshot._replace(unmanaged=unmanaged, last_wave=until))
             return plan._replace(steps=()) if dry else plan
 
         return await self._converge(component, component.status.inventory, dependents, planner)

@@ -25,7 +25,7 @@ def label_children(records: Iterable[Item], snapshot: Snapshot) -> Iterator[Step
             wanted = _needs_label(item, live, snapshot)
             if wanted != (PARENT_ROLLBACK in live["metadata"]["labels"]):
                 patch = {"labels": {PARENT_ROLLBACK: "true" if wanted else None}}
-                yield Step(WriteAction.MARK, item, live=live, metadata_patch=patch)
+                yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch=patch)
 
 
 def _needs_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:

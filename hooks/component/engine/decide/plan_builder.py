@@ -34,7 +34,9 @@ class PlanBuilder:
         self._steps.append(Step(WriteAction.RELEASE, item, delete_key(item, ()).priority, live=live))
 
     def _patch_metadata(self, item: Item, live: Raw, patch: Raw) -> None:
-        self._steps.append(Step(WriteAction.MARK, item, delete_key(item, ()).priority, live=live, metadata_patch=patch))
+        self._steps.append(
+            Step(WriteAction.PATCH_METADATA, item, delete_key(item, ()).priority, live=live, metadata_patch=patch)
+        )
 
     def _delete(self, item: Item, phase: Phase, live: Raw) -> None:
         deleting = item.model_copy(update={"phase": phase, "status": Readiness.TERMINATING})

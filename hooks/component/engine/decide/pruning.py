@@ -124,7 +124,7 @@ class PrunePlanner(PlanBuilder):
             self._keep_containers(item)
         if has_own_finalizer(live) and (self._is_left_alone(item, live) or is_deleting(live)):
             self._remove_finalizer(item, live)
-        elif item.key in self._snapshot.given_up and is_owned_by(live, owner):
+        elif item.key in self._snapshot.unmanaged and is_owned_by(live, owner):
             self._patch_metadata(item, live, {"labels": {OWNER_ID: None}})
         elif self._is_left_alone(item, live):
             self._drop_record(item)

@@ -35,7 +35,7 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
                 records[key] = records[key].model_copy(update={"vanished": True})
             if item.is_needed and snapshot.policies.follows_parent:  # the parent's next change can arrive in parts
                 records[key] = records[key].model_copy(update={"rolledBack": True})
-            if key in snapshot.given_up:  # recorded, so that it outlasts the manifest with the annotation `moved`
+            if key in snapshot.unmanaged:  # recorded, so that it outlasts the manifest with the annotation `moved`
                 records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
     for key, dependent in snapshot.dependents.items():
         # An orphaned object has lost its record, but still has the owner label.

@@ -152,7 +152,7 @@ class _RemovalPlanner:
 
     def _is_moving(self, key: Key) -> bool:
         """A placeholder may stay in the manifests long after the move."""
-        return key in self._snapshot.given_up and key in self._records
+        return key in self._snapshot.unmanaged and key in self._records
 
     def _is_released(self, key: Key) -> bool:
         """Says whether the user has asked for the deletion of this very object."""

@@ -30,7 +30,7 @@ class WriteAction(Enum):
     DELETE = "delete"
     RELEASE = "remove the finalizer of"
     RESIZE = "resize"
-    MARK = "change the metadata of"
+    PATCH_METADATA = "change the metadata of"
     KEEP = "keep"
     """Leaves an object behind for the sake of another one. It is only a write if it has a `metadata_patch`."""
 
@@ -45,7 +45,7 @@ class Step(NamedTuple):
     dependent: Dependent | None = None
     live: Raw | None = None
     metadata_patch: Raw | None = None
-    """The merge patch for `MARK`."""
+    """The merge patch for `PATCH_METADATA`."""
     consent: Message = Message()
     """Tells the user how to confirm a re-creation that would lose data, if this update is tried in its place."""
     growth: VolumeGrowth | None = None
@@ -59,7 +59,7 @@ class RelatedState(NamedTuple):
     """The ConfigMaps and Secrets of the workloads with a restart policy."""
     scale_targets: frozenset[Key] = frozenset()
     """The workloads that have an autoscaler."""
-    late_claims: frozenset[Key] = frozenset()
+    pvcs_awaiting_pod: frozenset[Key] = frozenset()
     """The PVCs that get no volume until a Pod mounts them."""
     unschedulable: frozenset[Key] = frozenset()
     """The new workloads for whose Pods no node has room."""
@@ -87,7 +87,7 @@ class Snapshot(NamedTuple):
     now: datetime
     readiness: ReadinessCheck = assess_readiness
     policies: DeletePolicies = DEFAULT_POLICIES
-    given_up: frozenset[Key] = frozenset()
+    unmanaged: frozenset[Key] = frozenset()
     """The objects that another Component has now, as the manifests say."""
     last_wave: int | None = None
     """The last wave to apply before Helm hooks must run. A negative value means that the pre hooks come next."""

@@ -324,7 +324,7 @@ class _WavePlanner(PlanBuilder):
 
     def _record_readiness(self, live: Raw) -> None:
         key = Key.of(live)
-        is_late = key in self._snapshot.related.late_claims
+        is_late = key in self._snapshot.related.pvcs_awaiting_pod
         found = CURRENT if is_late else self._snapshot.readiness(live, self._snapshot.now)
         if isinstance(found, HintFault):
             self._faults.append(about(key, f"{key}: {found.text}"))

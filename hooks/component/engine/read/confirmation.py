@@ -15,14 +15,14 @@ def confirmed_tokens(component: Component) -> list[str]:
 
 
 class Confirmation(NamedTuple):
-    """The confirmation of one step. The step itself changes `facts`, so a leftover annotation allows no second step."""
+    """The confirmation of one step. The step itself changes `state`, so a leftover annotation allows no second step."""
 
     subject: str
-    facts: object
+    state: object
 
     @property
     def token(self) -> str:
-        return f"{self.subject}:{digest(self.facts)[:12]}"
+        return f"{self.subject}:{digest(self.state)[:12]}"
 
     def advise(self, component: Component, remedy: Remedy, **values: object) -> Message:
         return component.advisor.confirm(remedy, [self.token], **values)

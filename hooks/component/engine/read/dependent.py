@@ -34,8 +34,8 @@ class Dependent(NamedTuple):
     corrects_drift: bool = False
     stands_for: str | None = None
     """Our own digest of the manifest, if `digest` is still that of SAP's operator."""
-    given_up: bool = False
-    """The manifest is never applied, and its object is given up: another Component has it, or it is to be skipped."""
+    unmanaged: bool = False
+    """The manifest is never applied, and its object is not managed: another Component has it, or it is skipped."""
     is_chart_crd: bool = False
     """The object is a CRD from a chart's folder `crds`. If another Component owns it, this Component only uses it."""
     tracks_result: bool = False

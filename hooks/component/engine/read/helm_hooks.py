@@ -95,7 +95,7 @@ def read_objects(
         return valid
     crd_keys = {Key(*CRD, "", name) for name in crds}
     return tuple(
-        obj._replace(is_chart_crd=True, given_up=obj.given_up or skip_crds) if obj.key in crd_keys else obj
+        obj._replace(is_chart_crd=True, unmanaged=obj.unmanaged or skip_crds) if obj.key in crd_keys else obj
         for obj in valid
     )
 

@@ -58,7 +58,7 @@ def check_status_size(component: Raw, inventory: Sequence[Item], dependents: Seq
 
     `managedFields` does not count, because the API server drops it if an object is too large with it.
     """
-    dependents = [dependent for dependent in dependents if not dependent.given_up]
+    dependents = [dependent for dependent in dependents if not dependent.unmanaged]
     wanted, meta = {dependent.key for dependent in dependents}, component["metadata"]
     applied = component["status"].get("appliedGeneration") == meta.get("generation")
     if applied and wanted <= {item.key for item in inventory}:  # it has been stored like that

@@ -181,7 +181,7 @@ def check_argo_hooks(
     faults: list[Message | str] = []
     for dependent in dependents:
         events = annotation_values(dependent.body, ARGO_HOOK)
-        if not events or dependent.given_up or dependent.key in recorded:
+        if not events or dependent.unmanaged or dependent.key in recorded:
             continue
         hook = f"{dependent.key} is an Argo CD hook ({ARGO_HOOK}), but would be applied like any other object"
         if events - {"presync", "sync", "postsync"}:
@@ -250,7 +250,7 @@ def _build_dependent(
         reapply_interval=reader.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
         managed_types=(definition.managed,) if definition else (),
         corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not tracks_result,
-        given_up=reader.flag(names.MOVED) or is_skipped(body),
+        unmanaged=reader.flag(names.MOVED) or is_skipped(body),
         tracks_result=tracks_result,
         ignored=pointers_for(key, defaults.ignored),
         create_only=is_create_only(body),

@@ -39,7 +39,7 @@ def build_reply(
     stored: Raw = component.raw.get("status") or {}
     reconcile_at = _reconcile_at(component.raw)
     if reconcile_at not in (None, stored.get("lastHandledReconcileAt")) and isinstance(component, Component):
-        outcome = _with_due_objects(component, outcome)
+        outcome = _mark_for_reapply(component, outcome)
     changes = attempt_fields(stored, outcome.attempt, now) | _record_fields(component, outcome)
     changes["lastHandledReconcileAt"] = reconcile_at
     deleting = component.raw["metadata"].get("deletionTimestamp")
@@ -90,7 +90,7 @@ def _reconcile_at(raw: Raw) -> str | None:
     return (raw["metadata"].get("annotations") or {}).get(RECONCILE_AT, "")[:MAX_REQUEST_LENGTH] or None
 
 
-def _with_due_objects(component: Component, outcome: Outcome) -> Outcome:
+def _mark_for_reapply(component: Component, outcome: Outcome) -> Outcome:
     """Marks all written objects for a reapply. In the records, the request outlasts a wait and needs no clock."""
     inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
     phases = (Phase.CREATING, Phase.UPDATING, Phase.READY)

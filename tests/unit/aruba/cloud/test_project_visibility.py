@@ -77,7 +77,7 @@ LISTS = {
 }
 """The response for the list of projects, the expected result if the project is missing, and the number of requests."""
 CASES = {
-    "the project is found": Case(THERE, FORBIDDEN, ProjectVisibility.PROJECT_ANSWERS, [P1, f"{VPCS}/v1"]),
+    "the project is found": Case(THERE, FORBIDDEN, ProjectVisibility.PROJECT_EXISTS, [P1, f"{VPCS}/v1"]),
     "others are listed": Case(GONE, listed("p2"), ProjectVisibility.PROJECT_GONE, [P1, PROJECTS]),
     "a 404 without a body, others are listed": Case(
         Reply(404, None, {}), listed("p2", "p3"), ProjectVisibility.PROJECT_GONE, [P1, PROJECTS]
@@ -122,7 +122,7 @@ async def test_case_14_for_a_project_the_list_of_projects_must_respond(word: str
 
 async def test_for_a_missing_project_other_projects_are_listed() -> None:
     world = cloud(projects=listed("p2"))
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.PROJECT_ANSWERS
+    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS
     assert paths(world) == [PROJECTS]
 
 
@@ -184,7 +184,7 @@ async def test_case_14_a_project_that_was_not_empty_lately_cannot_be_gone(word: 
 async def test_a_project_that_was_not_empty_is_gone_if_others_are_listed() -> None:
     world = cloud(projects=listed("p2"), **{VPCS: listed("v1")})
     await _list(world)
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.PROJECT_ANSWERS
+    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS
 
 
 async def _empty(world: World) -> None:
@@ -262,11 +262,11 @@ async def test_parallel_checks_share_their_requests() -> None:
 
 async def test_a_recent_result_is_reused_if_it_is_new_enough() -> None:
     world = cloud(THERE)
-    assert await visibility(world) is ProjectVisibility.PROJECT_ANSWERS
+    assert await visibility(world) is ProjectVisibility.PROJECT_EXISTS
     await asyncio.sleep(2)
-    assert await visibility(world, name="v2", age=2) is ProjectVisibility.PROJECT_ANSWERS
+    assert await visibility(world, name="v2", age=2) is ProjectVisibility.PROJECT_EXISTS
     assert paths(world) == [P1, f"{VPCS}/v1", f"{VPCS}/v2"]
-    assert await visibility(world, name="v3", age=1) is ProjectVisibility.PROJECT_ANSWERS
+    assert await visibility(world, name="v3", age=1) is ProjectVisibility.PROJECT_EXISTS
     assert paths(world)[3:] == [P1, f"{VPCS}/v3"]
 
 
@@ -280,7 +280,7 @@ async def test_case_14_a_gateway_is_repaired_after_a_wrong_404(name: str, shown:
 
 async def test_an_empty_list_is_read_again_after_the_project_has_answered() -> None:
     world = cloud(THERE, **{VPCS: EMPTY})
-    assert await visibility(world, name="") is ProjectVisibility.PROJECT_ANSWERS
+    assert await visibility(world, name="") is ProjectVisibility.PROJECT_EXISTS
     assert paths(world) == [P1, VPCS]
 
 
@@ -289,7 +289,7 @@ async def test_a_tenant_that_is_visible_again_is_detected_by_the_next_check() ->
     assert await visibility(world) is ProjectVisibility.NOTHING_VISIBLE
     await asyncio.sleep(1)
     world.api.handler = lambda asked: {P1: THERE, PROJECTS: listed("p1")}.get(asked.path, GONE)
-    assert await visibility(world) is ProjectVisibility.PROJECT_ANSWERS
+    assert await visibility(world) is ProjectVisibility.PROJECT_EXISTS
 
 
 async def test_failures_are_not_cached() -> None:
@@ -299,7 +299,7 @@ async def test_failures_are_not_cached() -> None:
     world.api.handler = lambda asked: THERE if asked.path == P1 else GONE
     assert (
         await world.cloud.project_visibility("t", VPCS, "v1", point, world.deadline())
-        is ProjectVisibility.PROJECT_ANSWERS
+        is ProjectVisibility.PROJECT_EXISTS
     )
 
 

@@ -144,7 +144,7 @@ class FakeCloud:
 
     items: dict[str, Live | Failure | None] = field(default_factory=dict)
     listings: dict[str, list[Live] | Failure] = field(default_factory=dict)
-    surroundings: ProjectVisibility | Failure = ProjectVisibility.PROJECT_ANSWERS
+    surroundings: ProjectVisibility | Failure = ProjectVisibility.PROJECT_EXISTS
     asked: list[tuple[str, str, timedelta, bool]] = field(default_factory=list)
 
     async def get_resource(

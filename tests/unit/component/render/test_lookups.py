@@ -108,7 +108,7 @@ class Curious:
 
 
 def curious(links, work=0.0, home="red"):
-    return job_of({})._replace(values=links, revised=work, tenant=home)
+    return job_of({})._replace(values=links, revised=work, component_namespace=home)
 
 
 def cluster(seconds, asked=None):

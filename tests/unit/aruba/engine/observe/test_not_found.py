@@ -62,10 +62,10 @@ async def reason_for_doubt(item: Scene, around: ProjectVisibility | Failure, cal
 
 
 DOUBTS = {
-    "active, the project exists": (active_vpc(), ProjectVisibility.PROJECT_ANSWERS, None),
+    "active, the project exists": (active_vpc(), ProjectVisibility.PROJECT_EXISTS, None),
     "active, the Project object has a new project": (active_vpc(), ProjectVisibility.PROJECT_GONE, None),
     "active, nothing is visible": (active_vpc(), ProjectVisibility.NOTHING_VISIBLE, NOTHING),
-    "deleting, the project exists": (deleting_vpc(0), ProjectVisibility.PROJECT_ANSWERS, None),
+    "deleting, the project exists": (deleting_vpc(0), ProjectVisibility.PROJECT_EXISTS, None),
     "missing for the first time, the project is gone": (deleting_vpc(None), ProjectVisibility.PROJECT_GONE, ALONE),
     "missing for the first time, nothing is visible": (deleting_vpc(None), ProjectVisibility.NOTHING_VISIBLE, NOTHING),
     "missing for 119 s, the project is gone": (deleting_vpc(119), ProjectVisibility.PROJECT_GONE, ALONE),
@@ -92,7 +92,7 @@ async def test_after_an_accepted_delete_the_404_of_another_account_does_not_coun
     """The deletion may have failed since. A new key of the same account still sees the project."""
     item = deleting_vpc(5, "Synchronizing", account="earlier-key")
     assert "API key is not the one" in await reason_for_doubt(item, ProjectVisibility.PROJECT_GONE)
-    assert await reason_for_doubt(item, ProjectVisibility.PROJECT_ANSWERS) is None
+    assert await reason_for_doubt(item, ProjectVisibility.PROJECT_EXISTS) is None
 
 
 async def test_after_a_rejected_delete_a_404_is_not_expected() -> None:
