@@ -10,6 +10,7 @@ from msgspec.json import Decoder
 
 from hooks.common import text as meta_text
 from hooks.common.http import Response
+from hooks.common.http.retry_after import parse_retry_after
 from hooks.common.json_depth import parse_any_depth
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
@@ -89,7 +90,8 @@ def to_failure(response: Response) -> KubeFailure:
     is_terminating = any(cause.reason == TERMINATING_CAUSE for cause in causes)  # the Namespace can soon be back
     permanent = (refused and not is_terminating) or any(phrase in message for phrase in SCHEMA_ERRORS)
     text = event_text(f"the Kubernetes API answered {code}: {_message(response)}")
-    return KubeFailure(text, retry_after(response), permanent, code, reason, message, causes)
+    retry_after = parse_retry_after(response.headers.get("Retry-After", ""))
+    return KubeFailure(text, retry_after, permanent, code, reason, message, causes)
 
 
 def _message(response: Response) -> str:
@@ -98,11 +100,6 @@ def _message(response: Response) -> str:
     if len(text) > MAX_MESSAGE_LENGTH:
         text = f"{text[: MAX_MESSAGE_LENGTH // 2]} ... {text[-MAX_MESSAGE_LENGTH // 2 :]}"
     return event_text(text)
-
-
-def retry_after(response: Response) -> float | None:
-    seconds = response.headers.get("Retry-After", "")
-    return float(seconds) if seconds.isascii() and seconds.isdecimal() else None
 
 
 def to_patched(response: Response) -> Patched | KubeFailure:

@@ -5,13 +5,13 @@ The session repeats some requests at once. The engine decides what each class of
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
-from email.utils import parsedate_to_datetime
 
 from hooks.aruba.cloud.problem import FieldError, Problem, parse_problem
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout
 from hooks.common.http.errors import describe_connection_error
 from hooks.common.http.pool import RawResponse
+from hooks.common.http.retry_after import parse_http_date, parse_retry_after
 from hooks.common.text import MAX_LINE_LENGTH, one_line, redact
 
 MAX_RETRY_AFTER = 600.0
@@ -114,21 +114,9 @@ def _cause_from_fields(errors: tuple[FieldError, ...]) -> Cause:
 
 def _parse_retry_after(headers: Mapping[str, str], now: datetime | None) -> float | None:
     """Returns the throttle in seconds, up to `MAX_RETRY_AFTER`. A date is compared with the `Date` header."""
-    text = headers.get("retry-after", "").strip()
-    if text.isascii() and text.isdigit():
-        return min(float(text[:6]), MAX_RETRY_AFTER)
-    until, sent_at = _parse_date(text), _parse_date(headers.get("date", "")) or now
-    if until is None or sent_at is None:
-        return None
-    return min(max((until - sent_at).total_seconds(), 0.0), MAX_RETRY_AFTER)
-
-
-def _parse_date(text: str) -> datetime | None:
-    try:
-        at = parsedate_to_datetime(text)
-    except ValueError:
-        return None
-    return at if at.tzinfo else None
+    sent_at = parse_http_date(headers.get("date", ""), assume_utc=False) or now
+    seconds = parse_retry_after(headers.get("retry-after", "").strip(), sent_at, assume_utc=False)
+    return seconds and min(seconds, MAX_RETRY_AFTER)
 
 
 def to_failure(response: RawResponse | Failure, now: datetime) -> Failure:

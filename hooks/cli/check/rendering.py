@@ -31,7 +31,8 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from hooks.component.sources import flux
-from hooks.component.sources.resolve import blueprint_of
+from hooks.component.sources.blueprints import blueprint_of
+from hooks.component.sources.registry import find_source
 from hooks.component.sources.secrets import referenced_objects
 
 Loaded = tuple[list[CheckedObject], list[CheckFinding]]
@@ -65,7 +66,7 @@ class _Sources:
 def _source_of(component: CheckedObject) -> Key | None:
     with suppress(ValueError):  # the schema reports it
         ref = SourceRef.model_validate(dig(component.raw, "spec", "sourceRef"))
-        if source := flux.source_of(component.key.namespace, ref):
+        if isinstance(source := find_source(component.key.namespace, ref), flux.FluxSource):
             return Key(flux.GROUP, source.kind, source.namespace, source.name)
     return None
 

@@ -16,7 +16,7 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, HOOK, OBJECT_NAME
 from hooks.component.model.policies import ReconcilePolicy
 from hooks.component.model.status import Item, OperationType
-from hooks.component.sources.resolve import blueprint_of
+from hooks.component.sources.blueprints import blueprint_of
 
 
 def runs_hooks_as_waves(crd: Raw) -> bool:

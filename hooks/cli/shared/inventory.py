@@ -8,9 +8,8 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.dependencies import dependency_names
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.status import HookResult, Phase, Readiness
-from hooks.component.sources import flux
+from hooks.component.sources.registry import SOURCE_TYPES
 
 
 class InventoryEntry(NamedTuple):
@@ -67,8 +66,8 @@ def dependencies_of(component: ObjectView) -> list[ObjectKey]:
 
 def source_of(component: ObjectView) -> ObjectKey | None:
     """Returns the object that has the files. An archive on a web server is none."""
-    kinds = {kind.field: (kind.name, flux.GROUP) for kind in flux.KINDS}
-    for field, (kind, group) in (kinds | {"blueprint": (BLUEPRINT.kind, BLUEPRINT.group)}).items():
-        if ref := dig(component.raw, "spec", "sourceRef", field):
-            return ObjectKey(kind, ref.get("namespace") or component.key.namespace, ref.get("name", ""), group)
+    for source in SOURCE_TYPES:
+        if source.kind and (ref := dig(component.raw, "spec", "sourceRef", source.field)):
+            namespace = ref.get("namespace") or component.key.namespace
+            return ObjectKey(source.kind, namespace, ref.get("name", ""), source.group)
     return None

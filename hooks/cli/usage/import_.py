@@ -1,6 +1,6 @@
 """The help and options of `import`."""
 
-from argparse import SUPPRESS, ArgumentParser
+from argparse import ArgumentParser
 from pathlib import Path
 
 from hooks.cli.usage.options import add_kubeconfig, add_settings, keep_abbreviations
@@ -43,8 +43,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--take-over", action="store_true", help=help_text)
     help_text = "write one file per object to this directory (default: print to stdout)"
     parser.add_argument("--output", default=STDOUT, metavar="DIR", help=help_text)
-    parser.add_argument("--force", action="store_true", help="overwrite existing files")
-    parser.add_argument("--f", dest="force", action="store_true", help=SUPPRESS)  # a released abbreviation
+    force = parser.add_argument("--force", action="store_true", help="overwrite existing files")
+    keep_abbreviations(parser, force)
     add_settings(parser)
     keep_abbreviations(parser)
     help_text = "the release's chart, as for deploy (default: Helm's record, or else Helm's repositories)"

@@ -1,6 +1,6 @@
 """The options that several commands share."""
 
-from argparse import ArgumentParser, ArgumentTypeError
+from argparse import Action, ArgumentParser, ArgumentTypeError
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -98,12 +98,12 @@ def whole_number(minimum: int, maximum: int) -> Callable[[str], int]:
     return number
 
 
-def keep_abbreviations(parser: ArgumentParser) -> None:
-    """Makes an abbreviation prefer the options that the parser has now to those that are added later.
+def keep_abbreviations(parser: ArgumentParser, *preferred: Action) -> None:
+    """Makes an abbreviation prefer these options to all others. The default is the options that the parser has so far.
 
     Otherwise a script with `--d` for `--diff` would fail once `--devel` exists. argparse has no public way to do this.
     """
-    earlier, find_all = tuple(parser._actions), parser._get_option_tuples  # noqa: SLF001 - see above
+    earlier, find_all = preferred or tuple(parser._actions), parser._get_option_tuples  # noqa: SLF001 - see above
 
     def find(option_string: str) -> list[Any]:
         matches = find_all(option_string)

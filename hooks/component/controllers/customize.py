@@ -24,7 +24,8 @@ from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT, WORKLOADS
 from hooks.component.model.status import Item
-from hooks.component.sources.resolve import DISCOVERY_TIMEOUT, SOURCE_POLL, is_polled, plural_of
+from hooks.component.sources.registry import plural_of
+from hooks.component.sources.resolve import DISCOVERY_TIMEOUT, SOURCE_POLL, is_polled
 from hooks.component.sources.secrets import KINDS, referenced_objects
 
 DRIFT_POLL = 5.0
@@ -108,7 +109,7 @@ def poll_delays(component: Component, outcome: Outcome, call: SyncCall, now: dat
         ref = component.spec.sourceRef
         # A source that recovers with the same version wakes nobody.
         wakes = plural_of(ref) in decorated_plurals(call.controller) and not outcome.has_stale_source
-        if is_polled(ref, related) and not wakes:
+        if is_polled(component.namespace, ref, related) and not wakes:
             yield SOURCE_POLL
         elif wakes and component.status.state is None:
             yield SECOND_PASS_DELAY

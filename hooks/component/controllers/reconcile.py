@@ -69,7 +69,7 @@ from hooks.component.model.names import ROLLBACK, UNDELETE
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import SourceStatus
-from hooks.component.sources.resolve import source_objects
+from hooks.component.sources.registry import source_objects
 
 
 async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTracker, deadline: Deadline) -> Reply:
@@ -137,7 +137,7 @@ def _with_source_throttle(reply: SyncReply, component: Component, ports: Ports) 
     """Adds the source's throttle to the status, and requeues no later than at the end of that throttle."""
     status = {name: value for name, value in reply.status.items() if name != "sourceWait"}
     throttles, delay = ports.sources.throttles, reply.resyncAfterSeconds
-    if component.spec and (wait := throttles.current(component.namespace, component.spec.sourceRef)):
+    if component.spec and (wait := ports.sources.current_wait(component.namespace, component.spec.sourceRef)):
         status["sourceWait"] = wait.model_dump()
         delay = min(delay, throttles.remaining(wait) + REQUEUE_NOW)
     return SyncReply(status=status, resyncAfterSeconds=delay)

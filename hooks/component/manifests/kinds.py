@@ -8,13 +8,12 @@ from hooks.component.model.blueprint import BlueprintSpec, BlueprintStatus, Blue
 from hooks.component.model.names import GROUP, VERSION
 from hooks.component.model.spec import SELECTABLE_NAMESPACES, ComponentSpec
 from hooks.component.model.status import ComponentStatus
-from hooks.component.sources import flux
+from hooks.component.sources.registry import SOURCE_TYPES
 from hooks.manifests import ServedKind, custom_resource_definition
 from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 from hooks.manifests.served_kind import printer_column
 
 _AGE = printer_column("Age", ".metadata.creationTimestamp", "date")
-_SOURCE_OBJECTS = ("blueprint", *(kind.field for kind in flux.KINDS))
 
 
 def crds() -> list[Raw]:
@@ -36,7 +35,7 @@ def served_kinds() -> tuple[ServedKind, ...]:
         status=_component_status(),
         samples=samples.COMPONENTS,
         selectable=[
-            *(f".spec.sourceRef.{field}.name" for field in _SOURCE_OBJECTS),
+            *(f".spec.sourceRef.{source.field}.name" for source in SOURCE_TYPES if source.kind),
             *(f".spec.sourceRef.{field}.namespace" for field in SELECTABLE_NAMESPACES),
             ".status.sourceRef.artifact.url",
         ],

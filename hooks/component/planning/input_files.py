@@ -23,7 +23,7 @@ from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, RefusedError
-from hooks.component.sources.resolve import blueprint_of
+from hooks.component.sources.blueprints import blueprint_of
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET, referenced_objects
 from hooks.kube.responses import json_body, to_failure
 from hooks.kube.transport import path_of

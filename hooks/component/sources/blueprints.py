@@ -5,19 +5,23 @@ The Blueprint's controller (`hooks.component.controllers.blueprint`) deletes the
 
 import re
 from base64 import b64decode
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from typing import NamedTuple
 
+from hooks.common.advice import ObjectName
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, Files, find_path_conflict
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
-from hooks.component.model.faults import Fault, missing, refused
+from hooks.component.model.faults import Fault, FaultCause, missing, refused
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
-from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Artifact
+from hooks.component.model.spec import ObjectRef, SourceRef
+from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources import blueprint_archive
 from hooks.component.sources.blueprint_versions import BlueprintVersionId
+from hooks.component.sources.interface import Source, SourceRequest
 from hooks.component.sources.secret_files import GUARD_PATH, read_secret_files, sensitive_contents
 from hooks.component.sources.secrets import ObjectGetter
 from hooks.component.sources.source import FetchedSource, ResolveResult, check_pin, source_from_files
@@ -38,60 +42,79 @@ class BlueprintFiles(NamedTuple):
         return source_from_files(artifact, self.files)._replace(sensitive=self.sensitive)
 
 
-async def read_current(
-    namespace: str,
-    name: str,
-    component_namespace: str,
-    spec: ComponentSpec,
-    client: DynamicClient,
-    unpacker: Unpacker,
-    deadline: Deadline,
-    store: bool,
-) -> ResolveResult:
-    """Returns the Blueprint's current files for a Component. `store` saves their version."""
-    live = await client.get(BLUEPRINT, namespace, name, deadline)
-    if isinstance(live, KubeFailure):
-        return live
-    if live is None:
-        return missing(f"Blueprint {namespace}/{name} does not exist: create it, or change spec.sourceRef")
-    if live["metadata"].get("deletionTimestamp"):
-        return missing(f"Blueprint {namespace}/{name} is being deleted: change spec.sourceRef to another source")
-    content = BlueprintSpec.model_validate(live.get("spec") or {})
-    files = await read_all_files(namespace, name, content, component_namespace, client, unpacker, deadline)
-    if not isinstance(files, BlueprintFiles):
-        return files
-    version = BlueprintVersionId.of(namespace, name, content)
-    revision = revision_of(live["metadata"].get("generation", 0))
-    artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
-    if unmet := check_pin(spec, artifact):
-        return unmet
-    failure = await _store_version(version, revision, content, client, deadline) if store else None
-    return failure or files.as_source(artifact)
+@dataclass(frozen=True)
+class BlueprintSource(Source):
+    namespace: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"Blueprint {self.namespace}/{self.name}"
+
+    @classmethod
+    def of(cls, namespace: str, ref: ObjectRef) -> "BlueprintSource":
+        return cls(ref.namespace or namespace, ref.name)
+
+    @property
+    def object_name(self) -> ObjectName:
+        return ObjectName(BLUEPRINT.kind, self.namespace, self.name, BLUEPRINT.group)
+
+    async def find_kind(self, client: DynamicClient, deadline: Deadline) -> ApiResource:
+        return BLUEPRINT
+
+    def is_watched(self, related: Iterable[str]) -> bool:
+        return True
+
+    def owns_artifact(self, url: str) -> bool:
+        version = BlueprintVersionId.parse(url)
+        return version is not None and version[:2] == (self.namespace, self.name)
+
+    async def read_current(self, request: SourceRequest, last: SourceStatus | None) -> ResolveResult:
+        """Returns the Blueprint's current files, and stores their version if the settings allow it."""
+        access, deadline = request.access, request.deadline
+        live = await access.client.get(BLUEPRINT, self.namespace, self.name, deadline)
+        if isinstance(live, KubeFailure):
+            return live
+        if live is None:
+            return missing(f"{self} does not exist: create it, or change spec.sourceRef")
+        if live["metadata"].get("deletionTimestamp"):
+            return missing(f"{self} is being deleted: change spec.sourceRef to another source")
+        content = BlueprintSpec.model_validate(live.get("spec") or {})
+        files = await self._read_files(request, content)
+        if not isinstance(files, BlueprintFiles):
+            return files
+        version = BlueprintVersionId.of(self.namespace, self.name, content)
+        revision = revision_of(live["metadata"].get("generation", 0))
+        artifact = Artifact(url=version.url, digest=version.digest, revision=revision)
+        if unmet := check_pin(request.spec, artifact):
+            return unmet
+        if access.may_store() and (fault := await _store_version(version, revision, content, access.client, deadline)):
+            return fault
+        return files.as_source(artifact)
+
+    async def load(self, request: SourceRequest, version: SourceStatus, artifact: Artifact) -> ResolveResult:
+        """Returns the files of a stored version, also if the Blueprint has changed or is gone.
+
+        The Blueprint's Secret has only the files of the last `deploy`.
+        """
+        stored = BlueprintVersionId.parse(artifact.url)
+        content = await _read_version(stored, request.access.client, request.deadline) if stored else None
+        files = await self._read_files(request, content) if isinstance(content, BlueprintSpec) else content
+        if isinstance(files, BlueprintFiles):
+            return files.as_source(artifact)
+        return files if isinstance(files, KubeFailure) else Fault(FaultCause.VERSION_GONE, "the version is not stored")
+
+    async def _read_files(self, request: SourceRequest, content: BlueprintSpec) -> BlueprintFiles | Fault | KubeFailure:
+        client, unpacker, deadline = request.access.client, request.access.unpacker, request.deadline
+        return await read_all_files(self.namespace, self.name, content, request.namespace, client, unpacker, deadline)
+
+
+def blueprint_of(namespace: str, ref: SourceRef) -> tuple[str, str] | None:
+    """Returns Namespace and name of the Blueprint that a Component in this Namespace names as its source."""
+    return (ref.blueprint.namespace or namespace, ref.blueprint.name) if ref.blueprint else None
 
 
 def revision_of(generation: int) -> str:
     return f"generation:{generation}"
-
-
-async def read_stored(
-    artifact: Artifact, component_namespace: str, client: DynamicClient, unpacker: Unpacker, deadline: Deadline
-) -> FetchedSource | KubeFailure | None:
-    """Returns the files of a version that a Component's status names, also if the Blueprint has changed or is gone.
-
-    None means that the version is no longer stored. The Blueprint's Secret has only the files of the last `deploy`.
-    """
-    version = BlueprintVersionId.parse(artifact.url)
-    if version is None:
-        return None
-    content = await _read_version(version, client, deadline)
-    if not isinstance(content, BlueprintSpec):
-        return content
-    files = await read_all_files(
-        version.namespace, version.blueprint, content, component_namespace, client, unpacker, deadline
-    )
-    if isinstance(files, BlueprintFiles):
-        return files.as_source(artifact)
-    return files if isinstance(files, KubeFailure) else None
 
 
 async def read_all_files(

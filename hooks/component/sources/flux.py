@@ -1,18 +1,23 @@
 """Reads which version a source of Flux has. Flux can be installed and removed at any time."""
 
 import re
+from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import NamedTuple
 
+from hooks.common.advice import ObjectName
 from hooks.common.deadline import Deadline
 from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.model.faults import Fault, missing
-from hooks.component.model.spec import SourceRef
+from hooks.component.model.faults import missing, refused
+from hooks.component.model.spec import ObjectRef
 from hooks.component.model.status import Artifact, SourceStatus
-from hooks.component.sources.source import FailingSource, source_status
+from hooks.component.sources.download import ArchiveAddress
+from hooks.component.sources.interface import CurrentVersion, Source, SourceRequest, download_archive
+from hooks.component.sources.source import FailingSource, ResolveResult, source_status
 from hooks.component.sources.untrusted_http import is_allowed, is_url
 from hooks.kube.dynamic import DynamicClient
 
@@ -29,23 +34,75 @@ class FluxKind(NamedTuple):
     """Its field in `spec.sourceRef`."""
     name: str
     plural: str
+    has_packaged_chart: bool | None = False
+    """As in `SourceType`."""
 
 
 KINDS = (
     FluxKind("fluxGitRepository", "GitRepository", "gitrepositories"),
-    FluxKind("fluxOciRepository", "OCIRepository", "ocirepositories"),
+    FluxKind("fluxOciRepository", "OCIRepository", "ocirepositories", has_packaged_chart=None),
     FluxKind("fluxBucket", "Bucket", "buckets"),
-    FluxKind("fluxHelmChart", "HelmChart", "helmcharts"),
+    FluxKind("fluxHelmChart", "HelmChart", "helmcharts", has_packaged_chart=True),
 )
 
 
-class FluxSource(NamedTuple):
+@dataclass(frozen=True)
+class FluxSource(Source):
     namespace: str
     name: str
     kind: str
 
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}"
+
+    @classmethod
+    def of(cls, kind: str, namespace: str, ref: ObjectRef) -> "FluxSource":
+        return cls(ref.namespace or namespace, ref.name, kind)
+
+    @property
+    def object_name(self) -> ObjectName:
+        return ObjectName(self.kind, self.namespace, self.name, GROUP)
+
+    async def find_kind(
+        self, client: DynamicClient, deadline: Deadline, fresh: bool = False
+    ) -> ApiResource | KubeFailure | None:
+        """Returns the kind in the version that the cluster prefers; None if it is not installed."""
+        resources = await client.resources(deadline, fresh)
+        if isinstance(resources, KubeFailure):
+            return resources
+        found = resources.find(GROUP, self.kind)
+        return found if found or fresh else await self.find_kind(client, deadline, fresh=True)
+
+    def is_watched(self, related: Iterable[str]) -> bool:
+        """Metacontroller keeps the rules for 20 minutes, also if Flux is installed meanwhile (mc §4.1)."""
+        return any(f".{GROUP}/" in group for group in related)
+
+    async def read_current(
+        self, request: SourceRequest, last: SourceStatus | None, fresh: bool = False
+    ) -> CurrentVersion:
+        resource = await self.find_kind(request.access.client, request.deadline, fresh)
+        if resource is None:
+            return missing(f"the cluster has no kind {self.kind} in {GROUP}: install Flux, or change spec.sourceRef")
+        if isinstance(resource, KubeFailure):
+            return resource
+        live = await request.access.client.get(resource, self.namespace, self.name, request.deadline)
+        if isinstance(live, KubeFailure):  # the kind, or this version of it, may have been removed a moment ago
+            return live if fresh or live.throttled else await self.read_current(request, last, fresh=True)
+        if live is None:
+            return missing(f"{self} does not exist: create it, or change spec.sourceRef")
+        return read_version(self, live, last)
+
+    async def load(self, request: SourceRequest, version: SourceStatus, artifact: Artifact) -> ResolveResult:
+        address = ArchiveAddress(artifact.url or "", artifact.digest or "")
+        if not request.access.cross_namespace():
+            # Flux lets the role edit write the status of a source, and serves all artifacts without credentials.
+            if (folder := self.own_folder(address.url)) is None:
+                return refused(
+                    f"{self}: status.artifact.url is not in the folder of this source, but the operator's setting "
+                    "cross-namespace-sources is false: let Flux write that status"
+                )
+            address = address._replace(allowed=(folder,))
+        return await download_archive(self, request, version, address, str(self))
 
     def owns_artifact(self, url: str) -> bool:
         """Returns whether an artifact is one of this source. Flux keeps those of each source in one folder."""
@@ -61,42 +118,6 @@ class FluxSource(NamedTuple):
     @property
     def _folder(self) -> str:
         return f"/{self.kind.lower()}/{self.namespace}/{self.name}/"
-
-
-def source_of(namespace: str, ref: SourceRef) -> FluxSource | None:
-    """Returns the source of Flux that a Component in this Namespace names."""
-    for kind in KINDS:
-        if target := getattr(ref, kind.field):
-            return FluxSource(target.namespace or namespace, target.name, kind.name)
-    return None
-
-
-async def find_served_kind(
-    kind: str, client: DynamicClient, deadline: Deadline, fresh: bool = False
-) -> ApiResource | KubeFailure | None:
-    """Returns the kind in the version that the cluster prefers; None if it is not installed."""
-    resources = await client.resources(deadline, fresh)
-    if isinstance(resources, KubeFailure):
-        return resources
-    found = resources.find(GROUP, kind)
-    return found if found or fresh else await find_served_kind(kind, client, deadline, fresh=True)
-
-
-async def read_current(
-    source: FluxSource, last: SourceStatus | None, client: DynamicClient, deadline: Deadline, fresh: bool = False
-) -> SourceStatus | FailingSource | Fault | KubeFailure:
-    """Returns the version that the source has now, if it is ready. `last` is the one that the Component has."""
-    resource = await find_served_kind(source.kind, client, deadline, fresh)
-    if resource is None:
-        return missing(f"the cluster has no kind {source.kind} in {GROUP}: install Flux, or change spec.sourceRef")
-    if isinstance(resource, KubeFailure):
-        return resource
-    live = await client.get(resource, source.namespace, source.name, deadline)
-    if isinstance(live, KubeFailure):  # the kind, or this version of it, may have been removed a moment ago
-        return live if fresh or live.throttled else await read_current(source, last, client, deadline, fresh=True)
-    if live is None:
-        return missing(f"{source} does not exist: create it, or change spec.sourceRef")
-    return read_version(source, live, last)
 
 
 def read_version(source: FluxSource, live: Raw, last: SourceStatus | None = None) -> SourceStatus | FailingSource:

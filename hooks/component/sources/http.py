@@ -1,19 +1,24 @@
-"""Asks an HTTP server which version of an archive it has."""
+"""An archive on an HTTP server as a source. A HEAD request tells which version the server has."""
 
 import asyncio
+from dataclasses import dataclass
 
 from hooks.common.http import AsyncClient
+from hooks.common.text import list_first
 from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.spec import HttpRepository
 from hooks.component.model.status import Artifact, SourceStatus
-from hooks.component.sources.source import FailingSource, source_status
+from hooks.component.sources.download import ArchiveAddress
+from hooks.component.sources.interface import CurrentVersion, Source, SourceAccess, SourceRequest, download_archive
+from hooks.component.sources.source import FailingSource, ResolveResult, source_status
+from hooks.component.sources.throttles import throttle_fault
 from hooks.component.sources.untrusted_http import (
-    ANY_URL,
     REQUEST_ERRORS,
     AllowedUrls,
     ForbiddenUrlError,
     Throttled,
     describe_error,
+    is_allowed,
     is_url,
     read_throttle,
     send_request,
@@ -25,12 +30,48 @@ MAX_HEADER_LENGTH = 512
 """Characters of a digest or revision. They are stored in the status."""
 
 
-def digest_header(repository: HttpRepository) -> str:
+@dataclass(frozen=True)
+class HttpSource(Source):
+    repository: HttpRepository
+
+    def __str__(self) -> str:
+        return FIELD
+
+    @property
+    def throttle_key(self) -> str:
+        """The whole URL counts, because it can contain credentials."""
+        return self.repository.url
+
+    def owns_artifact(self, url: str) -> bool:
+        return url == self.repository.url
+
+    def check_allowed(self, access: SourceAccess) -> Fault | None:
+        if is_allowed(self.repository.url, allowed := access.allowed_urls()):
+            return None
+        advice = f"use a URL below {list_first(allowed)}" if allowed else "use a Blueprint or a Flux source"
+        return refused(f"{FIELD}.url is not allowed by the operator's setting http-sources: {advice}")
+
+    async def read_current(self, request: SourceRequest, last: SourceStatus | None) -> CurrentVersion:
+        access = request.access
+        if not (wait := access.throttles.current(request.namespace, self.throttle_key)):
+            found = await _request_version(self.repository, access.http, access.allowed_urls())
+            if not isinstance(found, Throttled):
+                return found
+            wait = access.throttles.record(request.namespace, self.throttle_key, found)
+        return FailingSource(throttle_fault(f"{FIELD}.url", wait))
+
+    async def load(self, request: SourceRequest, version: SourceStatus, artifact: Artifact) -> ResolveResult:
+        address = ArchiveAddress(artifact.url or "", artifact.digest or "")
+        address = address._replace(header=_digest_header(self.repository), allowed=request.access.allowed_urls())
+        return await download_archive(self, request, version, address, f"{FIELD}.url")
+
+
+def _digest_header(repository: HttpRepository) -> str:
     return repository.digestHeader or "ETag"
 
 
-async def read_current(
-    repository: HttpRepository, client: AsyncClient, allowed: AllowedUrls = ANY_URL
+async def _request_version(
+    repository: HttpRepository, client: AsyncClient, allowed: AllowedUrls
 ) -> SourceStatus | FailingSource | Fault | Throttled:
     """Returns the version that the server has now.
 
@@ -38,7 +79,7 @@ async def read_current(
     """
     if not is_url(repository.url):
         return refused(f"{FIELD}.url is not a valid URL: write it as https://host/path")
-    header = digest_header(repository)
+    header = _digest_header(repository)
     headers = {"digest": header, "revision": repository.revisionHeader or header}
     if not all(name.isascii() for name in headers.values()):
         return refused(f"{FIELD}.digestHeader or revisionHeader is not a valid header name: use only ASCII characters")

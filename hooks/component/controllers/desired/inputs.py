@@ -10,7 +10,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.legacy_status import is_only_resumed
 from hooks.component.engine.read.sap_status import effective_digest, keep_sap_source_digest
 from hooks.component.model.faults import Fault, invalid, missing
-from hooks.component.sources.resolve import source_objects
+from hooks.component.sources.registry import source_objects
 from hooks.component.sources.secrets import ReferencedData, read_secrets
 from hooks.component.sources.source import FetchedSource
 

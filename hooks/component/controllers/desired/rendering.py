@@ -46,6 +46,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
 from hooks.component.render.job import RenderJob
 from hooks.component.render.process import RenderResult
+from hooks.component.sources.registry import find_source_type
 from hooks.component.sources.secrets import ReferencedData
 
 MAX_INLINE_OBJECTS = 500
@@ -304,9 +305,11 @@ def _renewal(operation: Operation) -> int:
 def is_packaged(source: SourceRef, files: Mapping[str, str | bytes], folder: str) -> bool:
     """Recognizes the output of `helm package`: one top folder, and a Chart.yaml that is sorted and has no comments."""
     top = folder.partition("/")[0]
-    if source.fluxHelmChart:
-        return bool(top)
-    chart = files.get(f"{top}/Chart.yaml") if source.httpRepository or source.fluxOciRepository else None
+    source_type = find_source_type(source)
+    is_always_packaged = source_type.has_packaged_chart if source_type else False
+    if is_always_packaged is not None:
+        return is_always_packaged and bool(top)
+    chart = files.get(f"{top}/Chart.yaml")
     if chart is None or not all(is_inside(top, name) for name in files):
         return False
     keys = re.findall(r"(?m)^[^\s-][^:\n]*", normalize_text(chart))

@@ -22,7 +22,8 @@ from hooks.component.model.flux import APPLIED_KINDS, HELM_RELEASE, KUSTOMIZATIO
 from hooks.component.model.policies import ComponentDeletePolicy
 from hooks.component.model.spec import ComponentSpec, PostBuild
 from hooks.component.model.status import Key
-from hooks.component.sources.flux import source_of
+from hooks.component.sources.flux import FluxSource
+from hooks.component.sources.registry import find_source
 
 
 class Loss(NamedTuple):
@@ -111,9 +112,9 @@ class ReplacedReader:
 
     def _has_same_folder(self, flux: FluxObject) -> bool:
         namespace = flux.get("sourceRef.namespace") or flux.key.namespace
-        source = namespace, flux.get("sourceRef.name"), flux.get("sourceRef.kind")
+        source = FluxSource(namespace, flux.get("sourceRef.name"), flux.get("sourceRef.kind"))
         folders = {posixpath.normpath((path or "").strip("/")) for path in (flux.get("path"), self._spec.path)}
-        return source == source_of(self._component.namespace, self._spec.sourceRef) and len(folders) == 1
+        return source == find_source(self._component.namespace, self._spec.sourceRef) and len(folders) == 1
 
     async def _read_objects(self, flux: FluxObject) -> Collection[Key] | KubeFailure:
         if (inventory := flux.inventory) is not None or flux.kind is KUSTOMIZATION:
