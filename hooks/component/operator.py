@@ -17,7 +17,7 @@ from hooks.component.clusters.target import ClusterResolver
 from hooks.component.controllers import build_controllers
 from hooks.component.controllers.dependencies import DependencyChecker
 from hooks.component.controllers.health_checks import HealthChecker
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassSteps, Ports
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
 from hooks.component.controllers.stores.helm_hooks import HookStore
@@ -117,28 +117,28 @@ def assemble(  # noqa: PLR0913 - tests replace each part
 
     clusters = ClusterResolver(client, kube_client, remotes, current)
     search = ComponentSearch(client, kube_client, current)
-    controllers = build_controllers(
-        Ports(
-            client,
-            kube_client,
-            renderer,
-            sources,
-            current().namespace,
-            clusters,
-            search,
-            LabelWriter(client, kube_client, telemetry.log),
-            DependencyChecker(search),
-            current,
-            recorder,
-            CascadeDetector(client),
-            HookStore(client),
-            HistoryStore(client),
-            HealthChecker(renderer.pool, clock),
-            LRUCache(ABSENT_CACHE_SIZE),
-        )
+    dependencies, history = DependencyChecker(search), HistoryStore(client)
+    ports = Ports(
+        client,
+        kube_client,
+        PassSteps(
+            dependencies.read, clusters.resolve, sources.resolve, renderer.render, history.write, recorder.listener
+        ),
+        sources,
+        current().namespace,
+        clusters,
+        search,
+        LabelWriter(client, kube_client, telemetry.log),
+        dependencies,
+        current,
+        CascadeDetector(client),
+        HookStore(client),
+        history,
+        HealthChecker(renderer.pool, clock),
+        LRUCache(ABSENT_CACHE_SIZE),
     )
     return assembly.assemble_app(
-        [controllers],
+        [build_controllers(ports, recorder)],
         settings,
         kube=kube_client,
         clock=clock,

@@ -10,7 +10,7 @@ import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
-from typing import Any
+from typing import Any, Protocol, TypedDict, Unpack
 from urllib.parse import quote
 
 from cachetools import LRUCache
@@ -43,7 +43,59 @@ HELD_BY_PREDECESSOR = ("already allocated", "exceeded quota")
 
 _CRDS = ApiResource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False)
 
+ReadResult = Raw | KubeFailure | None
+ListResult = list[Raw] | KubeFailure
 WriteResult = Raw | Stale | KubeFailure
+Patch = Raw | Sequence[Raw]
+
+
+class _Query(TypedDict, total=False):
+    selector: str
+    namespace: str
+    """The default is all Namespaces."""
+    fields: Mapping[str, str] | None
+    """Values by their path. The API server may leave out all objects with other values."""
+    summary: Callable[[Raw], Raw] | None
+    """Replaces each object, so that only a few whole ones are in memory at a time."""
+
+
+class ListQuery(_Query, total=False):
+    metadata_only: bool
+    limit: int | None
+    """Ends the list early, for callers that only ask whether there are any objects."""
+
+
+class ClusterClient(Protocol):
+    """What a pass needs of a `DynamicClient`, which documents the methods. The command `plan` has a substitute."""
+
+    transport: KubeTransport
+    is_preview: bool
+
+    def as_itself(self) -> ClusterClient: ...
+    def impersonating(self, user: str, /) -> ClusterClient: ...
+    async def version(self, deadline: Deadline) -> Raw | KubeFailure: ...
+    async def resources(self, deadline: Deadline, fresh: bool = False) -> ApiResources | KubeFailure: ...
+    async def crd_annotations(self, name: str, deadline: Deadline, fresh: bool) -> dict[str, str] | KubeFailure: ...
+    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult: ...
+    async def get_cached(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult: ...
+    async def list(self, resource: ApiResource, deadline: Deadline, **query: Unpack[ListQuery]) -> ListResult: ...
+    async def search(
+        self, resource: ApiResource, deadline: Deadline, since: str = "0", **query: Unpack[_Query]
+    ) -> ListResult: ...
+    async def list_with_status(self, resource: ApiResource, deadline: Deadline, selector: str) -> ListResult: ...
+    async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
+    async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
+    async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
+    async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult: ...
+    async def delete(
+        self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False
+    ) -> WriteResult | None: ...
+    async def try_apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
+    async def try_create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
+    async def try_replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
+    async def try_set(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
+    async def try_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult: ...
+    async def try_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None: ...
 
 
 class DynamicClient:
@@ -108,47 +160,28 @@ class DynamicClient:
             return response
         return _to_object(response) if response.status_code == 200 else to_failure(response)
 
-    async def get(
-        self, resource: ApiResource, namespace: str, name: str, deadline: Deadline
-    ) -> Raw | KubeFailure | None:
+    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
         """Returns the live object, or None if it does not exist."""
         return _to_found(await self._request("GET", resource, namespace, name, deadline))
 
-    async def get_cached(
-        self, resource: ApiResource, namespace: str, name: str, deadline: Deadline
-    ) -> Raw | KubeFailure | None:
+    async def get_cached(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
         """Returns the object from the API server's cache, which is cheaper than `get`, but may be outdated."""
         return _to_found(
             await self._request("GET", resource, namespace, name, deadline, query={"resourceVersion": "0"})
         )
 
-    async def list(
-        self,
-        resource: ApiResource,
-        deadline: Deadline,
-        *,
-        selector: str = "",
-        namespace: str = "",
-        fields: Mapping[str, str] | None = None,
-        metadata_only: bool = False,
-        limit: int | None = None,
-        summary: Callable[[Raw], Raw] | None = None,
-    ) -> list[Raw] | KubeFailure:
-        """Returns the objects that match the label selector, in all Namespaces by default.
-
-        With values of `fields` by their path, the API server may leave out all other objects. `limit` ends the list
-        early, for callers that only ask whether there are any. `summary` replaces each object, so that only a few whole
-        ones are in memory at a time.
-        """
+    async def list(self, resource: ApiResource, deadline: Deadline, **query: Unpack[ListQuery]) -> ListResult:
+        """Returns the objects that match the query."""
         found: list[Raw] = []
+        namespace, summary, limit = query.get("namespace", ""), query.get("summary"), query.get("limit")
         size = SMALL_PAGE if summary else PAGE
-        query = {"limit": str(min(size, limit or size)), **_selector_query(selector, fields)}
-        headers = {"Accept": METADATA_LIST} if metadata_only else {}
+        params = {"limit": str(min(size, limit or size)), **_selector_params(query)}
+        headers = {"Accept": METADATA_LIST} if query.get("metadata_only") else {}
         while True:
-            response = await self._request("GET", resource, namespace, None, deadline, query=query, headers=headers)
+            response = await self._request("GET", resource, namespace, None, deadline, query=params, headers=headers)
             if isinstance(response, KubeFailure):
                 return response
-            if response.status_code == 400 and query.pop("fieldSelector", ""):
+            if response.status_code == 400 and params.pop("fieldSelector", ""):
                 continue  # Kubernetes 1.30, or an older CRD, cannot select by this field
             page = json_body(response)
             if response.status_code != 200 or "items" not in page:
@@ -157,45 +190,28 @@ class DynamicClient:
             token = (page.get("metadata") or {}).get("continue")
             if not token or (limit is not None and len(found) >= limit):
                 return found
-            query["continue"] = str(token)
+            params["continue"] = str(token)
 
     async def search(
-        self,
-        resource: ApiResource,
-        deadline: Deadline,
-        *,
-        selector: str = "",
-        namespace: str = "",
-        fields: Mapping[str, str] | None = None,
-        since: str = "0",
-        summary: Callable[[Raw], Raw] | None = None,
-    ) -> Sequence[Raw] | KubeFailure:
+        self, resource: ApiResource, deadline: Deadline, since: str = "0", **query: Unpack[_Query]
+    ) -> ListResult:
         """Is like `list`, but reads the API server's cache. Without `summary`, it returns only the metadata.
 
         The result may be outdated, but not older than the resourceVersion `since` of an object of this kind. For an
         ordinary list, some API servers read and decode all objects from etcd, however few of them match.
         """
-        query = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_query(selector, fields)}
+        namespace, summary = query.get("namespace", ""), query.get("summary")
+        params = {"resourceVersion": since, "resourceVersionMatch": "NotOlderThan", **_selector_params(query)}
         limited, headers = copy(self), {} if summary else {"Accept": METADATA_LIST}
         limited.transport = self.transport.with_allowance(MemoryAllowance(SEARCH_BYTES))
-        response = await limited._request("GET", resource, namespace, None, deadline, query=query, headers=headers)  # noqa: SLF001 - the same class
+        response = await limited._request("GET", resource, namespace, None, deadline, query=params, headers=headers)  # noqa: SLF001 - the same class
         if isinstance(response, Response) and response.status_code == 429:
             return to_failure(response)
         if isinstance(response, Response) and response.status_code == 200 and "items" in (page := json_body(response)):
             return _items_of(page, resource, summary)
-        return await self.list(
-            resource,
-            deadline,
-            selector=selector,
-            namespace=namespace,
-            fields=fields,
-            metadata_only=not summary,
-            summary=summary,
-        )
+        return await self.list(resource, deadline, metadata_only=not summary, **query)
 
-    async def list_with_status(
-        self, resource: ApiResource, deadline: Deadline, selector: str
-    ) -> Sequence[Raw] | KubeFailure:
+    async def list_with_status(self, resource: ApiResource, deadline: Deadline, selector: str) -> ListResult:
         """Lists large objects that rarely change, with at least their metadata and status.
 
         They are only read whole if one has a new resourceVersion.
@@ -217,13 +233,11 @@ class DynamicClient:
 
         `metadata.resourceVersion` fences the write; `ABSENT_VERSION` creates the object or gives `Stale`.
         """
-        query = {"fieldManager": self._manager, "force": "true"}
-        return await self._write("PATCH", resource, obj, deadline, query=query, content=obj, media=APPLY_PATCH)
+        return await self._write(APPLY_PATCH, resource, obj, obj, deadline, force="true")
 
     async def try_apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         """Returns what `apply` would make of the object, and changes nothing."""
-        query = {"fieldManager": self._manager, "force": "true", "dryRun": "All"}
-        return await self._write("PATCH", resource, obj, deadline, query=query, content=obj, media=APPLY_PATCH)
+        return await self._write(APPLY_PATCH, resource, obj, obj, deadline, force="true", dryRun="All")
 
     async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         """Creates the object. `Stale` means that it already exists. An unknown field is refused, as by `apply`."""
@@ -241,13 +255,11 @@ class DynamicClient:
 
     async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         """Replaces the live object, if it still has the given `metadata.resourceVersion`."""
-        query = {"fieldManager": self._manager, "fieldValidation": "Strict"}
-        return await self._write("PUT", resource, obj, deadline, query=query, content=obj)
+        return await self._write(JSON, resource, obj, obj, deadline, fieldValidation="Strict")
 
     async def try_replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         """Returns what `replace` would make of the object, and changes nothing."""
-        query = {"fieldManager": self._manager, "fieldValidation": "Strict", "dryRun": "All"}
-        return await self._write("PUT", resource, obj, deadline, query=query, content=obj)
+        return await self._write(JSON, resource, obj, obj, deadline, fieldValidation="Strict", dryRun="All")
 
     async def try_set(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         """Returns the live object with the top-level fields of `obj`, after defaulting and admission. Changes nothing.
@@ -255,24 +267,19 @@ class DynamicClient:
         Unlike `try_replace`, it needs only the permission to patch.
         """
         change = [{"op": "add", "path": f"/{name}", "value": value} for name, value in obj.items()]
-        query = {"fieldManager": self._manager, "dryRun": "All"}
-        return await self._write("PATCH", resource, obj, deadline, query=query, content=change, media=JSON_PATCH)
+        return await self._write(JSON_PATCH, resource, obj, change, deadline, dryRun="All")
 
-    async def patch(
-        self, resource: ApiResource, obj: Raw, change: Raw | Sequence[Raw], deadline: Deadline
-    ) -> WriteResult:
+    async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult:
         """Changes the live object that `obj` names: by a merge patch, or by a list of JSON patch operations.
 
         `metadata.resourceVersion` in the merge patch, or a test of it in the JSON patch, fences the write.
         """
         media = MERGE_PATCH if isinstance(change, dict) else JSON_PATCH
-        query = {"fieldManager": self._manager}
-        return await self._write("PATCH", resource, obj, deadline, query=query, content=change, media=media)
+        return await self._write(media, resource, obj, change, deadline)
 
     async def try_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
         """Returns what a merge patch would make of the object, and changes nothing."""
-        query = {"fieldManager": self._manager, "dryRun": "All"}
-        return await self._write("PATCH", resource, obj, deadline, query=query, content=change, media=MERGE_PATCH)
+        return await self._write(MERGE_PATCH, resource, obj, change, deadline, dryRun="All")
 
     async def try_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
         """Deletes the object as a dry run."""
@@ -308,9 +315,11 @@ class DynamicClient:
         return to_stale(response) if is_precondition_failed(response) else _to_write_result(resource, response)
 
     async def _write(
-        self, method: str, resource: ApiResource, obj: Raw, deadline: Deadline, **request: Any
+        self, media: str, resource: ApiResource, obj: Raw, content: Patch, deadline: Deadline, **params: str
     ) -> WriteResult:
-        meta = obj["metadata"]
+        """Sends a PUT if the media type is plain JSON, and else a PATCH, to the object that `obj` names."""
+        method, meta = "PUT" if media == JSON else "PATCH", obj["metadata"]
+        request = {"query": {"fieldManager": self._manager, **params}, "content": content, "media": media}
         response = await self._request(method, resource, meta.get("namespace", ""), meta["name"], deadline, **request)
         return _to_write_result(resource, response)
 
@@ -325,11 +334,12 @@ class DynamicClient:
         return await self.transport.request(method, path, deadline, resource=resource.plural, **request)
 
 
-def _selector_query(selector: str, fields: Mapping[str, str] | None) -> dict[str, str]:
+def _selector_params(query: _Query) -> dict[str, str]:
     """Leaves out the fields whose value would need escapes, such as the names of some Roles."""
-    tests = (f"{path}={value}" for path, value in (fields or {}).items() if set(value).isdisjoint("\\,="))
-    query = {"labelSelector": selector, "fieldSelector": ",".join(tests)}
-    return {name: text for name, text in query.items() if text}
+    fields = query.get("fields") or {}
+    tests = (f"{path}={value}" for path, value in fields.items() if set(value).isdisjoint("\\,="))
+    params = {"labelSelector": query.get("selector", ""), "fieldSelector": ",".join(tests)}
+    return {name: text for name, text in params.items() if text}
 
 
 def _items_of(page: Raw, resource: ApiResource, summary: Callable[[Raw], Raw] | None) -> list[Raw]:
@@ -338,7 +348,7 @@ def _items_of(page: Raw, resource: ApiResource, summary: Callable[[Raw], Raw] | 
     return [{**item, "apiVersion": resource.api_version, "kind": resource.kind} for item in items]
 
 
-def _to_found(response: Response | KubeFailure) -> Raw | KubeFailure | None:
+def _to_found(response: Response | KubeFailure) -> ReadResult:
     if isinstance(response, KubeFailure):
         return response
     if response.status_code == 200:

@@ -17,10 +17,10 @@ from hooks.component.model.faults import Fault, FaultCause, format_value, refuse
 from hooks.component.model.gojson import checksum
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.options import Options
+from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.spec import ApiModel, KubeConfig
-from hooks.component.sources.secrets import SECRET, ObjectGetter, read_kubeconfig
-from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.component.sources.secrets import SECRET, read_kubeconfig
+from hooks.kube.dynamic import ClusterClient
 from hooks.kube.kubeconfig import KubeconfigError, KubeconfigTooLarge
 
 T = TypeVar("T")
@@ -29,9 +29,9 @@ _NO_REMOTE_CLUSTERS = "the operator's setting remote-clusters is false, so a kub
 
 
 class TargetCluster(NamedTuple):
-    client: DynamicClient
+    client: ClusterClient
     """The client for the dependents and for `lookup`."""
-    local_client: DynamicClient
+    local_client: ClusterClient
     """The client for `localLookup`: it acts as the Component's ServiceAccount in the Component's own cluster."""
     location: ClusterLocation
     digests: dict[str, str]
@@ -57,15 +57,13 @@ class _ClusterFields(ApiModel):
 
 
 class ClusterResolver(NamedTuple):
-    own_client: DynamicClient
-    kube: KubeClient
+    own_client: ClusterClient
+    kube: OwnCluster
     remotes: RemoteClusterCache
     options: Callable[[], Options]
 
-    async def resolve(
-        self, component: Component, deadline: Deadline, secrets: ObjectGetter | None = None
-    ) -> TargetCluster | Fault | KubeFailure:
-        """Returns the clients for a Component. The kubeconfig comes from `secrets`, by default from the cluster."""
+    async def resolve(self, component: Component, deadline: Deadline) -> TargetCluster | Fault | KubeFailure:
+        """Returns the clients for a Component."""
         await self.remotes.close_unused()
         try:
             spec = _ClusterFields.model_validate(component.raw.get("spec") or {})
@@ -85,7 +83,7 @@ class ClusterResolver(NamedTuple):
         if not self.options().remote_clusters:
             return refused(f"spec.kubeConfig is set, but {_NO_REMOTE_CLUSTERS}")
         ref = spec.kubeConfig.secretRef
-        found = await read_kubeconfig(component.namespace, ref, secrets or self.own_client, deadline)
+        found = await read_kubeconfig(component.namespace, ref, self.own_client, deadline)
         if isinstance(found, Fault | KubeFailure):
             return found
         text, uid = found
@@ -117,7 +115,7 @@ class ClusterResolver(NamedTuple):
         return nullcontext(True) if server == LOCAL else self.remotes.slot(server, component.namespace)
 
     async def _resolve_remote(
-        self, kubeconfig: str, namespace: str, name: str, local: DynamicClient
+        self, kubeconfig: str, namespace: str, name: str, local: ClusterClient
     ) -> TargetCluster | Fault | KubeFailure:
         secret = f"Secret {namespace}/{name}"
         try:

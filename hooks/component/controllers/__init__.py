@@ -22,9 +22,10 @@ from hooks.component.controllers.reconcile import reconcile_component
 from hooks.component.controllers.sap_takeover import SapTakeover
 from hooks.component.controllers.wakeups.webhook import WakeWebhook
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
+from hooks.component.monitoring.recorder import Recorder
 
 
-def build_controllers(ports: Ports) -> Mapping[str, Controller]:
+def build_controllers(ports: Ports, recorder: Recorder) -> Mapping[str, Controller]:
     """Returns the controllers by plural.
 
     A pass over a Component is cancelled when its caller disconnects. The next caller may already have removed records
@@ -33,7 +34,7 @@ def build_controllers(ports: Ports) -> Mapping[str, Controller]:
     backoff = BackoffTracker(ports.clock)
 
     async def webhook(call: SyncCall, deadline: Deadline) -> Reply:
-        return await reconcile_component(call, ports, backoff, deadline)
+        return await reconcile_component(call, ports, recorder, backoff, deadline)
 
     component = Controller(
         COMPONENT.plural,
@@ -49,7 +50,7 @@ def build_controllers(ports: Ports) -> Mapping[str, Controller]:
     blueprints = BlueprintController(ports.client, ports.kube, ports.search, ports.labels)
     by_plural = {}
     for resource, controller in ((COMPONENT, component), (BLUEPRINT, blueprints.controller())):
-        handle = SapTakeover(resource, ports).handle
+        handle = SapTakeover(resource, ports, recorder).handle
         sync, finalize = partial(handle, controller.sync), partial(handle, controller.finalize)
         by_plural[resource.plural] = replace(controller, sync=sync, finalize=finalize)
     return MappingProxyType(by_plural)

@@ -26,11 +26,11 @@ from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION
+from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.sources.blueprint_versions import BlueprintVersionId, is_version_of
 from hooks.component.sources.blueprints import revision_of
-from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 CLEANUP_INTERVAL = 600.0
 """Seconds between two searches for unused versions."""
@@ -42,8 +42,8 @@ BLOCKED_INTERVAL = 10.0
 
 @dataclass(frozen=True)
 class BlueprintController:
-    client: DynamicClient
-    kube: KubeClient
+    client: ClusterClient
+    kube: OwnCluster
     search: ComponentSearch
     labels: LabelWriter
 

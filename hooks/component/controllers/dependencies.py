@@ -46,6 +46,7 @@ MAX_LISTINGS = 100
 LiveDependencies = dict[ComponentName, Raw | None]
 Subscribe = Callable[[LiveDependencies], Awaitable[None]]
 """Makes sure that the next change of these dependencies starts a pass."""
+ListGraph = Callable[[str, Deadline], Awaitable[DependencyGraph | KubeFailure]]
 
 
 @dataclass
@@ -59,7 +60,10 @@ class GraphListing:
 
 
 class DependencyChecker:
-    def __init__(self, search: ComponentSearch) -> None:
+    """`list_graph` replaces `search.read_graph`. The command `plan` passes a function that caches the result."""
+
+    def __init__(self, search: ComponentSearch, list_graph: ListGraph | None = None) -> None:
+        self._list_graph = list_graph or search.read_graph
         self._search = search
         self._kube = search.kube
         self._options = search.options
@@ -200,7 +204,7 @@ class DependencyChecker:
         return found if isinstance(found, KubeFailure) else dict(zip(names, found, strict=True))
 
     async def _read_graph(self, listing: GraphListing, deadline: Deadline) -> DependencyGraph | KubeFailure:
-        graph = await self._search.read_graph(listing.scope, deadline)
+        graph = await self._list_graph(listing.scope, deadline)
         listing.listed_at = self._kube.monotonic()
         if isinstance(graph, KubeFailure):
             listing.graph.deleting.clear()  # it must not seem as recent as this attempt

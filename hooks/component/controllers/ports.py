@@ -1,12 +1,14 @@
 """The interfaces through which a pass does all its I/O. The command `plan` replaces them with dry runs."""
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from typing import NamedTuple
 
 from cachetools import LRUCache
 
-from hooks.component.clusters.target import ClusterResolver
-from hooks.component.controllers.dependencies import DependencyChecker
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.clusters.target import ClusterResolver, TargetCluster
+from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies, Subscribe
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
@@ -14,21 +16,47 @@ from hooks.component.controllers.stores.helm_hooks import HookStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.readiness import ReadinessCheck
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.stored_revision import StoredManifests
+from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.faults import Fault
 from hooks.component.model.options import Options
-from hooks.component.model.status import Key
-from hooks.component.monitoring.recorder import Recorder
-from hooks.component.render.renderer import Renderer
+from hooks.component.model.own_cluster import OwnCluster
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Key, SourceStatus
+from hooks.component.monitoring.dependent_events import PassListener
+from hooks.component.render.job import RenderJob
+from hooks.component.render.process import RenderResult
+from hooks.component.render.renderer import ResolveQuery
 from hooks.component.sources.resolve import SourceResolver
-from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.component.sources.source import ResolveResult
+from hooks.kube.dynamic import ClusterClient
+
+ReadDependencies = Callable[
+    [Component, Deadline, Subscribe | None], Awaitable[LiveDependencies | Outcome | KubeFailure]
+]
+StoredRevision = tuple[str, str] | Fault | KubeFailure
+
+
+class PassSteps(NamedTuple):
+    """The steps of a pass that the command `plan` wraps or replaces. A pass calls them only through this tuple."""
+
+    read_dependencies: ReadDependencies
+    resolve_cluster: Callable[[Component, Deadline], Awaitable[TargetCluster | Fault | KubeFailure]]
+    resolve_source: Callable[
+        [str, ComponentSpec, Deadline, SourceStatus | None, SourceStatus | None], Awaitable[ResolveResult]
+    ]
+    render: Callable[[str, RenderJob, ResolveQuery], Awaitable[RenderResult | KubeFailure]]
+    store_revision: Callable[[Component, StoredManifests, dict[str, str], Deadline], Awaitable[StoredRevision]]
+    new_listener: Callable[[Component, TargetCluster], PassListener | None]
 
 
 class Ports(NamedTuple):
-    client: DynamicClient
+    client: ClusterClient
     """The client with the operator's own permissions. `clusters` provides those for dependents and templates."""
-    kube: KubeClient
+    kube: OwnCluster
     """Records the Events of Blueprints, and knows the ID of the cluster."""
-    renderer: Renderer
+    steps: PassSteps
     sources: SourceResolver
     namespace: str
     """The operator's own Namespace."""
@@ -37,7 +65,6 @@ class Ports(NamedTuple):
     labels: LabelWriter
     dependencies: DependencyChecker
     options: Callable[[], Options]
-    recorder: Recorder
     cascade: CascadeDetector
     hook_store: HookStore
     history: HistoryStore
@@ -50,6 +77,6 @@ class Ports(NamedTuple):
     """False if the command `plan` uses a placeholder for the random key, because its user may not read the key."""
 
     @property
-    def clock(self) -> KubeClient:
+    def clock(self) -> OwnCluster:
         """The API server's time, so that replicas agree."""
         return self.kube

@@ -69,25 +69,30 @@ from hooks.component.model.names import ROLLBACK, UNDELETE
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import SourceStatus
+from hooks.component.monitoring.recorder import Recorder
 from hooks.component.sources.registry import source_objects
 
 
-async def reconcile_component(call: SyncCall, ports: Ports, backoff: BackoffTracker, deadline: Deadline) -> Reply:
+async def reconcile_component(
+    call: SyncCall, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
+) -> Reply:
     """Applies what the Component asks for, or deletes it together with the Component."""
-    component = backoff.remaining_throttle(call.parent) or await _read_live(call.parent, ports, backoff, deadline)
+    component = backoff.remaining_throttle(call.parent) or await _read_live(
+        call.parent, ports, recorder, backoff, deadline
+    )
     if isinstance(component, RetryLater):
         return component
     if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
         return FinalizeReply(status=call.parent.status or {}, finalized=True)
     if isinstance(component, UnreadableComponent):
-        outcome = _to_outcome(call.parent, failed(component.text), ports, backoff)
+        outcome = _to_outcome(call.parent, failed(component.text), recorder, backoff)
         assert isinstance(outcome, Outcome), "only a failed request is retried"
-        return _record_reply(call, component, outcome, build_reply(component, outcome, ports.clock.now()), ports)
-    return await _run_pass(call, component, ports, backoff, deadline)
+        return _record_reply(call, component, outcome, build_reply(component, outcome, ports.clock.now()), recorder)
+    return await _run_pass(call, component, ports, recorder, backoff, deadline)
 
 
 async def _run_pass(
-    call: SyncCall, component: Component, ports: Ports, backoff: BackoffTracker, deadline: Deadline
+    call: SyncCall, component: Component, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
 ) -> Reply:
     """Runs the pass, and keeps the Leases and labels up to date that start the next one."""
     leases, watch = LeaseStore(component, ports.client), None
@@ -97,8 +102,8 @@ async def _run_pass(
     if COMPONENT.plural in decorated_plurals(call.controller):
         watch = DependencyWatch(component, ports, deadline)
         await delete_watch_leases(leases, deadline)
-    result = await _apply_or_delete(call, component, ports, deadline, watch.subscribe if watch else None)
-    outcome = _to_outcome(call.parent, result, ports, backoff)
+    result = await _apply_or_delete(call, component, ports, recorder, deadline, watch.subscribe if watch else None)
+    outcome = _to_outcome(call.parent, result, recorder, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
     polls = [RETRY_DELAY] if watch and watch.must_poll else []
@@ -107,18 +112,18 @@ async def _run_pass(
     reply = _build_reply_with_polls(call, component, outcome, ports, polls)
     if watch:
         await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
-    return _record_reply(call, component, outcome, reply, ports)
+    return _record_reply(call, component, outcome, reply, recorder)
 
 
-def _to_outcome(parent: Parent, result: Result, ports: Ports, backoff: BackoffTracker) -> Outcome | RetryLater:
-    ports.recorder.counters.count_error(result)
+def _to_outcome(parent: Parent, result: Result, recorder: Recorder, backoff: BackoffTracker) -> Outcome | RetryLater:
+    recorder.counters.count_error(result)
     return backoff.to_outcome(parent, result)
 
 
 def _record_reply(
-    call: SyncCall, component: Component | UnreadableComponent, outcome: Outcome, reply: SyncReply, ports: Ports
+    call: SyncCall, component: Component | UnreadableComponent, outcome: Outcome, reply: SyncReply, recorder: Recorder
 ) -> Reply:
-    ports.recorder.components.record(component.raw, reply.status)
+    recorder.components.record(component.raw, reply.status)
     return FinalizeReply(**dict(reply), finalized=outcome is DELETED) if call.finalizing else reply
 
 
@@ -144,30 +149,35 @@ def _with_source_throttle(reply: SyncReply, component: Component, ports: Ports) 
 
 
 async def _apply_or_delete(
-    call: SyncCall, component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None
+    call: SyncCall,
+    component: Component,
+    ports: Ports,
+    recorder: Recorder,
+    deadline: Deadline,
+    subscribe: Subscribe | None,
 ) -> Result:
     """Applies or deletes the Component, and redacts secrets in the result and in any exception."""
     if UNDELETE in component.annotations:
         return undeleting(component)
     action = delete_component if call.finalizing else partial(apply_component, subscribe=subscribe)
-    async with ports.recorder.redactor.redact_exceptions(component):
+    async with recorder.redactor.redact_exceptions(component):
         # An API error can quote a live object or a Helm hook.
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
             await load_secrets(component, ports, deadline)
         result = await action(component, ports, deadline)
         if not call.finalizing:
             result = await trim_history(component, result, ports, deadline)
-    return await ports.recorder.redactor.redact_result(component, result)
+    return await recorder.redactor.redact_result(component, result)
 
 
 async def _read_live(
-    parent: Parent, ports: Ports, backoff: BackoffTracker, deadline: Deadline
+    parent: Parent, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
 ) -> Component | UnreadableComponent | RetryLater:
     """Reads the live Component. The call may show a stale copy, without the inventory that was stored last."""
     meta = parent.metadata
     raw = await ports.client.get(COMPONENT, meta.namespace or "", meta.name, deadline)
     if isinstance(raw, KubeFailure):
-        ports.recorder.counters.count_error(raw)
+        recorder.counters.count_error(raw)
         return backoff.record_failure(parent, raw)
     if raw is None or raw["metadata"]["uid"] != meta.uid:
         return RetryLater(1, "the Component of this call does not exist any more")
@@ -184,10 +194,10 @@ async def apply_component(
         return failed(component.fault)
     if component.spec.suspend:
         return SUSPENDED
-    dependencies = await ports.dependencies.read(component, deadline, subscribe)
+    dependencies = await ports.steps.read_dependencies(component, deadline, subscribe)
     if not isinstance(dependencies, dict):
         return dependencies
-    target = await ports.clusters.resolve(component, deadline)
+    target = await ports.steps.resolve_cluster(component, deadline)
     if not isinstance(target, TargetCluster):
         # A dependency may create the cluster, or the Secret with its kubeconfig.
         return check_dependencies(component, dependencies, None) or fault_result(target)

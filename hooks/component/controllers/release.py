@@ -48,7 +48,7 @@ async def roll_out(
 
     if isinstance(error := await evaluate_readiness({}), Fault | KubeFailure):  # before a hook runs
         return fault_result(error)
-    listener, attempt_id = ports.recorder.listener(component, target), desired.operation.version
+    listener, attempt_id = ports.steps.new_listener(component, target), desired.operation.version
     readiness = ports.wrap_readiness(assess_readiness)
     rollout = Rollout(target.client, ports.kube, deadline, attempt_id, listener, readiness, evaluate_readiness)
     rollout = rollout._replace(absent_cache=ports.absent_cache.setdefault(component.uid, set()))

@@ -31,6 +31,7 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
+from hooks.component.monitoring.recorder import Recorder
 
 OBSERVING = RetryLater(20, "the setting mode is observe")
 """The reply in the mode `observe`. Its delay is also the longest time until a switch to `manage` takes effect."""
@@ -44,7 +45,8 @@ Webhook = Callable[[SyncCall, Deadline], Awaitable[Reply]]
 class SapTakeover:
     """Wraps the sync and finalize webhooks of one kind."""
 
-    def __init__(self, resource: ApiResource, ports: Ports) -> None:
+    def __init__(self, resource: ApiResource, ports: Ports, recorder: Recorder) -> None:
+        self._recorder = recorder
         self._resource = resource
         self._ports = ports
         self._forecasted: TTLCache[tuple[object, ...], None] = TTLCache(
@@ -53,7 +55,7 @@ class SapTakeover:
 
     async def handle(self, webhook: Webhook, call: SyncCall, deadline: Deadline) -> Reply:
         if self._resource is COMPONENT:
-            self._ports.recorder.counters.count_pass()
+            self._recorder.counters.count_pass()
         if self._ports.options().mode == "observe":
             return await self._observe(call, deadline)
         reply = await webhook(call, deadline)
@@ -78,7 +80,7 @@ class SapTakeover:
                 return failure
         cache_key = meta["uid"], meta.get("generation"), status.get("processingDigest"), status.get("state")
         if self._resource is COMPONENT and cache_key not in self._forecasted:
-            text = await _forecast_message(read_component(live), self._ports, deadline)
+            text = await _forecast_message(read_component(live), self._ports, self._recorder, deadline)
             if isinstance(text, KubeFailure) and text.throttled:
                 return self._retry(call, text, OBSERVING.retry_after)
             if isinstance(text, KubeFailure):
@@ -110,22 +112,22 @@ class SapTakeover:
 
 
 async def _forecast_message(
-    component: Component | UnreadableComponent, ports: Ports, deadline: Deadline
+    component: Component | UnreadableComponent, ports: Ports, recorder: Recorder, deadline: Deadline
 ) -> str | KubeFailure:
     """Describes what the mode `manage` would do once the dependencies are ready, with secrets redacted."""
     if isinstance(component, UnreadableComponent):
         return f"Would stop: {component.text}"
-    async with ports.recorder.redactor.redact_exceptions(component):
+    async with recorder.redactor.redact_exceptions(component):
         message = await _describe_pass(component, ports, deadline)
     if isinstance(message, KubeFailure):
-        return message._replace(text=await ports.recorder.redactor.redact(component, message.text))
-    return message if message == NO_CHANGES else await ports.recorder.redactor.redact(component, message)
+        return message._replace(text=await recorder.redactor.redact(component, message.text))
+    return message if message == NO_CHANGES else await recorder.redactor.redact(component, message)
 
 
 async def _describe_pass(component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:
     if not component.deleting and (component.spec is None or component.fault or component.spec.suspend):
         return f"Would stop: {component.fault or 'spec.suspend is true'}"
-    target = await ports.clusters.resolve(component, deadline)
+    target = await ports.steps.resolve_cluster(component, deadline)
     if not isinstance(target, TargetCluster):
         return _describe_fault(target)
     async with ports.clusters.slot(component, target) as has_slot:

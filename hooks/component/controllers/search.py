@@ -21,12 +21,12 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.workloads import value_at
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS, OBJECT_NAME
 from hooks.component.model.options import Options
+from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import SELECTABLE_NAMESPACES
 from hooks.component.model.status import Key
 from hooks.component.sources.blueprint_versions import BlueprintVersionId
-from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 ALL_NAMESPACES = ""
 
@@ -45,8 +45,8 @@ def depends_on_label(dependency: ComponentName) -> str:
 class ComponentSearch(NamedTuple):
     """Returns summaries of Components. Most searches read the API server's cache, so they may miss a new Component."""
 
-    client: DynamicClient
-    kube: KubeClient
+    client: ClusterClient
+    kube: OwnCluster
     options: Callable[[], Options]
 
     def dependency_scope(self, namespace: str) -> str:

@@ -16,7 +16,7 @@ from hooks.component.model.status import Phase, State
 from hooks.component.monitoring.counters import CONTROLLER, SAP_PREFIX
 from hooks.component.render import sandbox
 from hooks.component.render.renderer import Renderer
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 LISTING_TTL = 20.0
 """Seconds for which one list serves all scrapes."""
@@ -73,7 +73,7 @@ def sandbox_warning(landlock: int) -> str | None:
 class StateCollector(Collector):
     """Lists the Components for a scrape, because a replica sees only some passes, and perhaps not the last one."""
 
-    def __init__(self, client: DynamicClient) -> None:
+    def __init__(self, client: ClusterClient) -> None:
         self._client = client
         self._summaries: list[Raw] | None = None
         self._valid_until = -inf

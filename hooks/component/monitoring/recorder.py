@@ -21,7 +21,7 @@ class Recorder:
     dependents: DependentEventRecorder
     redactor: MessageRedactor
 
-    def listener(self, component: Component, target: TargetCluster) -> PassListener | None:
+    def listener(self, component: Component, target: TargetCluster) -> PassListener:
         records = {item.key: item for item in component.status.inventory}
         return PassListener(component, target, self.dependents, self.counters, self.components, records)
 

@@ -18,12 +18,15 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.telemetry.log import create_logger
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
-from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies, Subscribe
+from hooks.component.clusters.target import ClusterResolver
+from hooks.component.controllers.dependencies import DependencyChecker, LiveDependencies
 from hooks.component.controllers.health_checks import HealthChecker
-from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.ports import PassSteps, Ports, ReadDependencies
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
+from hooks.component.controllers.stores.helm_hooks import HookStore
+from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, qualified_source
 from hooks.component.engine.observe.kinds import read_kinds
@@ -37,7 +40,7 @@ from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.names import CONFIRM, SAP_OPERATOR_NAME
+from hooks.component.model.names import CONFIRM, GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Item, Key, Reason, State
@@ -46,22 +49,22 @@ from hooks.component.planning import input_files
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, summarize_writes
 from hooks.component.planning.offline import Files
 from hooks.component.planning.ports import (
+    GraphCache,
+    HookSecrets,
     NoPlanError,
-    NullRecorder,
     OperatorObjects,
     PassObservations,
-    PlannedClusters,
-    PlannedDependencies,
-    PlannedHistory,
-    PlannedHookStore,
     PlannedKube,
-    PlannedRenderer,
-    PlannedSources,
+    PlannedSteps,
     RefusedError,
+    skip_storing_revision,
 )
 from hooks.component.planning.shadow import ShadowCluster, dry_run_client
 from hooks.component.render.pool import WorkerPool
+from hooks.component.render.renderer import Renderer
 from hooks.component.settings import Settings
+from hooks.component.sources.resolve import SourceResolver
+from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
 
 MAX_PASSES = 100
@@ -97,21 +100,12 @@ class ComponentPlan:
         return self.unchanged is not None
 
 
-class _NoDependencies(DependencyChecker):
-    async def read(
-        self, component: Component, deadline: Deadline, subscribe: Subscribe | None = None
-    ) -> LiveDependencies:
-        return {}
+async def _read_no_dependencies(*_: object) -> LiveDependencies:
+    return {}
 
 
-class _AlwaysSyncedDependencies(PlannedDependencies):
-    """Skips the comparison of source revisions, because no live Component can have applied a local folder."""
-
-    async def read(
-        self, component: Component, deadline: Deadline, subscribe: Subscribe | None = None
-    ) -> LiveDependencies | Outcome | KubeFailure:
-        found = await super().read(component, deadline)
-        return {name: raw and raw | {"spec": {}} for name, raw in found.items()} if isinstance(found, dict) else found
+def _with_dependency_reader(ports: Ports, read: ReadDependencies) -> Ports:
+    return ports._replace(steps=ports.steps._replace(read_dependencies=read))
 
 
 class ComponentPlanner:
@@ -133,37 +127,39 @@ class ComponentPlanner:
             else []
         )
         managing, kube = replace(settings, mode="manage"), dry_run_client(kube)
-        self._client = OperatorObjects(DynamicClient(kube, clock, SAP_OPERATOR_NAME), self.redactor)
-        self._kube = PlannedKube(kube, clock, self._client)
-        client = self._client
-        self._sources = PlannedSources(
+        self._client = client = OperatorObjects(DynamicClient(kube, clock, SAP_OPERATOR_NAME), self.redactor)
+        self._kube = PlannedKube(KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME), client)
+        sources = SourceResolver(
             client, http, clock, lambda: settings.cross_namespace_sources, http_sources=lambda: settings.http_sources
         )
         self._remotes = RemoteClusterCache(lambda access: dry_run_client(connect(access)), clock)
         self._cluster_id = ""
-        search = ComponentSearch(self._client, self._kube, lambda: managing)
+        clusters = ClusterResolver(client, self._kube, self._remotes, lambda: managing)
+        search = ComponentSearch(client, self._kube, lambda: managing)
+        dependencies = DependencyChecker(search, GraphCache(search.read_graph, client.state).read)
+        self._steps = steps = PlannedSteps(client, clusters, sources, Renderer(workers))
+        wrapped = steps.resolve_cluster, steps.resolve_source, steps.render
         self._ports = Ports(
-            client=self._client,
+            client=client,
             kube=self._kube,
-            renderer=PlannedRenderer(workers, self._client),
-            sources=self._sources,
+            steps=PassSteps(dependencies.read, *wrapped, skip_storing_revision, new_listener=lambda *_: None),
+            sources=sources,
             namespace=settings.namespace,
-            clusters=PlannedClusters(self._client, self._kube, self._remotes, lambda: managing),
+            clusters=clusters,
             search=search,
             labels=LabelWriter(self._client, self._kube, create_logger(StringIO(), "error", clock.now)),
-            dependencies=PlannedDependencies(search, self._client.state),
+            dependencies=dependencies,
             options=lambda: managing,
-            recorder=NullRecorder(),
             has_random_key=lambda: not self._client.has_fake_key,
             cascade=CascadeDetector(self._client),
-            hook_store=PlannedHookStore(self._client),
-            history=PlannedHistory(self._client.real),
+            hook_store=HookStore(HookSecrets(client)),
+            history=HistoryStore(client.real),
             health=HealthChecker(workers, clock),
             absent_cache=LRUCache(1),
         )
 
     async def aclose(self) -> None:
-        await self._sources.aclose()
+        await self._ports.sources.aclose()
         await self._remotes.close_unused(keep=0)
 
     async def plan(
@@ -187,9 +183,8 @@ class ComponentPlanner:
                 qualified_source(obj) != qualified_source(components[0]) for obj in components
             ):
                 raise NoPlanError("--files replaces a single source: all Components in -f must have the same sourceRef")
-            self._sources.files = files
-            synced = _AlwaysSyncedDependencies(self._ports.search, self._client.state)
-            self._ports = self._ports._replace(dependencies=synced)
+            self._steps.files = files
+            self._ports = _with_dependency_reader(self._ports, self._read_dependencies_without_sources)
         elif len(components) < len(objects):
             live = await self._client.list(COMPONENT, self._deadline())
             if isinstance(live, KubeFailure):
@@ -202,10 +197,17 @@ class ComponentPlanner:
         for raw in ordered:
             plans.append(await self._plan_component(raw))
             progress("Components planned", 1, len(ordered))
-        self._sources.files = None
+        self._steps.files = None
         for planned in plans:  # the list grows, so that children are planned at any depth
             plans += [child async for child in self._plan_children(planned, {other.name for other in plans})]
         return plans
+
+    async def _read_dependencies_without_sources(
+        self, component: Component, deadline: Deadline, _subscribe: object
+    ) -> LiveDependencies | Outcome | KubeFailure:
+        """Skips the comparison of source revisions, because no live Component can have applied a local folder."""
+        found = await self._ports.dependencies.read(component, deadline)
+        return {name: raw and raw | {"spec": {}} for name, raw in found.items()} if isinstance(found, dict) else found
 
     async def _plan_children(self, parent: ComponentPlan, known: set[ComponentName]) -> AsyncIterator[ComponentPlan]:
         """Yields the plans of the child Components that the parent changes, directly or through their inputs.
@@ -311,7 +313,7 @@ class ComponentPlanner:
                 self._client.state.objects[Key.of(raw)] = raw
             if outcome.reason is Reason.RETRYING and dependency_names(raw) and not skipped:
                 skipped.append(("Would not start yet", outcome.message))
-                ports = ports._replace(dependencies=_NoDependencies(self._ports.search))
+                ports = _with_dependency_reader(ports, _read_no_dependencies)
             elif outcome.takeover_token and outcome.takeover_token not in confirmed_tokens(component):
                 skipped.append(("Would stop before the changes above", outcome.message))
                 planned.takeover_obstacle = outcome.message

@@ -3,10 +3,9 @@
 import json
 import re
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
-from copy import copy
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import NamedTuple, Unpack
 from uuid import UUID
 
 from hooks.common.deadline import Deadline
@@ -21,7 +20,16 @@ from hooks.component.model.kinds import CRD
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.planning.offline_cluster import VERBS, matches_selector
-from hooks.kube.dynamic import ABSENT_VERSION, HELD_BY_PREDECESSOR, DynamicClient, WriteResult
+from hooks.kube.dynamic import (
+    ABSENT_VERSION,
+    HELD_BY_PREDECESSOR,
+    ClusterClient,
+    ListQuery,
+    ListResult,
+    Patch,
+    ReadResult,
+    WriteResult,
+)
 
 Send = Callable[[ApiResource, Raw, Deadline], Awaitable[WriteResult]]
 _NOT_FOUND_ERROR = re.compile(r'"([^"]+)" not found|with name (\S+) was found')
@@ -71,22 +79,25 @@ class ShadowState:
                     yield ApiResource(spec["group"], version, names["kind"], names["plural"], namespaced, VERBS)
 
 
-class ShadowCluster(DynamicClient):
-    """A client that overlays `real`, which must turn writes into dry runs. Deleted objects disappear at once."""
+class ShadowCluster:
+    """A `ClusterClient` that overlays `real`, which must turn writes into dry runs. Deletions take effect at once."""
 
     is_preview = True
 
-    def __init__(self, real: DynamicClient, state: ShadowState, redactor: Redactor) -> None:
-        vars(self).update(vars(real))
+    def __init__(self, real: ClusterClient, state: ShadowState, redactor: Redactor) -> None:
         self.state = state
         self.real = real
         self.redactor = redactor
+        self.transport, self.impersonating = real.transport, real.impersonating
+        # These reads and dry runs do not see the planned writes.
+        self.version, self.crd_annotations = real.version, real.crd_annotations
+        self.get_cached, self.search = real.get_cached, real.search
+        self.try_apply, self.try_replace, self.try_set = real.try_apply, real.try_replace, real.try_set
+        self.try_patch, self.try_delete = real.try_patch, real.try_delete
 
-    def as_itself(self) -> DynamicClient:
-        other = copy(self)
-        other.real = self.real.as_itself()
-        other.transport = other.real.transport
-        return other
+    def as_itself(self) -> ClusterClient:
+        real = self.real.as_itself()
+        return self if real.transport is self.transport else ShadowCluster(real, self.state, self.redactor)
 
     async def resources(self, deadline: Deadline, fresh: bool = False) -> ApiResources | KubeFailure:
         served = await self.real.resources(deadline, fresh)
@@ -95,46 +106,29 @@ class ShadowCluster(DynamicClient):
         new = [kind for kind in self.state.defined_kinds() if not served.find(kind.group, kind.kind, kind.version)]
         return ApiResources([*served.all_versions(), *new], served.unavailable)
 
-    async def get(
-        self, resource: ApiResource, namespace: str, name: str, deadline: Deadline
-    ) -> Raw | KubeFailure | None:
+    async def get(self, resource: ApiResource, namespace: str, name: str, deadline: Deadline) -> ReadResult:
         key = Key(resource.group, resource.kind, namespace, name)
         return self.state.objects[key] if key in self.state.objects else await self._get_real(resource, key, deadline)
 
-    async def list(
-        self,
-        resource: ApiResource,
-        deadline: Deadline,
-        *,
-        selector: str = "",
-        namespace: str = "",
-        fields: Mapping[str, str] | None = None,
-        metadata_only: bool = False,
-        limit: int | None = None,
-        summary: Callable[[Raw], Raw] | None = None,
-    ) -> list[Raw] | KubeFailure:
+    async def list(self, resource: ApiResource, deadline: Deadline, **query: Unpack[ListQuery]) -> ListResult:
         planned = self.state.objects.of_kind[resource.group, resource.kind]
-        found: list[Raw] | KubeFailure = []
-        if served := await self._served_version(resource, deadline):
-            limit = limit and limit + len(planned)
-            found = await self.real.list(
-                served,
-                deadline,
-                selector=selector,
-                namespace=namespace,
-                fields=fields,
-                metadata_only=metadata_only,
-                limit=limit,
-            )
+        summary, limit = query.pop("summary", None), query.get("limit")
+        query["limit"] = limit and limit + len(planned)
+        served = await self._served_version(resource, deadline)
+        found = await self.real.list(served, deadline, **query) if served else []
         if isinstance(found, KubeFailure):
             return found
         self.redactor.learn(found)
         present = ((key, obj) for key, obj in planned.items() if obj)
-        name = (fields or {}).get("metadata.name", "")
+        namespace, selector = query.get("namespace", ""), query.get("selector", "")
+        name = (query.get("fields") or {}).get("metadata.name", "")
         in_scope = (obj for key, obj in present if namespace in ("", key.namespace) and name in ("", key.name))
         written = [obj for obj in in_scope if matches_selector(selector, obj["metadata"].get("labels") or {})]
         found = sorted([*(obj for obj in found if Key.of(obj) not in planned), *written], key=Key.of)
         return [summary(obj) for obj in found] if summary else found
+
+    async def list_with_status(self, resource: ApiResource, deadline: Deadline, selector: str) -> ListResult:
+        return await self.list(resource, deadline, selector=selector)
 
     async def apply(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         return await self._simulate_write(self._apply, resource, obj, deadline)
@@ -151,9 +145,7 @@ class ShadowCluster(DynamicClient):
     async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult:
         return await self._simulate_write(self.real.replace, resource, obj, deadline)
 
-    async def patch(
-        self, resource: ApiResource, obj: Raw, change: Raw | Sequence[Raw], deadline: Deadline
-    ) -> WriteResult:
+    async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult:
         """Simulates the engine's patches: of `managedFields` before an apply, of metadata, and before a resize."""
         key = Key.of(obj)
         if not isinstance(change, dict):

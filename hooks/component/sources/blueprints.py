@@ -26,7 +26,7 @@ from hooks.component.sources.secret_files import GUARD_PATH, read_secret_files, 
 from hooks.component.sources.secrets import ObjectGetter
 from hooks.component.sources.source import FetchedSource, ResolveResult, check_pin, source_from_files
 from hooks.component.sources.unpacker import Unpacker
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 TOO_LARGE_ERROR = re.compile(r"too large|larger than max")
 """Matches the API server's error for an object that is too large for etcd. Its HTTP status can be 413 or 500."""
@@ -58,7 +58,7 @@ class BlueprintSource(Source):
     def object_name(self) -> ObjectName:
         return ObjectName(BLUEPRINT.kind, self.namespace, self.name, BLUEPRINT.group)
 
-    async def find_kind(self, client: DynamicClient, deadline: Deadline) -> ApiResource:
+    async def find_kind(self, client: ClusterClient, deadline: Deadline) -> ApiResource:
         return BLUEPRINT
 
     def is_watched(self, related: Iterable[str]) -> bool:
@@ -145,7 +145,7 @@ async def read_all_files(
 
 
 async def _read_version(
-    version: BlueprintVersionId, client: DynamicClient, deadline: Deadline
+    version: BlueprintVersionId, client: ClusterClient, deadline: Deadline
 ) -> BlueprintSpec | KubeFailure | None:
     """Returns the files of a BlueprintVersion; None if it does not exist, or if somebody changed it."""
     found = await client.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline)
@@ -157,7 +157,7 @@ async def _read_version(
 
 
 async def _store_version(
-    version: BlueprintVersionId, revision: str, content: BlueprintSpec, client: DynamicClient, deadline: Deadline
+    version: BlueprintVersionId, revision: str, content: BlueprintSpec, client: ClusterClient, deadline: Deadline
 ) -> Fault | KubeFailure | None:
     """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
     existing = await _read_version(version, client, deadline)

@@ -19,7 +19,7 @@ from hooks.component.sources.download import ArchiveAddress
 from hooks.component.sources.interface import CurrentVersion, Source, SourceRequest, download_archive
 from hooks.component.sources.source import FailingSource, ResolveResult, source_status
 from hooks.component.sources.untrusted_http import is_allowed, is_url
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 GROUP = "source.toolkit.fluxcd.io"
 SOURCE_IGNORE = ".sourceignore"
@@ -64,7 +64,7 @@ class FluxSource(Source):
         return ObjectName(self.kind, self.namespace, self.name, GROUP)
 
     async def find_kind(
-        self, client: DynamicClient, deadline: Deadline, fresh: bool = False
+        self, client: ClusterClient, deadline: Deadline, fresh: bool = False
     ) -> ApiResource | KubeFailure | None:
         """Returns the kind in the version that the cluster prefers; None if it is not installed."""
         resources = await client.resources(deadline, fresh)

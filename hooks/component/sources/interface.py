@@ -17,7 +17,7 @@ from hooks.component.sources.source import FailingSource, FetchedSource, Resolve
 from hooks.component.sources.throttles import SourceThrottles, throttle_fault
 from hooks.component.sources.unpacker import Unpacker
 from hooks.component.sources.untrusted_http import AllowedUrls, Throttled
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 CurrentVersion = SourceStatus | FailingSource | ResolveResult
 """A version whose files are still to be loaded, a version with its files, or the reason why there is none."""
@@ -26,7 +26,7 @@ CurrentVersion = SourceStatus | FailingSource | ResolveResult
 class SourceAccess(NamedTuple):
     """The clients, caches and settings that all sources share."""
 
-    client: DynamicClient
+    client: ClusterClient
     http: AsyncClient
     unpacker: Unpacker
     cache: ArchiveCache
@@ -71,7 +71,7 @@ class Source(Protocol):
         """Says why a setting for this type of source forbids the source."""
         return None
 
-    async def find_kind(self, client: DynamicClient, deadline: Deadline) -> ApiResource | KubeFailure | None:
+    async def find_kind(self, client: ClusterClient, deadline: Deadline) -> ApiResource | KubeFailure | None:
         """Returns the kind of the source's object, if the cluster serves that kind."""
         return None
 

@@ -17,7 +17,7 @@ from hooks.component.sources.source import FailingSource, FetchedSource, Resolve
 from hooks.component.sources.throttles import SourceThrottles
 from hooks.component.sources.unpacker import Unpacker
 from hooks.component.sources.untrusted_http import ANY_URL, AllowedUrls
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 SOURCE_POLL = 30.0
 """The most seconds between two passes of a Component whose source Metacontroller does not watch."""
@@ -33,7 +33,7 @@ class SourceResolver:
 
     def __init__(
         self,
-        client: DynamicClient,
+        client: ClusterClient,
         http_client: AsyncClient,
         clock: Clock,
         cross_namespace: Callable[[], bool],

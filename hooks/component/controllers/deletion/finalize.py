@@ -107,7 +107,7 @@ async def _delete_inventory(component: Component, propagation: Propagation, port
         return DELETED
     if operation and operation.storedHooks:
         await ports.hook_store.set_owner(component, deadline)
-    target = await ports.clusters.resolve(component, deadline)
+    target = await ports.steps.resolve_cluster(component, deadline)
     if isinstance(target, KubeFailure):
         return target
     if not isinstance(target, TargetCluster):
@@ -159,7 +159,7 @@ async def _run_stages(
 
     `maybe_orphan` says that the Component may have been deleted with `--cascade=orphan`.
     """
-    listener = ports.recorder.listener(component, target)
+    listener = ports.steps.new_listener(component, target)
     rollout = Rollout(target.client, ports.kube, deadline, component_digest(component.raw, {}), listener)
     if maybe_orphan and (blocked := await _await_confirmation(component, rollout, ports)):
         return blocked

@@ -31,7 +31,7 @@ async def fetch_inputs(
     assert component.spec is not None, "the caller has checked the spec"
     sticky = component.sticky_source(ports.clock.now())
     last = component.status.sourceRef
-    source = await ports.sources.resolve(component.namespace, component.spec, deadline, sticky, last)
+    source = await ports.steps.resolve_source(component.namespace, component.spec, deadline, sticky, last)
     objects = source_objects(component.namespace, component.spec.sourceRef)
     if not isinstance(source, FetchedSource):
         return source._replace(objects=objects) if isinstance(source, Fault) else source

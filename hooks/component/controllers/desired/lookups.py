@@ -20,7 +20,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
 from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, Answer, Query, group_down_error
 from hooks.kube.config import KubeconfigError
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 MAX_LIST_ITEMS = 2000
 ReadSeed = Callable[[], Awaitable[bytes | KubeFailure]]
@@ -96,7 +96,7 @@ class QueryResolver(NamedTuple):
         return found._replace(permanent=not found.throttled) if isinstance(found, KubeFailure) else found
 
     async def _look_up(
-        self, client: DynamicClient, query_type: str, api_version: str, kind: str, namespace: str, selector: str
+        self, client: ClusterClient, query_type: str, api_version: str, kind: str, namespace: str, selector: str
     ) -> Raw | list[Raw] | KubeFailure | None:
         """Reads an `object` or a `list`. `selector` is the object's name, or the label selector of the list."""
         resource = await self._find_resource(client, api_version, kind)
@@ -115,7 +115,7 @@ class QueryResolver(NamedTuple):
             raise BadInput(message)
         return found
 
-    async def _find_resource(self, client: DynamicClient, api_version: str, kind: str) -> ApiResource | KubeFailure:
+    async def _find_resource(self, client: ClusterClient, api_version: str, kind: str) -> ApiResource | KubeFailure:
         group, _, version = api_version.rpartition("/")
         for fresh in (False, True):
             served = await client.resources(self.deadline, fresh)

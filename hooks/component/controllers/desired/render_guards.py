@@ -26,7 +26,7 @@ from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.process import RenderResult
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 
 def check_complete(
@@ -83,7 +83,7 @@ async def check_overwrites(
     component: Component,
     dependents: Sequence[Dependent],
     reseeded: Mapping[Key, Dependent],
-    client: DynamicClient,
+    client: ClusterClient,
     deadline: Deadline,
 ) -> Fault | KubeFailure | None:
     """Refuses to replace a live value with a generated one. `reseeded` are the objects rendered with another seed."""

@@ -188,7 +188,7 @@ async def render_source(
     try:
         job = build_job(raw, source.files, secrets, now)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
-            result = await ports.renderer.render(cache_key, job, resolver.answer)
+            result = await ports.steps.render(cache_key, job, resolver.answer)
     except BadInput as fault:
         return invalid(str(fault))
     except NamespaceBusyError:

@@ -36,13 +36,13 @@ async def record_revision(
     was_done = last is not None and (last.revision, last.stage) == (operation.revision, operation.stage)
     if was_done and outcome.state is not State.READY:
         return outcome
-    history, store, rendered = component.status.history, ports.history, desired.rendered
+    history, rendered = component.status.history, desired.rendered
     digests = [dependent.digest for dependent in desired.objects.values() if not dependent.unmanaged]
     manifests_digest = combined_digest(digests)
     existing = find_revision(history, operation.revision)
     # A lookup can change the objects within one revision.
     if existing and existing.manifests == manifests_digest:
-        found = await store.read_packed(component, existing, deadline)
+        found = await ports.history.read_packed(component, existing, deadline)
         if not isinstance(found, Fault):
             return outcome
     content = StoredManifests(rendered.objects, rendered.crds, spec.namespace or component.namespace)
@@ -55,7 +55,7 @@ async def record_revision(
         chart=chart and one_line(chart, _MAX_TEXT_LENGTH),
         changes=await _compare_with_previous(component, desired, content, values, ports, deadline),
     )
-    stored = await store.write(component, content, values, deadline)
+    stored = await ports.steps.store_revision(component, content, values, deadline)
     contents = {"objects": len(digests), "manifests": manifests_digest, "secret": None, "digest": None, "message": None}
     entry = entry.model_copy(update=contents)
     if isinstance(stored, Fault | KubeFailure):

@@ -23,7 +23,7 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import PREFIX
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.model.status import State
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 _MANAGER = f"{PREFIX}cascade"
 _LEASE_NAME = re.compile(r"component-([0-9a-f-]{36})")
@@ -39,7 +39,7 @@ class Propagation(Enum):
 
 
 class CascadeDetector:
-    def __init__(self, client: DynamicClient) -> None:
+    def __init__(self, client: ClusterClient) -> None:
         self._client = client
 
     async def ensure_orphan_markers(self, component: Component, leases: LeaseStore, deadline: Deadline) -> str | None:

@@ -19,7 +19,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.dynamic import DynamicClient, WriteResult
+from hooks.kube.dynamic import ClusterClient, WriteResult
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/hooks"
 MAX_PACKED_BYTES = 500 * 2**10
@@ -43,7 +43,7 @@ def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
 class HookStore:
     """Stores each version under the digest of its content. The status names the digest, so nobody can alter a hook."""
 
-    def __init__(self, client: DynamicClient) -> None:
+    def __init__(self, client: ClusterClient) -> None:
         self._client = client
 
     async def read(self, component: Component, digest: str, deadline: Deadline) -> list[Raw] | KubeFailure | None:

@@ -12,7 +12,7 @@ from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.names import STORED_FOR
 from hooks.component.model.resources import LEASES, WORKLOAD_KINDS
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 
 def stored_for_selector(component: Component) -> str:
@@ -27,7 +27,7 @@ def _label_value(component: Component) -> str:
 class LeaseStore:
     """The Leases of one Component during one pass. Each Namespace with workloads is listed at most once."""
 
-    def __init__(self, component: Component, client: DynamicClient) -> None:
+    def __init__(self, component: Component, client: ClusterClient) -> None:
         self.component = component
         self.client = client
         inventory = component.status.inventory if component.status.cluster in (None, LOCAL) else ()

@@ -18,13 +18,13 @@ from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 _HISTORY_NUMBERS = range(1, 21)
 """A history has at most ten Secrets and a few surplus ones, each with the first number that was free."""
 
 
-async def delete_leftovers(component: Component, client: DynamicClient, deadline: Deadline) -> KubeFailure | None:
+async def delete_leftovers(component: Component, client: ClusterClient, deadline: Deadline) -> KubeFailure | None:
     """Runs at the end of a deletion. Until then, a restored status can still name these Secrets."""
     namespace = component.namespace
     found = await client.search(LEASES, deadline, namespace=namespace, selector=stored_for_selector(component))
@@ -44,7 +44,7 @@ async def delete_leftovers(component: Component, client: DynamicClient, deadline
     return None
 
 
-async def _delete_secrets(namespace: str, uid: str, client: DynamicClient, deadline: Deadline) -> KubeFailure | None:
+async def _delete_secrets(namespace: str, uid: str, client: ClusterClient, deadline: Deadline) -> KubeFailure | None:
     names = (helm_hooks.hooks_secret_name(uid), *(revisions.history_secret_name(uid, n) for n in _HISTORY_NUMBERS))
     found = await gather_or_fail(client.get(SECRET, namespace, name, deadline) for name in names)
     if isinstance(found, KubeFailure):
@@ -56,7 +56,7 @@ async def _delete_secrets(namespace: str, uid: str, client: DynamicClient, deadl
 
 
 async def _delete_all(
-    resource: ApiResource, objects: Iterable[Raw], client: DynamicClient, deadline: Deadline
+    resource: ApiResource, objects: Iterable[Raw], client: ClusterClient, deadline: Deadline
 ) -> KubeFailure | None:
     for obj in objects:
         result = await client.delete(resource, obj, deadline)

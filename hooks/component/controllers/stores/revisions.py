@@ -23,7 +23,7 @@ from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.status import Revision
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/revision"
 MAX_PACKED_BYTES = 1000 * 2**10
@@ -32,7 +32,7 @@ _VALUES_KEY = "value-digests"
 
 
 class HistoryStore:
-    def __init__(self, client: DynamicClient) -> None:
+    def __init__(self, client: ClusterClient) -> None:
         self._client = client
 
     async def read(

@@ -31,7 +31,7 @@ from hooks.component.model.resources import WORKLOADS
 from hooks.component.model.status import KeptValue, Key, Operation, OperationStage, OperationType, Takeover
 from hooks.component.render.job import value_fingerprint, values_digest
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 MAX_RECORD_BYTES = 64 * 2**20
 """Limits the unpacked record of a Helm release."""
@@ -62,7 +62,7 @@ class _LastRecord(NamedTuple):
 
 
 async def find_release(
-    name: str, namespaces: Sequence[str], files: Mapping[str, str | bytes], client: DynamicClient, deadline: Deadline
+    name: str, namespaces: Sequence[str], files: Mapping[str, str | bytes], client: ClusterClient, deadline: Deadline
 ) -> HelmRelease | KubeFailure | None:
     """Reads the release's last record. `namespaces` are the release's, and then those where Flux may store it."""
     found = await _read_last_record(name, namespaces, client, deadline)
@@ -80,7 +80,7 @@ async def find_release(
 
 
 async def read_release_objects(
-    name: str, namespaces: Sequence[str], client: DynamicClient, deadline: Deadline
+    name: str, namespaces: Sequence[str], client: ClusterClient, deadline: Deadline
 ) -> list[Key] | KubeFailure:
     """Returns the objects in the release's last record. Those that name no Namespace get that of the release."""
     found = await _read_last_record(name, namespaces, client, deadline)
@@ -93,7 +93,7 @@ async def read_release_objects(
 
 
 async def _read_last_record(
-    name: str, namespaces: Sequence[str], client: DynamicClient, deadline: Deadline
+    name: str, namespaces: Sequence[str], client: ClusterClient, deadline: Deadline
 ) -> _LastRecord | KubeFailure | None:
     for namespace in dict.fromkeys(namespaces):
         selector = f"owner=helm,name={name}"
@@ -141,7 +141,7 @@ def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bo
 
 
 async def is_installed(
-    dependents: Iterable[Dependent], name: str, owner: OwnerId, client: DynamicClient, deadline: Deadline
+    dependents: Iterable[Dependent], name: str, owner: OwnerId, client: ClusterClient, deadline: Deadline
 ) -> bool | KubeFailure:
     """Says whether an object of this release exists, other than those that a deletion leaves behind."""
     workloads = {(kind.group, kind.kind) for kind in WORKLOADS}
@@ -162,7 +162,7 @@ async def find_helm_passwords(
     dependents: Iterable[Dependent],
     reseeded: Mapping[Key, Dependent],
     seed: bytes,
-    client: DynamicClient,
+    client: ClusterClient,
     deadline: Deadline,
 ) -> tuple[KeptValue, ...] | KubeFailure:
     """Finds the keys of Helm's Secrets that would get new random values. `reseeded` was rendered with another seed."""
@@ -188,7 +188,7 @@ def _belongs_to_helm(live: Raw) -> bool:
 
 
 async def _read_live(
-    dependents: Iterable[Dependent], client: DynamicClient, deadline: Deadline
+    dependents: Iterable[Dependent], client: ClusterClient, deadline: Deadline
 ) -> dict[Key, Raw] | KubeFailure:
     resources = await client.resources(deadline)
     if isinstance(resources, KubeFailure):

@@ -19,13 +19,13 @@ from hooks.component.model import remedies
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import GROUP, OWNER_ID
+from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.status import Key
-from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 
 async def find_data(
-    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
+    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
 ) -> list[Key] | KubeFailure:
     """Returns the objects that hold data, and that the deletion of the Component would delete."""
     owner_and_kinds = await read_owner_and_kinds(component, client, kube, deadline)
@@ -50,7 +50,7 @@ async def find_data(
 
 
 async def find_foreign_instance(
-    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
+    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
 ) -> Message | KubeFailure | None:
     """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
     owner_and_kinds = await read_owner_and_kinds(component, client, kube, deadline)

@@ -24,7 +24,7 @@ from hooks.component.model.names import HOOK_RUN, OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 _DERIVED_KINDS = frozenset({"Event", "Endpoints"})
 """Kinds to ignore: Kubernetes derives their objects from others, and Endpoints copy the labels of their Service."""
@@ -46,7 +46,7 @@ class Kept(NamedTuple):
 
 
 async def check_namespace(
-    namespace: Raw, owner: OwnerId, kinds: Kinds, advisor: Advisor, client: DynamicClient, deadline: Deadline
+    namespace: Raw, owner: OwnerId, kinds: Kinds, advisor: Advisor, client: ClusterClient, deadline: Deadline
 ) -> Kept | Blocked | KubeFailure | None:
     """Reads the metadata of all objects in the Namespace. Returns None if the Namespace may be deleted."""
     key = Key.of(namespace)
@@ -101,7 +101,7 @@ def _reason_to_keep(live: Raw, namespace: Raw, owner: OwnerId, kinds: Kinds) -> 
 
 
 async def check_crd(
-    item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: DynamicClient, deadline: Deadline
+    item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: ClusterClient, deadline: Deadline
 ) -> Blocked | KubeFailure | None:
     """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
     orphan = advisor.for_dependent(remedies.ORPHAN, item.key)
@@ -124,7 +124,7 @@ def _may_have_objects(crd: Raw) -> bool:
 
 
 async def check_flux_object(
-    flux: FluxObject, resources: ApiResources, advisor: Advisor, client: DynamicClient, deadline: Deadline
+    flux: FluxObject, resources: ApiResources, advisor: Advisor, client: ClusterClient, deadline: Deadline
 ) -> Blocked | KubeFailure | None:
     """Returns None unless Flux would delete the objects of a Component together with this Kustomization or HelmRelease.
 

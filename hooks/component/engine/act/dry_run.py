@@ -17,14 +17,14 @@ from hooks.component.engine.decide.managed_fields import (
 )
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.policies import UpdatePolicy
-from hooks.kube.dynamic import DynamicClient, WriteResult
+from hooks.kube.dynamic import ClusterClient, WriteResult
 
 _NULL_ERROR = 'Invalid value: "null"'
 """Part of the API server's error for a null that the schema of a custom object does not allow."""
 
 
 async def try_update(
-    dependent: Dependent, live: Raw, resource: ApiResource, client: DynamicClient, deadline: Deadline
+    dependent: Dependent, live: Raw, resource: ApiResource, client: ClusterClient, deadline: Deadline
 ) -> WriteResult:
     """Returns the object as the operator's update would leave it, apart from its owner ID and digest."""
     if dependent.update is UpdatePolicy.REPLACE:
@@ -45,7 +45,7 @@ async def _try_merging(
     live: Raw,
     entries: Sequence[Raw],
     resource: ApiResource,
-    client: DynamicClient,
+    client: ClusterClient,
     deadline: Deadline,
 ) -> WriteResult:
     """Predicts an apply that the API server refuses until a write has corrected the versions in `managedFields`.
@@ -69,7 +69,7 @@ def is_invalid(result: WriteResult) -> bool:
 
 
 async def try_removing_reclaimed(
-    applied: Raw, entries: Sequence[Raw], resource: ApiResource, client: DynamicClient, deadline: Deadline
+    applied: Raw, entries: Sequence[Raw], resource: ApiResource, client: ClusterClient, deadline: Deadline
 ) -> WriteResult:
     """Returns the result of an apply as it would be if the object had had these `managedFields` before."""
     pruned = without_reclaimed(applied, entries)

@@ -27,13 +27,13 @@ from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key, Phase
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 _IN_SYNC = "in sync"
 
 
 async def forecast_writes(
-    component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, client: DynamicClient, deadline: Deadline
+    component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, client: ClusterClient, deadline: Deadline
 ) -> dict[Key, str] | KubeFailure:
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
     unmanaged = frozenset(key for key, obj in wanted.items() if obj.unmanaged)
@@ -88,7 +88,7 @@ class RemovalForecast(NamedTuple):
 
 
 async def forecast_removal(
-    inventory: Iterable[Item], snapshot: Snapshot, resources: ApiResources, client: DynamicClient, deadline: Deadline
+    inventory: Iterable[Item], snapshot: Snapshot, resources: ApiResources, client: ClusterClient, deadline: Deadline
 ) -> RemovalForecast | KubeFailure:
     snapshot, records = snapshot.with_live(snapshot.live), {item.key: item for item in inventory}
     unneeded = (
@@ -126,7 +126,7 @@ def _predict_verb(
     return "" if dependent.digest == ONCE_DIGEST or dependent.tracks_result else _IN_SYNC
 
 
-async def _try_reapply(dependent: Dependent, resources: ApiResources, client: DynamicClient, deadline: Deadline) -> str:
+async def _try_reapply(dependent: Dependent, resources: ApiResources, client: ClusterClient, deadline: Deadline) -> str:
     """Finds drift and differences from SAP's render with a dry run: only the API server knows the defaults."""
     group, kind, namespace, name = dependent.key
     resource = resources.find(group, kind, dependent.version)

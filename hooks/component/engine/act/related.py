@@ -26,7 +26,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
 from hooks.component.model.names import RESTART_POLICY
 from hooks.component.model.status import Item, Key
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 _SELECTED_NODE = "volume.kubernetes.io/selected-node"
 """The scheduler sets it on a PVC when the first Pod needs the volume."""
@@ -41,7 +41,7 @@ class RelatedReader:
         inventory: Iterable[Item],
         custom_kinds: Container[tuple[str, str]],
         resources: ApiResources,
-        client: DynamicClient,
+        client: ClusterClient,
         deadline: Deadline,
     ) -> None:
         self._dependents = dependents
@@ -231,7 +231,7 @@ class RelatedReader:
 
 
 async def prepare_rollback(
-    snapshot: Snapshot, inventory: Collection[Item], resources: ApiResources, client: DynamicClient, deadline: Deadline
+    snapshot: Snapshot, inventory: Collection[Item], resources: ApiResources, client: ClusterClient, deadline: Deadline
 ) -> RollbackManifests | KubeFailure:
     """Returns the manifests that a rollback applies. It lists the kinds of the missing objects that have a resource."""
     missing = find_missing(snapshot)

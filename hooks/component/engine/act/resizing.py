@@ -23,13 +23,13 @@ from hooks.component.engine.read.workloads import CLAIM_SIZES, POD_ANNOTATIONS, 
 from hooks.component.model.kinds import deletes_pvcs
 from hooks.component.model.resources import PVCS
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import DynamicClient, WriteResult
+from hooks.kube.dynamic import ClusterClient, WriteResult
 
 _NO_EXPANSION_ERROR = "must support resize"
 
 
 class VolumeResizer:
-    def __init__(self, client: DynamicClient, owner: OwnerId, deadline: Deadline) -> None:
+    def __init__(self, client: ClusterClient, owner: OwnerId, deadline: Deadline) -> None:
         self._client = client
         self._owner = owner
         self._deadline = deadline

@@ -40,11 +40,11 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.kinds import CRD, RUN_KINDS
 from hooks.component.model.messages import about, without_advice
 from hooks.component.model.names import OBJECT_NAME
+from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
 from hooks.component.model.status import Item, Key
-from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 MAX_REPEATED_WRITES = 5
 """How often one pass may make the same write to an object."""
@@ -69,8 +69,8 @@ class Rollout(NamedTuple):
     So waves and Helm hooks that are ready at once need no further pass. See `Snapshot` for `attempt_id`.
     """
 
-    client: DynamicClient
-    kube: KubeClient
+    client: ClusterClient
+    kube: OwnCluster
     deadline: Deadline
     attempt_id: str
     listener: ApplyListener | None = None

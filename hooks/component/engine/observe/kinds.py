@@ -18,15 +18,15 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.kinds import COMPONENT_KIND, is_custom
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
+from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.status import Key
-from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 _COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")
 
 
 async def read_kinds(
-    resources: ApiResources, client: DynamicClient, deadline: Deadline, fresh: bool = False
+    resources: ApiResources, client: ClusterClient, deadline: Deadline, fresh: bool = False
 ) -> Kinds | KubeFailure:
     """Without the permission to list CRDs, only the default descriptions apply."""
     found = await client.crd_annotations(KIND_DESCRIPTION, deadline, fresh)
@@ -40,7 +40,7 @@ async def find_kinds(
     dependents: Mapping[Key, Dependent],
     live: Mapping[Key, Raw],
     resources: ApiResources,
-    client: DynamicClient,
+    client: ClusterClient,
     deadline: Deadline,
     fresh: bool = False,
 ) -> Kinds | KubeFailure:
@@ -71,7 +71,7 @@ def _has_added_metadata(live: Raw, manifest: Raw) -> bool:
 
 
 async def read_owner_and_kinds(
-    component: Component, client: DynamicClient, kube: KubeClient, deadline: Deadline
+    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
 ) -> tuple[OwnerId, ApiResources] | KubeFailure:
     """Returns the Component's owner ID, which includes the cluster's ID, and the served kinds."""
     cluster_id = await kube.cluster_id(deadline)
@@ -83,7 +83,7 @@ async def read_owner_and_kinds(
     return owner_id(cluster_id, component.namespace, component.name), resources
 
 
-async def _served_kinds(component: Component, client: DynamicClient, deadline: Deadline) -> ApiResources | KubeFailure:
+async def _served_kinds(component: Component, client: ClusterClient, deadline: Deadline) -> ApiResources | KubeFailure:
     """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
 
     If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.

@@ -19,7 +19,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.kinds import CRD, covers_kind
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key, ManagedType, Phase
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 MAX_SINGLE_GETS = 100
 """If more objects of a kind are missing in one Namespace, the Namespace is listed instead."""
@@ -44,7 +44,7 @@ async def read_live_objects(
     dependents: Mapping[Key, Dependent],
     owner: OwnerId,
     resources: ApiResources,
-    client: DynamicClient,
+    client: ClusterClient,
     deadline: Deadline,
     *,
     custom_kinds: Iterable[tuple[str, str]] = (),
@@ -114,7 +114,7 @@ def _is_unwritten(item: Item) -> bool:
 class _LiveReader(NamedTuple):
     """Reads objects with listings to save requests. Without the permission to list, it gets them one by one."""
 
-    client: DynamicClient
+    client: ClusterClient
     owner: OwnerId
     full_kinds: Container[tuple[str, str]]
     """The kinds whose content is needed."""
@@ -172,7 +172,7 @@ class _LiveReader(NamedTuple):
 
 
 async def find_instance(
-    types: Sequence[ManagedType], resources: ApiResources, client: DynamicClient, deadline: Deadline, selector: str = ""
+    types: Sequence[ManagedType], resources: ApiResources, client: ClusterClient, deadline: Deadline, selector: str = ""
 ) -> Key | KubeFailure | None:
     """Returns an object of one of these types that matches the label selector, or None if there is none."""
     for resource in resources:

@@ -10,7 +10,7 @@ from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import POD, PVC
 from hooks.component.model.status import Key
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 
 class PvcFinder:
@@ -21,7 +21,7 @@ class PvcFinder:
         owner: OwnerId,
         wanted: Container[Key],
         resources: ApiResources,
-        client: DynamicClient,
+        client: ClusterClient,
         deadline: Deadline,
     ) -> None:
         self.found: dict[Key, OwnedPvcs] = {}

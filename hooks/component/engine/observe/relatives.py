@@ -20,14 +20,14 @@ from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Key, State
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient
 
 T = TypeVar("T")
 _DELETING_POLICIES = (DeletePolicy.DELETE, DeletePolicy.ORPHAN_ON_APPLY)
 
 
 async def read_relatives(
-    candidates: Mapping[Key, Raw], kinds: Kinds, resources: ApiResources, client: DynamicClient, deadline: Deadline
+    candidates: Mapping[Key, Raw], kinds: Kinds, resources: ApiResources, client: ClusterClient, deadline: Deadline
 ) -> Relatives | KubeFailure:
     """Reads the related kinds, the Namespaces with their settings, and the inventories of child Components."""
     components = {key: obj for key, obj in candidates.items() if key[:2] == COMPONENT_KIND}
@@ -61,7 +61,7 @@ async def list_kinds(
     wanted: Collection[GroupKind],
     namespaces: Sequence[str],
     resources: ApiResources,
-    client: DynamicClient,
+    client: ClusterClient,
     deadline: Deadline,
 ) -> Relatives | KubeFailure:
     """Lists the kinds in all Namespaces, or without that permission in as many of the `namespaces` as possible."""
@@ -94,7 +94,7 @@ async def list_kinds(
 
 
 async def _try_identities(
-    client: DynamicClient, read: Callable[[DynamicClient], Awaitable[T | KubeFailure]]
+    client: ClusterClient, read: Callable[[ClusterClient], Awaitable[T | KubeFailure]]
 ) -> T | KubeFailure:
     """Reads as the operator. A restricted operator may have fewer permissions than the Component's ServiceAccount."""
     found = await read(own := client.as_itself())
@@ -108,7 +108,7 @@ async def add_peers(
     owner: OwnerId,
     kinds: Kinds,
     resources: ApiResources,
-    client: DynamicClient,
+    client: ClusterClient,
     deadline: Deadline,
 ) -> Relatives | KubeFailure:
     """Adds the objects of the Components that are being deleted too, and would delete a user of the `candidates`."""
@@ -137,21 +137,21 @@ async def add_peers(
 
 
 async def _read_all(
-    keys: Iterable[Key], resources: ApiResources, client: DynamicClient, deadline: Deadline
+    keys: Iterable[Key], resources: ApiResources, client: ClusterClient, deadline: Deadline
 ) -> list[Raw] | KubeFailure:
     served = ((resources.find(*key[:2]), key) for key in sorted(keys))
     found = await gather_or_fail(_get(resource, key, client, deadline) for resource, key in served if resource)
     return found if isinstance(found, KubeFailure) else [obj for obj in found if obj]
 
 
-async def _get(resource: ApiResource, key: Key, client: DynamicClient, deadline: Deadline) -> Raw | KubeFailure | None:
+async def _get(resource: ApiResource, key: Key, client: ClusterClient, deadline: Deadline) -> Raw | KubeFailure | None:
     """Returns None if the object does not exist, or may not be read."""
     found = await _try_identities(client, lambda reader: reader.get(resource, key.namespace, key.name, deadline))
     return None if isinstance(found, KubeFailure) and found.permanent else found
 
 
 async def _read_members(
-    components: Mapping[Key, Raw], kinds: Kinds, client: DynamicClient, deadline: Deadline
+    components: Mapping[Key, Raw], kinds: Kinds, client: ClusterClient, deadline: Deadline
 ) -> dict[Key, Key] | KubeFailure:
     """Follows the inventories of child Components downwards. One that cannot be read checks its objects itself."""
     members: dict[Key, Key] = {}
