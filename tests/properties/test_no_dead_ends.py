@@ -1,11 +1,8 @@
 """There is no dead end: from every reachable state an object can become Active, if the cloud allows it, and be deleted.
 
-The tests run the real `reconcile` with a small cloud in memory. They start from every stage of a life and try
-everything that can happen: the result of each call of a pass, time, changes by the platform and other people, edits,
-references, lost metadata or status, and deletion. From every state that they find, they follow both ways. The user does
-only what the message asks for.
-
-The search for one kind ends after 1200 states. `SEEDS=N` in the environment or for `make sweep` raises it to 100 N.
+The test runs the real `reconcile` with a small cloud in memory. It starts from every step of a lifecycle and tries
+everything that can happen: each result of each call of a pass, time, changes in the cloud, edits, changes of referenced
+objects, lost metadata or status, and deletion. The user does only what the message asks for.
 """
 
 from __future__ import annotations
@@ -14,40 +11,33 @@ import os
 
 import pytest
 
-from tests.properties.no_dead_ends.reasons import Pair, pairs, words
+from tests.properties.no_dead_ends.reasons import Pair, pairs_in_source, reasons_in_source
 from tests.properties.no_dead_ends.search import Search
-from tests.properties.no_dead_ends.world import SPECS
+from tests.properties.no_dead_ends.state import SPECS
 
 STATES = max(1200, 100 * int(os.environ.get("SEEDS") or 0))
-"""1200 states per kind are enough to find every reason."""
+"""States for each kind. 1200 are enough to reach every reason. `SEEDS=N` in the environment raises it to 100 N."""
 
 
-def test_every_state_has_a_way_to_active_and_a_way_to_deletion(subtests: pytest.Subtests) -> None:
+@pytest.mark.parametrize("stride", [8, pytest.param(1, marks=pytest.mark.sample(0))])
+def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subtests: pytest.Subtests) -> None:
     """In the end the object is Active, Ready and matches the cloud, or its message and Stalled ask for a person's help.
-    After a deletion nothing is left of it. It never has two resources.
 
-    All kinds share one test, because only their searches together meet every reason.
+    After a deletion nothing is left of it. It never has two resources. All kinds share one test, because only their
+    searches together reach every reason.
     """
-    met: set[Pair] = set()
+    reached: set[Pair] = set()
     for kind in SPECS:
-        result = Search(kind, STATES).run()
-        met |= result.pairs
-        print(f"{kind}: {result.states} states, {result.walked} passes walked, {len(result.pairs)} pairs")  # noqa: T201 - shown with -s
+        search = Search(kind, stride)
+        search.run(STATES)
+        reached |= search.pairs
         with subtests.test(kind):
-            assert not result.ends, "\n\n".join(result.ends.values())
-            assert result.states >= STATES
-    check_reasons(met)
-
-
-def check_reasons(met: set[Pair]) -> None:
-    """The reasons are read from the engine's source code. A new one needs a move that leads to it."""
-    print(*(f"{phase}/{reason}" for phase, reason in sorted(met)))  # noqa: T201 - shown with -s
-    assert words()
-    assert pairs()
+            assert not search.problems, "\n\n".join(search.problems.values())
+            assert len(search.origins) >= STATES
     # No kind of the search has a password. tests/behaviour/databases/test_passwords.py shows the way out.
     # The search has one object, so no reference loses its resource. See tests/behaviour/drift/test_lost_parents.py.
-    elsewhere = {"SecretUnavailable", "ResourceMissing"}
+    tested_elsewhere = {"SecretUnavailable", "ResourceMissing"}
     # No server of the search has a resizePolicy. tests/properties/campaign/resize.py checks that a resize ends.
-    assert words() - {reason for _, reason in met} == elsewhere | {"Resizing"}
-    assert pairs() - met == {("Active", reason) for reason in elsewhere}
-    assert {reason for _, reason in met} - words() == set()
+    assert reasons_in_source() - {reason for _, reason in reached} == tested_elsewhere | {"Resizing"}
+    assert pairs_in_source() - reached == {("Active", reason) for reason in tested_elsewhere}
+    assert {reason for _, reason in reached} <= reasons_in_source()

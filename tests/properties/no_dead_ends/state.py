@@ -1,11 +1,12 @@
-"""One object, its related objects and a small cloud, all in memory, for the search for dead ends.
+"""A state of the search: one object under test (the subject), its related objects, and the cloud's resources.
 
-`World` is plain data, so that the search can copy and compare it. `ports` runs the real `reconcile` on it,
-`moves` has all other events, and `search` searches. Times are seconds after `EPOCH`.
+`State` is plain data, so that the search can copy and compare it. `ports` runs the real `reconcile` on it, and `events`
+has all other changes. Times are seconds after `EPOCH`. The resource of a related object has the ID `of-NAME`.
 """
 
 from __future__ import annotations
 
+import pickle
 from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -16,30 +17,31 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
 from hooks.common.times import format_time
 from hooks.common.webhook_api.controller import finalizer_name
+from tests.support.checks import condition
 from tests.support.time import EPOCH
 from tests.support.types import Object
 
 CATALOG = discover()
 NAMESPACE = "team"
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
-TAG = owner_tag(UID)
-STRANGER = owner_tag("somebody-else")
-REST = {"BlockStorage": "NotUsed", "ElasticIP": "NotUsed"}
-CHANGING = ("InCreation", "Updating", "Deleting")
+OWN_TAG = owner_tag(UID)
+FOREIGN_TAG = owner_tag("somebody-else")
+STABLE_STATES = {"BlockStorage": "NotUsed", "ElasticIP": "NotUsed"}
+"""The cloud state of a resource that is not changing, for the kinds where it is not `Active`."""
 
 
 def ref(name: str) -> Object:
     return {"name": name, "namespace": NAMESPACE}
 
 
-_PLACE = {"tenant": "t-100", "region": "ITBG-Bergamo", "tags": ["blue"], "projectReference": ref("prj-a")}
+_COMMON_SPEC = {"tenant": "t-100", "region": "ITBG-Bergamo", "tags": ["blue"], "projectReference": ref("prj-a")}
 SPECS: dict[str, Object] = {
     "Project": {"tenant": "t-100", "description": "one", "tags": ["blue"]},
-    "VPC": _PLACE,
-    "Subnet": _PLACE
+    "VPC": _COMMON_SPEC,
+    "Subnet": _COMMON_SPEC
     | {"type": "Advanced", "cidr": "10.20.1.0/24", "dhcp": {"enabled": True}, "vpcReference": ref("net-a")},
-    "BlockStorage": _PLACE | {"zone": "ITBG-1", "sizeGB": 20, "billingPeriod": "Hour", "type": "Standard"},
-    "CloudServer": _PLACE
+    "BlockStorage": _COMMON_SPEC | {"zone": "ITBG-1", "sizeGB": 20, "billingPeriod": "Hour", "type": "Standard"},
+    "CloudServer": _COMMON_SPEC
     | {
         "zone": "ITBG-1",
         "flavorName": "CSO2A4",
@@ -53,19 +55,19 @@ SPECS: dict[str, Object] = {
     },
 }
 """The specs of the subjects."""
-RELATIVES: dict[str, tuple[str, Object]] = {
+REFERENCED_OBJECTS: dict[str, tuple[str, Object]] = {
     "prj-a": ("Project", {"tenant": "t-100"}),
-    "net-a": ("VPC", _PLACE),
+    "net-a": ("VPC", _COMMON_SPEC),
     "sub-a": ("Subnet", SPECS["Subnet"]),
-    "grp-a": ("SecurityGroup", _PLACE | {"vpcReference": ref("net-a")}),
-    "key-a": ("KeyPair", _PLACE | {"value": "ssh-ed25519 AAAA key"}),
+    "grp-a": ("SecurityGroup", _COMMON_SPEC | {"vpcReference": ref("net-a")}),
+    "key-a": ("KeyPair", _COMMON_SPEC | {"value": "ssh-ed25519 AAAA key"}),
     "boot-a": ("BlockStorage", SPECS["BlockStorage"] | {"bootable": True, "image": "LU24-001"}),
     "data-a": ("BlockStorage", SPECS["BlockStorage"]),
     "data-b": ("BlockStorage", SPECS["BlockStorage"]),
-    "eip-a": ("ElasticIP", _PLACE | {"billingPeriod": "Hour"}),
+    "eip-a": ("ElasticIP", _COMMON_SPEC | {"billingPeriod": "Hour"}),
 }
 """The objects that subjects refer to, by name."""
-NEEDED = {
+INITIAL_REFERENCES = {
     "Project": (),
     "VPC": ("prj-a",),
     "Subnet": ("prj-a", "net-a"),
@@ -76,21 +78,25 @@ NEEDED = {
 
 
 @dataclass
-class World:
-    """`subject` is None once the object is gone. `others` are further objects by name, `rows` the cloud's resources."""
+class State:
+    """`subject` is None once the object is deleted. `others` has the related objects by name."""
 
     kind: str
     subject: Object | None
     now: float = 0.0
-    appointed: float = 0.0
+    next_pass: float = 0.0
     version: int = 1
-    made: int = 0
+    last_id: int = 0
     others: dict[str, Object] = field(default_factory=dict)
-    rows: list[Object] = field(default_factory=list)
+    resources: list[Object] = field(default_factory=list)
 
     @property
     def status(self) -> Object:
         return ((self.subject or {}).get("status")) or {}
+
+    @property
+    def message(self) -> str:
+        return str(self.status.get("message"))
 
     @property
     def deleting(self) -> bool:
@@ -102,9 +108,10 @@ class World:
         return self.subject["metadata"]["annotations"]
 
     def ready(self) -> Object:
-        return next((c for c in self.status.get("conditions", ()) if c["type"] == "Ready"), {})
+        """Returns the condition Ready."""
+        return condition({"status": self.status}, "Ready")
 
-    def stalled(self) -> bool:
+    def is_stalled(self) -> bool:
         return any(c["type"] == "Stalled" and c["status"] == "True" for c in self.status.get("conditions", ()))
 
     def suspended(self) -> Object:
@@ -112,53 +119,59 @@ class World:
         found = (c for c in self.status.get("conditions", ()) if c["type"] == "Suspended" and c["status"] == "True")
         return next(found, {})
 
-    def touched(self) -> None:
+    def bump_version(self) -> None:
         """Gives the subject a new version and schedules a pass, since Metacontroller watches it."""
         assert self.subject is not None
         self.version += 1
         self.subject["metadata"]["resourceVersion"] = str(self.version)
-        self.appointed = self.now
+        self.next_pass = self.now
 
-    def edited(self) -> None:
+    def bump_generation(self) -> None:
         assert self.subject is not None
         self.subject["metadata"]["generation"] += 1
-        self.touched()
+        self.bump_version()
 
-    def mine(self) -> list[Object]:
+    def own_resources(self) -> list[Object]:
         """Returns the resources that have the subject's tag and no other owner tag."""
-        return [row for row in self.rows if TAG in row["tags"] and STRANGER not in row["tags"]]
+        return [row for row in self.resources if OWN_TAG in row["tags"] and FOREIGN_TAG not in row["tags"]]
 
-    def known(self) -> Object | None:
+    def current_resource(self) -> Object | None:
         """Returns the resource in the status, or one with the subject's tag."""
-        named = [row for row in self.rows if row["id"] == self.status.get("resourceID")]
-        return next(iter([*named, *self.mine()]), None)
+        named = [row for row in self.resources if row["id"] == self.status.get("resourceID")]
+        return next(iter([*named, *self.own_resources()]), None)
 
-    def shown(self, row: Object) -> bool:
-        return row["shows"] <= self.now
+    def is_visible(self, row: Object) -> bool:
+        return row["visible_at"] <= self.now
+
+    def skip_to_next_pass(self) -> None:
+        self.now = max(self.now + 0.01, self.next_pass)
+
+    def copy(self) -> State:
+        return pickle.loads(pickle.dumps(self))  # noqa: S301 - much faster than deepcopy
 
     def new_id(self) -> str:
-        self.made += 1
-        return f"id{self.made}"
+        self.last_id += 1
+        return f"id{self.last_id}"
 
 
-def fresh(kind: str) -> World:
+def new_state(kind: str) -> State:
     """Returns a newly applied object. Everything that it refers to is Active."""
-    world = World(kind, None)
-    for name in NEEDED[kind]:
-        world.others[name] = relative(world, name)
+    state = State(kind, None)
+    for name in INITIAL_REFERENCES[kind]:
+        state.others[name] = referenced_object(state, name)
     metadata = {"name": "unit-a", "namespace": NAMESPACE, "uid": UID, "generation": 1, "resourceVersion": "1"}
-    world.subject = {
+    state.subject = {
         "apiVersion": "arubacloud.com/v1alpha1",
         "kind": kind,
         "metadata": metadata | {"annotations": {}, "labels": {}, "finalizers": []},
         "spec": deepcopy(SPECS[kind]),
     }
-    return world
+    return state
 
 
-def relative(world: World, name: str) -> Object:
+def referenced_object(state: State, name: str) -> Object:
     """Returns an Active object that a subject refers to, with its resource in the cloud."""
-    kind, spec = RELATIVES[name]
+    kind, spec = REFERENCED_OBJECTS[name]
     declared = CATALOG[kind]
     ids = {f.id_field: f"of-{f.to.kind.lower()}" for f in declared.references if f.to is not None}
     status = {"phase": "Active", "resourceID": f"of-{name}", **ids}
@@ -166,7 +179,7 @@ def relative(world: World, name: str) -> Object:
         status["projectID"] = "of-prj-a"
     if "vpcID" in status:
         status["vpcID"] = "of-net-a"
-    _stand(world, kind, name, status)
+    _add_resource(state, kind, name, status)
     return {
         "apiVersion": "arubacloud.com/v1alpha1",
         "kind": kind,
@@ -176,18 +189,18 @@ def relative(world: World, name: str) -> Object:
     }
 
 
-def _stand(world: World, kind: str, name: str, status: Object) -> None:
-    """Creates the resource of such an object."""
-    places = {"project": status.get("projectID", ""), "vpc": status.get("vpcID", "")}
-    path = CATALOG[kind].collection.at({p: places[p] for p in CATALOG[kind].collection.placeholders})
-    if not any(row["id"] == status["resourceID"] for row in world.rows):
-        world.rows.append(row_of(kind, path, status["resourceID"], name, ["k8s-relative"], {}, shows=0.0))
+def _add_resource(state: State, kind: str, name: str, status: Object) -> None:
+    """Adds the cloud resource of a referenced object, unless it exists."""
+    ids = {"project": status.get("projectID", ""), "vpc": status.get("vpcID", "")}
+    path = CATALOG[kind].collection.at({p: ids[p] for p in CATALOG[kind].collection.placeholders})
+    if not any(row["id"] == status["resourceID"] for row in state.resources):
+        state.resources.append(row_of(kind, path, status["resourceID"], name, ["k8s-relative"], {}, visible_at=0.0))
 
 
 def row_of(
-    kind: str, path: str, resource_id: str, name: str, tags: list[str], properties: Object, shows: float
+    kind: str, path: str, resource_id: str, name: str, tags: list[str], properties: Object, visible_at: float
 ) -> Object:
-    """Returns a resource in a stable state. Reads show it from the time `shows`."""
+    """Returns a resource in a stable state. Reads show it from the time `visible_at`."""
     return {
         "kind": kind,
         "path": path,
@@ -195,9 +208,9 @@ def row_of(
         "name": name,
         "tags": tags,
         "region": "ITBG-Bergamo",
-        "state": REST.get(kind, "Active"),
+        "state": STABLE_STATES.get(kind, "Active"),
         "properties": properties,
-        "shows": shows,
+        "visible_at": visible_at,
     }
 
 
@@ -205,12 +218,12 @@ def live_of(row: Object) -> Live:
     """Returns a resource as the API shows it."""
     metadata = {"id": row["id"], "name": row["name"], "tags": row["tags"], "location": {"value": row["region"]}}
     if row["kind"] != "Project":
-        metadata["project"] = {"id": row.get("strayed") or row["path"].split("/")[2]}
+        metadata["project"] = {"id": row.get("other_project") or row["path"].split("/")[2]}
     status = {} if row["kind"] == "Project" else {"state": row["state"]}
     return Live({"metadata": metadata, "status": status, "properties": row["properties"]})
 
 
-def stamp(seconds: float) -> str:
+def timestamp(seconds: float) -> str:
     return format_time(EPOCH + timedelta(seconds=seconds))
 
 

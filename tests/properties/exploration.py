@@ -1,0 +1,36 @@
+"""What the exhaustive searches share."""
+
+from __future__ import annotations
+
+from collections.abc import Coroutine
+from typing import Any
+
+from hooks.aruba.model.wire import ProjectVisibility
+
+
+def run_without_loop(coroutine: Coroutine[Any, Any, Any]) -> Any:
+    """Runs a coroutine that never waits. That is much faster than an event loop."""
+    try:
+        coroutine.send(None)
+    except StopIteration as done:
+        return done.value
+    raise AssertionError("the engine waited for something that this model does not have")
+
+
+class CloudWithoutLimits:
+    """The parts of the engine's cloud interface that a model does not vary: one account, and no rate limits."""
+
+    def begin_pass(self, *_: object) -> None:
+        return None
+
+    async def admit_write(self, *_: object) -> None:
+        return None
+
+    async def reserve(self, *_: object) -> None:
+        return None
+
+    async def account(self, *_: object) -> str:
+        return "account"
+
+    async def project_visibility(self, *_: object) -> ProjectVisibility:
+        return ProjectVisibility.PROJECT_EXISTS
