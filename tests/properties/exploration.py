@@ -17,6 +17,15 @@ def run_without_loop(coroutine: Coroutine[Any, Any, Any]) -> Any:
     raise AssertionError("the engine waited for something that this model does not have")
 
 
+def format_path(previous: dict[Any, Any], end: Any) -> str:
+    """Returns the states that lead to `end`, one on each line. `previous` has the state before each state."""
+    states = []
+    while end is not None:
+        states.append(end)
+        end = previous[end]
+    return "\n".join(map(str, reversed(states)))
+
+
 class CloudWithoutLimits:
     """The parts of the engine's cloud interface that a model does not vary: one account, and no rate limits."""
 

@@ -1,12 +1,12 @@
-"""Exhaustive search of the inventory protocol with the engine's real `plan`, for one Component (inventory §7.1).
+"""An exhaustive search of docs/background/component-inventory.md with the real `plan_waves`, for one Component.
 
 The manifests contain the object `a`, then `b` instead, then `a` again. The Component can be deleted at any time, and
 somebody can delete one of its objects or give it to another owner. Each hook call reads the Component and the live
 objects, and then plans and writes in turn. Its caller can die at every point. The next caller then starts a new pass,
-while writes that the old one has already sent can still take effect for `LATEST` seconds.
-That includes an update of any object that it has read.
+while writes that the old pass has already sent can still take effect for `MAX_WRITE_DELAY` seconds. That includes an
+update of any object that it has read.
 
-Time is relative: a record has the age of its mark, so the number of worlds is finite without a limit on time. Not
+Time is relative: a record has the age of its mark, so the number of states is finite without a limit on time. Not
 modelled: clock skew between replicas, two Components, and owner labels that a person copies.
 """
 
@@ -23,7 +23,7 @@ from hooks.component.engine.decide import waves as engine
 from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.decide.steps import Snapshot, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.engine.report.outcome import DELETED as GONE
+from hooks.component.engine.report.outcome import DELETED as DELETED_OUTCOME
 from hooks.component.engine.report.outcome import deletion_outcome
 from hooks.component.model.status import ExistingObjects, Item, Key
 from tests.support.time import EPOCH
@@ -34,21 +34,21 @@ DEPENDENTS = {name: read(config_map(name))[0] for name in "ab"}
 DELETED = 0
 WANTED = {1: ("a",), 2: ("b",), 3: ("a",), DELETED: ()}
 """Objects in the manifests, by generation of the Component; `DELETED` stands for one that is being deleted."""
-LATEST = 2
+MAX_WRITE_DELAY = 2
 """Seconds after its caller's death in which a write can take effect. `SETTLE_TIME` must be longer."""
-LONGEST = 1
+MAX_PASS_SECONDS = 1
 """Seconds that a pass takes at most if its caller lives. Nothing depends on the length of a pass."""
-OLD = 3
+MAX_AGE = 3
 """Greater ages of records are all the same to the engine."""
 
 
 class Rules(NamedTuple):
-    """The rules outside of `plan`. The tests take each of them away."""
+    """The rules outside of `plan_waves`. The tests take each of them away."""
 
-    live_first: bool = True
-    ends_with_caller: bool = True
-    fenced: bool = True
-    time_of_reading: bool = True
+    reads_component_first: bool = True
+    pass_ends_with_caller: bool = True
+    writes_are_conditional: bool = True
+    ages_count_from_read: bool = True
     updates_name_uid: bool = True
 
 
@@ -68,7 +68,7 @@ class Existing(NamedTuple):
     """`status.existingObjects`. `age` are the seconds since its time."""
 
     names: tuple[str, ...] = ()
-    age: int = OLD
+    age: int = MAX_AGE
     replaced: bool = False
     """One of these objects has been deleted since. A new one has another UID."""
 
@@ -82,7 +82,7 @@ class Component(NamedTuple):
     existing: Existing = Existing()
 
 
-class Seen(NamedTuple):
+class ReadObject(NamedTuple):
     """A live object as a pass has read it. `changed` means that it is different now."""
 
     name: str
@@ -95,7 +95,7 @@ class Write(NamedTuple):
 
     action: WriteAction
     name: str
-    seen: Seen | None
+    seen: ReadObject | None
 
 
 class Pass(NamedTuple):
@@ -105,10 +105,10 @@ class Pass(NamedTuple):
     """
 
     component: Component
-    seen: tuple[Seen, ...]
+    seen: tuple[ReadObject, ...]
     writes: tuple[tuple[Write, Record], ...] = ()
     """Each with the record for the inventory if the write is accepted."""
-    late: int = 0
+    elapsed: int = 0
     settled: frozenset[Key] = frozenset()
     """What `find_settled` has returned after the first read."""
 
@@ -117,18 +117,18 @@ Objects = tuple[tuple[str, bool], ...]
 """Names of the objects that exist, and whether they have the Component's label."""
 
 
-class World(NamedTuple):
+class State(NamedTuple):
     component: Component | None = Component()
     objects: Objects = ()
     running: Pass | None = None
     abandoned: Pass | None = None
     """A pass that continues although its caller has died; only without the rule against it."""
-    left: tuple[Write, int] | None = None
-    """A write of a pass whose caller has died, and for how many seconds it can still take effect."""
-    meddled: bool = False
+    late_write: tuple[Write, int] | None = None
+    """A write of a pass is_ours caller has died, and for how many seconds it can still take effect."""
+    changed_by_others: bool = False
     """Somebody else has changed an object."""
     cache: tuple[Component, ...] = ()
-    """Earlier versions that the caller may still know; only without the rule `live_first`."""
+    """Earlier versions that the caller may still know; only without the rule `reads_component_first`."""
     fault: str = ""
 
     def find_fault(self) -> str:
@@ -138,7 +138,7 @@ class World(NamedTuple):
 
 
 class Decision(NamedTuple):
-    """What a pass does next. Without writes, it answers."""
+    """What a pass does next. Without writes, it replies."""
 
     inventory: Inventory
     writes: tuple[tuple[Write, Record], ...]
@@ -148,7 +148,7 @@ class Decision(NamedTuple):
 
 
 @cache
-def decide(component: Component, seen: tuple[Seen, ...], settled: frozenset[Key] = frozenset()) -> Decision:
+def decide(component: Component, seen: tuple[ReadObject, ...], settled: frozenset[Key] = frozenset()) -> Decision:
     """Asks the engine. Call `cache_clear` after a change of the engine."""
     deleting = component.generation == DELETED
     dependents = {DEPENDENTS[name].key: DEPENDENTS[name] for name in WANTED[component.generation]}
@@ -161,7 +161,7 @@ def decide(component: Component, seen: tuple[Seen, ...], settled: frozenset[Key]
         tuple(map(_record, planned.inventory)),
         tuple((write, _record(item)) for write, item in writes),
         planned.done or bool(planned.faults),
-        deleting and deletion_outcome(planned) is GONE,
+        deleting and deletion_outcome(planned) is DELETED_OUTCOME,
     )
 
 
@@ -181,6 +181,7 @@ def _uids(names: Iterable[str], suffix: str = "") -> dict[Key, str]:
 
 
 def _stored(existing: Existing) -> ExistingObjects:
+    """Returns the real form of `status.existingObjects`."""
     uids = _uids(existing.names, "-earlier" if existing.replaced else "")
     return settling.note_existing(None, uids, EPOCH - timedelta(seconds=existing.age))
 
@@ -191,119 +192,126 @@ def find_settled(existing: Existing, owned: tuple[str, ...]) -> frozenset[Key]:
     return settling.find_settled(_stored(existing), _uids(owned), EPOCH)
 
 
-def _owned(seen: Iterable[Seen]) -> tuple[str, ...]:
+def _owned(seen: Iterable[ReadObject]) -> tuple[str, ...]:
     return tuple(item.name for item in seen if item.ours)
 
 
 def _start(component: Component, objects: Objects) -> Pass:
-    seen = tuple(Seen(*found) for found in objects)
+    seen = tuple(ReadObject(*found) for found in objects)
     settled = find_settled(component.existing, _owned(seen))
     return Pass(component._replace(existing=Existing()), seen, settled=settled)
 
 
-def _note_existing(stored: Existing, seen: tuple[Seen, ...]) -> Existing:
+def _note_existing(stored: Existing, seen: tuple[ReadObject, ...]) -> Existing:
     """Returns `status.existingObjects` at the end of a pass that knows these objects."""
     replaced = any(item.changed for item in seen if item.ours)
     is_same = not (replaced or stored.replaced) and stored.names == _owned(seen)
-    return stored if is_same else Existing(_owned(seen), 0 if _owned(seen) else OLD, replaced)
+    return stored if is_same else Existing(_owned(seen), 0 if _owned(seen) else MAX_AGE, replaced)
 
 
-def own_steps(world: World, rules: Rules) -> Iterator[World]:
-    """Yields every world that may come next without an act of a person or a failure."""
-    if world.running is not None:
-        yield from _continue(world, world.running, rules, "running")
-    elif world.component is not None:
-        for component in dict.fromkeys((world.component, *world.cache)):
-            yield world._replace(running=_start(component, world.objects))
-    if world.abandoned is not None:
-        yield from _continue(world, world.abandoned, rules, "abandoned")
-    if world.left is not None:
-        yield _handle(world._replace(left=None), world.left[0], rules)[0]
-    if world.running is None or world.running.late < LONGEST:
-        yield _later(world, rules)
+def operator_steps(state: State, rules: Rules) -> Iterator[State]:
+    """Yields every state that may come next without an act of a person or a failure."""
+    if state.running is not None:
+        yield from _continue(state, state.running, rules, "running")
+    elif state.component is not None:
+        for component in dict.fromkeys((state.component, *state.cache)):
+            yield state._replace(running=_start(component, state.objects))
+    if state.abandoned is not None:
+        yield from _continue(state, state.abandoned, rules, "abandoned")
+    if state.late_write is not None:
+        yield _handle(state._replace(late_write=None), state.late_write[0], rules)[0]
+    if state.running is None or state.running.elapsed < MAX_PASS_SECONDS:
+        yield _tick(state, rules)
 
 
-def disturbances(world: World, rules: Rules) -> Iterator[World]:
-    """Yields the worlds after an edit, a deletion, the death of the caller, or a change of an object by others.
+def disturbances(state: State, rules: Rules) -> Iterator[State]:
+    """Yields the states after an edit, a deletion, the death of the caller, or a change of an object by others.
 
     A running pass does not notice an edit, so only edits between two passes are tried.
     """
-    now = world.component
-    if now is not None and now.generation != DELETED and world.running is None:
-        for generation in {DELETED, min(now.generation + 1, 3)} - {now.generation}:
-            yield _store(world, now._replace(generation=generation), rules)
-    if world.running is not None:
-        if rules.ends_with_caller:
-            updates = (Write(WriteAction.UPDATE, seen.name, seen) for seen in world.running.seen if seen.ours)
-            for write in (*(write for write, _ in world.running.writes), *updates):
-                yield world._replace(running=None, left=_in_time((write, LATEST), rules))
-        elif world.abandoned is None:
-            yield world._replace(running=None, abandoned=world.running)
-    if not world.meddled:
-        for name, ours in world.objects:
+    current = state.component
+    if current is not None and current.generation != DELETED and state.running is None:
+        for generation in {DELETED, min(current.generation + 1, 3)} - {current.generation}:
+            yield _store(state, current._replace(generation=generation), rules)
+    if state.running is not None:
+        if rules.pass_ends_with_caller:
+            updates = (Write(WriteAction.UPDATE, seen.name, seen) for seen in state.running.seen if seen.ours)
+            for write in (*(write for write, _ in state.running.writes), *updates):
+                yield state._replace(running=None, late_write=_if_still_possible((write, MAX_WRITE_DELAY), rules))
+        elif state.abandoned is None:
+            yield state._replace(running=None, abandoned=state.running)
+    if not state.changed_by_others:
+        for name, ours in state.objects:
             if ours:
-                yield _change(world, name, None, rules)._replace(meddled=True)
-                yield _change(world, name, False, rules)._replace(meddled=True)
+                yield _change(state, name, None, rules)._replace(changed_by_others=True)
+                yield _change(state, name, False, rules)._replace(changed_by_others=True)
 
 
-def held_by_dependers(world: World, rules: Rules) -> Iterator[World]:
-    """Yields the world after a pass of a deletion that must wait for other Components, and only marks the records."""
+def wait_for_dependers(state: State, rules: Rules) -> Iterator[State]:
+    """Yields the state after a pass of a deletion that must wait for other Components, and only marks the records."""
     if (
-        (one := world.running) is not None
-        and one.component.generation == DELETED
-        and not one.writes
-        and world.component
+        (hook_pass := state.running) is not None
+        and hook_pass.component.generation == DELETED
+        and not hook_pass.writes
+        and state.component
     ):
-        marked = tuple(_record(mark_unneeded(_item(record), EPOCH)) for record in one.component.inventory)
-        answer = _aged(Component(DELETED, marked), one.late)._replace(existing=world.component.existing)
-        yield _store(world, answer, rules)._replace(running=None)
+        marked = tuple(_record(mark_unneeded(_item(record), EPOCH)) for record in hook_pass.component.inventory)
+        replied = _add_age(Component(DELETED, marked), hook_pass.elapsed)._replace(existing=state.component.existing)
+        yield _store(state, replied, rules)._replace(running=None)
 
 
-def _continue(world: World, one: Pass, rules: Rules, role: str) -> Iterator[World]:
-    """Makes the next step of a pass: one of its writes is handled, or it plans."""
-    for index, (write, record) in enumerate(one.writes):
-        rest = one._replace(writes=one.writes[:index] + one.writes[index + 1 :])
-        after, accepted = _handle(world._replace(**{role: rest}), write, rules)
-        yield after._replace(**{role: _inform(getattr(after, role), record, accepted, after.objects)})
-    if one.writes:
+def _continue(state: State, hook_pass: Pass, rules: Rules, role: str) -> Iterator[State]:
+    """Makes the next step of a pass: one of its writes is handled, or it plans. `role` is its field in `State`."""
+    for index, (write, record) in enumerate(hook_pass.writes):
+        rest = hook_pass._replace(writes=hook_pass.writes[:index] + hook_pass.writes[index + 1 :])
+        after, accepted = _handle(state._replace(**{role: rest}), write, rules)
+        yield after._replace(**{role: _with_response(getattr(after, role), record, accepted, after.objects)})
+    if hook_pass.writes:
         return
-    component = one.component if rules.time_of_reading else _aged(one.component, one.late)
-    decision = decide(component, tuple(seen._replace(changed=False) for seen in one.seen), one.settled)
+    component = hook_pass.component if rules.ages_count_from_read else _add_age(hook_pass.component, hook_pass.elapsed)
+    decision = decide(component, tuple(seen._replace(changed=False) for seen in hook_pass.seen), hook_pass.settled)
     if decision.writes:
-        now = {seen.name: seen for seen in one.seen}
-        writes = tuple((write._replace(seen=now.get(write.name)), record) for write, record in decision.writes)
-        planned = one.component._replace(inventory=decision.inventory)
-        yield world._replace(**{role: one._replace(component=planned, writes=writes)})
-    elif role == "abandoned" or world.component is None:
-        yield world._replace(**{role: None})  # nobody listens
+        current = {seen.name: seen for seen in hook_pass.seen}
+        writes = tuple((write._replace(seen=current.get(write.name)), record) for write, record in decision.writes)
+        planned = hook_pass.component._replace(inventory=decision.inventory)
+        yield state._replace(**{role: hook_pass._replace(component=planned, writes=writes)})
+    elif role == "abandoned" or state.component is None:
+        yield state._replace(**{role: None})  # nobody listens
     elif decision.gone:
-        yield world._replace(running=None, component=None, cache=())
+        yield state._replace(running=None, component=None, cache=())
     else:
-        answer = _aged(world.component._replace(inventory=decision.inventory), one.late if rules.time_of_reading else 0)
-        existing = world.component.existing
-        answer = answer._replace(existing=_note_existing(existing, one.seen) if answer.generation else existing)
-        yield _store(world, answer, rules)._replace(running=None)
+        replied = _add_age(
+            state.component._replace(inventory=decision.inventory),
+            hook_pass.elapsed if rules.ages_count_from_read else 0,
+        )
+        existing = state.component.existing
+        replied = replied._replace(
+            existing=_note_existing(existing, hook_pass.seen) if replied.generation else existing
+        )
+        yield _store(state, replied, rules)._replace(running=None)
 
 
-def _inform(one: Pass, record: Record, accepted: bool, objects: Objects) -> Pass:
-    """Returns the pass with the answer to a write; after a refusal, it has read the object again."""
-    inventory = tuple(record if accepted and old.name == record.name else old for old in one.component.inventory)
-    others = [seen for seen in one.seen if seen.name != record.name]
-    again = [Seen(*found) for found in objects if found[0] == record.name]
-    return one._replace(component=one.component._replace(inventory=inventory), seen=tuple(sorted(others + again)))
+def _with_response(hook_pass: Pass, record: Record, accepted: bool, objects: Objects) -> Pass:
+    """Returns the pass with the response to a write; after a refusal, it has read the object read_again."""
+    inventory = tuple(record if accepted and old.name == record.name else old for old in hook_pass.component.inventory)
+    others = [seen for seen in hook_pass.seen if seen.name != record.name]
+    read_again = [ReadObject(*found) for found in objects if found[0] == record.name]
+    return hook_pass._replace(
+        component=hook_pass.component._replace(inventory=inventory), seen=tuple(sorted(others + read_again))
+    )
 
 
-def _handle(world: World, write: Write, rules: Rules) -> tuple[World, bool]:
-    """Returns the world after the API server has handled a write, and whether it was accepted."""
-    ours = dict(world.objects).get(write.name)
+def _handle(state: State, write: Write, rules: Rules) -> tuple[State, bool]:
+    """Returns the state after the API server has handled a write, and whether it was accepted."""
+    ours = dict(state.objects).get(write.name)
     if write.action is WriteAction.CREATE or (ours is None and _may_create(write, rules)):
-        return (world, False) if ours is not None else (_change(world, write.name, True, rules), True)
-    if ours is None or (rules.fenced and (write.seen is None or write.seen.changed)):
-        return world, False
+        return (state, False) if ours is not None else (_change(state, write.name, True, rules), True)
+    if ours is None or (rules.writes_are_conditional and (write.seen is None or write.seen.changed)):
+        return state, False
     if write.action is WriteAction.DELETE:
         fault = "" if ours else f"{write.name} is deleted, and belongs to somebody else"
-        return _change(world, write.name, None, rules)._replace(fault=fault), True
-    return _change(world, write.name, True, rules), True
+        return _change(state, write.name, None, rules)._replace(fault=fault), True
+    return _change(state, write.name, True, rules), True
 
 
 def _may_create(write: Write, rules: Rules) -> bool:
@@ -311,118 +319,117 @@ def _may_create(write: Write, rules: Rules) -> bool:
     return write.action is WriteAction.UPDATE and not rules.updates_name_uid
 
 
-def _change(world: World, name: str, ours: bool | None, rules: Rules) -> World:
-    """Returns the world with the object changed, or gone for None. All earlier readings of it are outdated."""
-    objects = {other: whose for other, whose in world.objects if other != name} | ({} if ours is None else {name: ours})
+def _change(state: State, name: str, ours: bool | None, rules: Rules) -> State:
+    """Returns the state with the object changed, or gone for None. All earlier readings of it are outdated."""
+    objects = {other: is_ours for other, is_ours in state.objects if other != name} | (
+        {} if ours is None else {name: ours}
+    )
 
-    def old(seen: Seen) -> Seen:
+    def mark_read(seen: ReadObject) -> ReadObject:
         return seen._replace(changed=True) if seen.name == name else seen
 
-    def outdated(write: Write) -> Write:
-        return write._replace(seen=write.seen and old(write.seen))
+    def mark_write(write: Write) -> Write:
+        return write._replace(seen=write.seen and mark_read(write.seen))
 
-    def informed(one: Pass | None) -> Pass | None:
-        if one is None:
+    def mark_reads(hook_pass: Pass | None) -> Pass | None:
+        if hook_pass is None:
             return None
-        writes = tuple((outdated(write), record) for write, record in one.writes)
-        return one._replace(seen=tuple(map(old, one.seen)), writes=writes)
+        writes = tuple((mark_write(write), record) for write, record in hook_pass.writes)
+        return hook_pass._replace(seen=tuple(map(mark_read, hook_pass.seen)), writes=writes)
 
-    if world.component and ours is None:
-        existing = world.component.existing.after_deletion(name)
-        world = world._replace(component=world.component._replace(existing=existing))
-    return world._replace(
+    if state.component and ours is None:
+        existing = state.component.existing.after_deletion(name)
+        state = state._replace(component=state.component._replace(existing=existing))
+    return state._replace(
         objects=tuple(sorted(objects.items())),
-        running=informed(world.running),
-        abandoned=informed(world.abandoned),
-        left=world.left and _in_time((outdated(world.left[0]), world.left[1]), rules),
+        running=mark_reads(state.running),
+        abandoned=mark_reads(state.abandoned),
+        late_write=state.late_write
+        and _if_still_possible((mark_write(state.late_write[0]), state.late_write[1]), rules),
     )
 
 
-def _store(world: World, component: Component, rules: Rules) -> World:
-    assert world.component is not None
-    return world._replace(component=component, cache=() if rules.live_first else (*world.cache, world.component)[-2:])
-
-
-def _later(world: World, rules: Rules) -> World:
-    """Returns the world one second later. A write that can no longer take effect is lost."""
-
-    def waited(one: Pass | None) -> Pass | None:
-        return one and one._replace(late=min(OLD, one.late + 1))
-
-    return world._replace(
-        component=world.component and _aged(world.component, 1),
-        running=waited(world.running),
-        abandoned=waited(world.abandoned),
-        left=world.left and _in_time((world.left[0], world.left[1] - 1), rules),
-        cache=tuple(_aged(component, 1) for component in world.cache),
+def _store(state: State, component: Component, rules: Rules) -> State:
+    assert state.component is not None
+    return state._replace(
+        component=component, cache=() if rules.reads_component_first else (*state.cache, state.component)[-2:]
     )
 
 
-def _in_time(left: tuple[Write, int], rules: Rules) -> tuple[Write, int] | None:
+def _tick(state: State, rules: Rules) -> State:
+    """Returns the state one second later. A write that can no longer take effect is lost."""
+
+    def add_second(hook_pass: Pass | None) -> Pass | None:
+        return hook_pass and hook_pass._replace(elapsed=min(MAX_AGE, hook_pass.elapsed + 1))
+
+    return state._replace(
+        component=state.component and _add_age(state.component, 1),
+        running=add_second(state.running),
+        abandoned=add_second(state.abandoned),
+        late_write=state.late_write and _if_still_possible((state.late_write[0], state.late_write[1] - 1), rules),
+        cache=tuple(_add_age(component, 1) for component in state.cache),
+    )
+
+
+def _if_still_possible(late_write: tuple[Write, int], rules: Rules) -> tuple[Write, int] | None:
     """Returns the write if it can still take effect."""
-    write, seconds = left
+    write, seconds = late_write
     is_refused = write.seen is not None and write.seen.changed and not _may_create(write, rules)
-    return None if seconds < 0 or is_refused else left
+    return None if seconds < 0 or is_refused else late_write
 
 
-def _aged(component: Component, seconds: int) -> Component:
+def _add_age(component: Component, seconds: int) -> Component:
     records = component.inventory
     aged = tuple(
-        record if record.age is None else record._replace(age=min(OLD, record.age + seconds)) for record in records
+        record if record.age is None else record._replace(age=min(MAX_AGE, record.age + seconds)) for record in records
     )
-    existing = component.existing._replace(age=min(OLD, component.existing.age + seconds))
+    existing = component.existing._replace(age=min(MAX_AGE, component.existing.age + seconds))
     return component._replace(inventory=aged, existing=existing)
 
 
-class Found(NamedTuple):
-    """All worlds that were visited: how each was reached first, and where the operator alone can get from it."""
+class SearchResult(NamedTuple):
+    """All visited states: the state before each, and the states to which the operator alone can get from it."""
 
-    earlier: dict[World, World | None]
-    following: dict[World, list[World]]
-    fault: World | None
+    earlier: dict[State, State | None]
+    following: dict[State, list[State]]
+    fault: State | None
 
-    def way(self, end: World | None) -> str:
-        """Returns the shortest way to a world, one world a line."""
-        worlds = []
-        while end is not None:
-            worlds.append(end)
-            end = self.earlier[end]
-        return "\n".join(map(str, reversed(worlds)))
-
-    def find_restless(self) -> World | None:
-        """Returns a world from which the operator alone cannot come to rest."""
-        sources: dict[World, list[World]] = {world: [] for world in self.earlier}
-        for world, following in self.following.items():
+    def find_unsettled(self) -> State | None:
+        """Returns a state from which the operator alone cannot come to rest."""
+        sources: dict[State, list[State]] = {state: [] for state in self.earlier}
+        for state, following in self.following.items():
             for other in following:
-                sources[other].append(world)
-        resting = deque(filter(_rests, sources))
-        while resting:
-            for world in sources.pop(resting.popleft(), ()):
-                resting.append(world)
+                sources[other].append(state)
+        settled = deque(filter(_is_settled, sources))
+        while settled:
+            for state in sources.pop(settled.popleft(), ()):
+                settled.append(state)
         return next(iter(sources), None)
 
 
-def search(rules: Rules) -> Found:
-    """Visits every world, up to the first one with a fault."""
-    found = Found({World(): None}, {}, None)
+def search(rules: Rules) -> SearchResult:
+    """Visits every state, up to the first one with a fault."""
+    found = SearchResult({State(): None}, {}, None)
     queue = deque(found.earlier)
     while queue:
-        world = queue.popleft()
-        if world.find_fault():
-            return found._replace(fault=world)
-        found.following[world] = list(own_steps(world, rules))
-        for following in (*found.following[world], *disturbances(world, rules), *held_by_dependers(world, rules)):
+        state = queue.popleft()
+        if state.find_fault():
+            return found._replace(fault=state)
+        found.following[state] = list(operator_steps(state, rules))
+        for following in (*found.following[state], *disturbances(state, rules), *wait_for_dependers(state, rules)):
             if following not in found.earlier:
-                found.earlier[following] = world
+                found.earlier[following] = state
                 queue.append(following)
     return found
 
 
-def _rests(world: World) -> bool:
+def _is_settled(state: State) -> bool:
     """Says whether nothing is running, and another pass would change nothing."""
-    if world.running or world.left:
+    if state.running or state.late_write:
         return False
-    if world.component is None:
+    if state.component is None:
         return True
-    decision = decide(world.component._replace(existing=Existing()), tuple(Seen(*found) for found in world.objects))
-    return decision.settled and decision.inventory == world.component.inventory
+    decision = decide(
+        state.component._replace(existing=Existing()), tuple(ReadObject(*found) for found in state.objects)
+    )
+    return decision.settled and decision.inventory == state.component.inventory

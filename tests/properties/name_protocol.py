@@ -1,9 +1,9 @@
-"""Exhaustive check of identity by name (protocol §17), with the whole engine on a cloud in memory.
+"""An exhaustive search of "Identity by name" in docs/background/create-protocol.md, with the whole engine.
 
-Objects are applied, come to rest, and are deleted. A *point* is each request to the cloud, each write to Kubernetes and
-each reply. The search plays this life with every choice of up to `depth` disturbances at any of its points. It leaves
-out two things that no client of this API can notice: a person replaces the resource between the last read and a DELETE,
-or within the window of its creation, before the first read.
+Objects are applied, settle, and are deleted, in a cloud in memory. A *point* is each request to the cloud, each write
+to Kubernetes and each reply. The search runs this lifecycle with every choice of up to `depth` disturbances at any of
+its points. It leaves out two things that no client of this API can notice: a person replaces the resource between the
+last read and a DELETE, or within the window of its creation, before the first read.
 """
 
 from __future__ import annotations
@@ -20,33 +20,34 @@ from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
-from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
+from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.planning.shadow_cluster import ShadowObjects
 from hooks.common.deadline import Deadline
 from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import FinalizeReply, RetryLater
 from hooks.common.webhook_api.requests import Parent, SyncCall
+from tests.properties.exploration import CloudWithoutLimits
 from tests.support.manifests import make, ref
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
 CATALOG, SETTINGS = discover(), EngineSettings()
 PERSON = "person"
 PATH = "/projects/p/providers/Aruba.Database/dbaas/{}/{}"
-ROUNDS = 9
 PASSWORD = {"passwordFrom": {"secretKeyRef": {"name": "word", "key": "word"}}}
 SPECS = {"DBaaSDatabase": {"name": "shop"}, "DBaaSUser": {"username": "shop", **PASSWORD}}
 AT_REQUEST = ("kill", "person creates", "person replaces")
 DISTURBANCES = {
     "GET": AT_REQUEST,
-    "POST": (*AT_REQUEST[:2], "fails unclearly", "answer lost"),
+    "POST": (*AT_REQUEST[:2], "fails unclearly", "response lost"),
     "PUT": ("kill",),
-    "DELETE": ("kill", "answer lost"),
+    "DELETE": ("kill", "response lost"),
     "PATCH": ("kill",),
     "reply": ("kill", "person creates much later"),
 }
+"""What can happen at each type of point."""
 
 
-class Scene(NamedTuple):
+class Scenario(NamedTuple):
     """`services` has the DBaaS of each object, the oldest object first. All ask for the same name."""
 
     kind: str = "DBaaSDatabase"
@@ -54,76 +55,76 @@ class Scene(NamedTuple):
     depth: int = 2
 
 
-class Row(NamedTuple):
+class Resource(NamedTuple):
     created: datetime
-    maker: str
-    alike: bool = False
-    """A person has made it during a request with an unknown result, so nothing tells it from the operator's."""
+    creator: str
+    is_indistinguishable: bool = False
+    """A person has made it in_window a request with an unknown result, so nothing tells it from the operator's."""
 
 
-class Killed(Exception):
-    pass
+class KilledError(Exception):
+    """The webhook process is killed in the middle of a pass."""
 
 
-class Kube(ShadowObjects):
-    life: Life
+class FakeKubernetes(ShadowObjects):
+    run: SimulatedRun
 
     async def patch_metadata(self, *args: Any, **named: Any) -> Any:
-        self.life.point("PATCH")
+        self.run.reach_point("PATCH")
         return await super().patch_metadata(*args, **named)
 
 
-class Life:
-    """One run. It is the clock and the cloud of the engine."""
+class SimulatedRun(CloudWithoutLimits):
+    """One lifecycle, with `disturbances` by the number of their point. It is the engine's clock and cloud."""
 
-    def __init__(self, scene: Scene, script: dict[int, str]) -> None:
-        self.scene, self.script, self.kind = scene, script, CATALOG[scene.kind]
-        self.at, self.points, self.faults, self.rows = START, [], [], {}
-        self.actor, self.unclear, self.lost, self.killed = "", None, False, False
+    def __init__(self, scenario: Scenario, disturbances: dict[int, str]) -> None:
+        self.scenario, self.disturbances, self.kind = scenario, disturbances, CATALOG[scenario.kind]
+        self.time, self.points, self.violations, self.resources = START, [], [], {}
+        self.actor, self.request_time, self.was_interrupted, self.killed = "", None, False, False
         parents = [_active("Project", "p", {})]
-        parents += [_active("DBaaS", name, {"projectReference": ref("p")}) for name in dict.fromkeys(scene.services)]
-        self.kube = Kube(CATALOG, parents, {"default": {"metadata": {"name": "default"}}})
-        self.kube.life = self
+        parents += [_active("DBaaS", name, {"projectReference": ref("p")}) for name in dict.fromkeys(scenario.services)]
+        self.kube = FakeKubernetes(CATALOG, parents, {"default": {"metadata": {"name": "default"}}})
+        self.kube.run = self
         self.keys = [
             self.kube.apply(
-                make(scene.kind, f"object-{age}", {"dbaasReference": ref(service), **SPECS[scene.kind]}),
+                make(scenario.kind, f"object-{age}", {"dbaasReference": ref(service), **SPECS[scenario.kind]}),
                 format_time(START - timedelta(seconds=9 - age)),
             )
-            for age, service in enumerate(scene.services)
+            for age, service in enumerate(scenario.services)
         ]
 
-    async def play(self) -> None:
+    async def run_lifecycle(self) -> None:
         await self._settle()
         active = [key for key in self.keys if self._status(key).get("phase") == "Active"]
         for key in active:
-            row = self.rows.get(path := self._path(self.scene.services[self.keys.index(key)]))
-            has = row and self._status(key)["resourceID"] == self._live(path).id
-            if has and row.maker == PERSON and not row.alike:
-                self.faults.append("Active with the resource of a person")
-        if len(active) > len(set(self.scene.services)):
-            self.faults.append("two objects with one resource")
-        oldest = [self.keys[self.scene.services.index(fromkey)] for fromkey in dict.fromkeys(self.scene.services)]
-        if not self.script and active != oldest:
-            self.faults.append("the oldest object has not got the name")
+            row = self.resources.get(path := self._path(self.scenario.services[self.keys.index(key)]))
+            has_row = row and self._status(key)["resourceID"] == self._live(path).id
+            if has_row and row.creator == PERSON and not row.is_indistinguishable:
+                self.violations.append("Active with the resource of a person")
+        if len(active) > len(set(self.scenario.services)):
+            self.violations.append("two objects with one resource")
+        oldest = [self.keys[self.scenario.services.index(service)] for service in dict.fromkeys(self.scenario.services)]
+        if not self.disturbances and active != oldest:
+            self.violations.append("the oldest object has not got the name")
         self.kube.delete_all(filter(None, map(self.kube.get, self.keys)), ())
-        self.kube.set_deletion_timestamps(format_time(self.at))
+        self.kube.set_deletion_timestamps(format_time(self.time))
         await self._settle()
-        by_person = any(item.startswith(PERSON) for item in self.script.values())
+        by_person = any(item.startswith(PERSON) for item in self.disturbances.values())
         if not by_person and any(map(self.kube.get, self.keys)):
-            self.faults.append("the deletion does not end")
-        if not by_person and self.rows and not (self.lost and not self.kind.recreate):
-            self.faults.append("a resource is left behind")
+            self.violations.append("the deletion does not end")
+        if not by_person and self.resources and not (self.was_interrupted and not self.kind.recreate):
+            self.violations.append("a resource is left behind")
 
     async def _settle(self) -> None:
         """The youngest object goes first. A round that changes nothing is followed by one after the create window."""
         quiet = 0
-        while quiet < 2 and self.at < START + timedelta(hours=3):
+        while quiet < 2 and self.time < START + timedelta(hours=3):
             before = [self.kube.get(key) for key in self.keys]
             for key in reversed(self.keys):
-                with suppress(Killed):
+                with suppress(KilledError):
                     await self._pass(key)
             quiet = quiet + 1 if before == [self.kube.get(key) for key in self.keys] and not self.killed else 0
-            self.at, self.killed = self.at + timedelta(seconds=130 if quiet else 2), False
+            self.time, self.killed = self.time + timedelta(seconds=130 if quiet else 2), False
 
     async def _pass(self, key: tuple[str, str, str]) -> None:
         if (item := self.kube.get(key)) is None:
@@ -136,25 +137,28 @@ class Life:
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self.kube.remove(key)
         elif not isinstance(reply, RetryLater) and reply.status != item.get("status"):
-            self.point("reply")
+            self.reach_point("reply")
             self.kube.write_status(key, reply.status)
 
-    def point(self, what: str, path: str = "") -> str:
-        disturbance = self.script.get(len(self.points), "")
+    def reach_point(self, what: str, path: str = "") -> str:
+        """Counts a point, causes its disturbance, and returns the name of that disturbance."""
+        disturbance = self.disturbances.get(len(self.points), "")
         self.points.append(what)
         if disturbance == "kill":
-            self.lost = self.killed = True
-            raise Killed
+            self.was_interrupted = self.killed = True
+            raise KilledError
         if disturbance == "person creates much later":
-            self.at += timedelta(minutes=5)
-        path = strip_id_suffix(path) or self._path(self.scene.services[0])
-        during = bool(self.unclear and self.at < self.unclear + SETTINGS.create_window)
+            self.time += timedelta(minutes=5)
+        path = strip_id_suffix(path) or self._path(self.scenario.services[0])
+        in_window = bool(self.request_time and self.time < self.request_time + SETTINGS.create_window)
         live = self._live(path)
-        unseen = during and all(self._status(key).get("resourceID") != (live and live.id) for key in self.keys)
+        is_unrecorded = in_window and all(
+            self._status(key).get("resourceID") != (live and live.id) for key in self.keys
+        )
         replaces = disturbance == "person replaces"
-        if disturbance.startswith(PERSON) and (path in self.rows) == replaces and not (replaces and unseen):
-            self.at += timedelta(seconds=1)  # the API shows whole seconds at worst
-            self.rows[path] = Row(self.at, PERSON, alike=during and not replaces)
+        if disturbance.startswith(PERSON) and (path in self.resources) == replaces and not (replaces and is_unrecorded):
+            self.time += timedelta(seconds=1)  # the API shows whole seconds at worst
+            self.resources[path] = Resource(self.time, PERSON, is_indistinguishable=in_window and not replaces)
         return disturbance
 
     def _path(self, service: str) -> str:
@@ -164,56 +168,44 @@ class Life:
         return (self.kube.get(key) or {}).get("status") or {}
 
     def _live(self, path: str) -> Live | None:
-        shape, row = self.kind.collection.by_name, self.rows.get(path)
+        shape, row = self.kind.collection.by_name, self.resources.get(path)
         return row and shape.live(path, {shape.at: "shop", "creationDate": format_time(row.created)})
 
     def now(self) -> datetime:
-        return self.at
+        return self.time
 
     def monotonic(self) -> float:
-        return (self.at - START).total_seconds()
-
-    def begin_pass(self, requester: object) -> None:
-        pass
-
-    async def admit_write(self, *_: object) -> None:
-        return None
+        return (self.time - START).total_seconds()
 
     async def reserve(self, *_: object) -> None:
-        self.unclear = self.at  # from here on, a pass that dies leaves the result of its request unknown
-
-    async def account(self, *_: object) -> str:
-        return "account"
-
-    async def project_visibility(self, *_: object) -> ProjectVisibility:
-        return ProjectVisibility.PROJECT_EXISTS
+        self.request_time = self.time  # from here on, a pass that dies leaves the result of its request unknown
 
     async def list_resources(self, _tenant: str, path: str, *_: object, proof: bool) -> Listing:
-        listing = Listing(tuple(filter(None, [self._live(path)])), True, self.at)
-        self.point("GET", path)  # a shared reading can be out of date
+        listing = Listing(tuple(filter(None, [self._live(path)])), True, self.time)
+        self.reach_point("GET", path)  # a shared reading can be out of date
         return listing
 
     async def get_resource(self, _tenant: str, path: str, wanted: str, *_: object, proof: bool) -> Reading:
         earlier = self._live(path)
-        self.point("GET", path)
+        self.reach_point("GET", path)
         live = self._live(path) if proof else earlier
-        return Reading(live if live and wanted in (live.id, live.name) else None, self.at)
+        return Reading(live if live and wanted in (live.id, live.name) else None, self.time)
 
     async def write(self, _tenant: str, call: Any, *_: object) -> Live | Failure:
         path = "/".join(strip_id_suffix(call.path).split("/")[:8])
-        disturbance, row = self.point(call.method, path), self.rows.get(path)
-        unknown = Failure(Cause.TECHNICAL, "no answer")
+        disturbance, row = self.reach_point(call.method, path), self.resources.get(path)
+        unknown = Failure(Cause.TECHNICAL, "no response")
         if disturbance == "fails unclearly":
             return unknown
         if call.method == "POST" and row is None:
-            self.rows[path] = Row(self.at, self.actor)
+            self.resources[path] = Resource(self.time, self.actor)
         elif call.method != "POST" and row is not None:
-            if row.maker == PERSON and not (row.alike and self.kind.recreate):
-                self.faults.append(f"{call.method} of a person's resource")
+            if row.creator == PERSON and not (row.is_indistinguishable and self.kind.recreate):
+                self.violations.append(f"{call.method} of a person's resource")
             if call.method == "DELETE":
-                del self.rows[path]
-        if disturbance == "answer lost":
-            self.lost = True
+                del self.resources[path]
+        if disturbance == "response lost":
+            self.was_interrupted = True
             return unknown
         refused = Failure(Cause.CONFLICT, "already exists", 409, sent=False)
         return refused if call.method == "POST" and row is not None else Live({})
@@ -225,21 +217,22 @@ def _active(kind: str, name: str, spec: dict[str, Any]) -> dict[str, Any]:
     return item | {"status": {"phase": "Active", "resourceID": name, "projectID": "p"}}
 
 
-def _longer(script: dict[int, str], points: list[str]) -> Iterator[dict[int, str]]:
-    for at in range(max(script, default=-1) + 1, len(points)):
-        yield from (script | {at: disturbance} for disturbance in DISTURBANCES[points[at]])
+def _with_one_more(disturbances: dict[int, str], points: list[str]) -> Iterator[dict[int, str]]:
+    """Yields the disturbances with one more, at each later point."""
+    for at in range(max(disturbances, default=-1) + 1, len(points)):
+        yield from (disturbances | {at: disturbance} for disturbance in DISTURBANCES[points[at]])
 
 
-async def search(scene: Scene) -> tuple[int, str | None]:
-    """Returns the number of lives, and the first fault with its disturbances."""
-    scripts, lives = [{}], 0
-    for _ in range(scene.depth + 1):
+async def search(scenario: Scenario) -> tuple[int, str | None]:
+    """Returns the number of runs, and the first violation with its disturbances."""
+    plans, runs = [{}], 0
+    for _ in range(scenario.depth + 1):
         following = []
-        for script in scripts:
-            life, lives = Life(scene, script), lives + 1
-            await life.play()
-            if life.faults:
-                return lives, f"{life.faults[0]}: {[(at, life.points[at], one) for at, one in script.items()]}"
-            following += _longer(script, life.points)
-        scripts = following
-    return lives, None
+        for disturbances in plans:
+            run, runs = SimulatedRun(scenario, disturbances), runs + 1
+            await run.run_lifecycle()
+            if run.violations:
+                return runs, f"{run.violations[0]}: {[(at, run.points[at], name) for at, name in disturbances.items()]}"
+            following += _with_one_more(disturbances, run.points)
+        plans = following
+    return runs, None

@@ -1,151 +1,107 @@
-"""The exhaustive search of the create protocol: with the model, with the engine, and with protections removed."""
+"""The exhaustive search of the create protocol: with the engine as it is, and without each of its protections."""
 
 from __future__ import annotations
 
-from datetime import datetime
-from types import FunctionType
+from collections.abc import Callable, Iterator
 
 import pytest
 
-from hooks.aruba.engine.decide.step import Replacement, Situation, Step, decide
-from hooks.aruba.engine.observe import resource
+from hooks.aruba.engine.decide.step import Replacement, Situation, Step
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.ownership import Ownership
-from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import CreateMark
-from hooks.aruba.model.live import Live
-from tests.properties import create_protocol as model
-from tests.properties.create_protocol import Rules, search
-from tests.properties.engine_in_model import TICK, by_engine, ruling
+from tests.properties.create_protocol import STARTS, Rules, search
+from tests.properties.driver.planted import Replace, always, plant, wrong_result
+from tests.properties.engine_in_model import TICK, decide_by_engine, engine_decision
 
-LIMIT = 6_000_000
-
-
-@pytest.fixture
-def small(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Three hook calls and a shorter time: the search takes seconds and still finds every fault below."""
-    monkeypatch.setattr(model, "CALLS", 3)
-    monkeypatch.setattr(model, "HORIZON", 7)
+DECIDE = "aruba.engine.decide.step:decide"
 
 
-@pytest.mark.usefixtures("small")
-def test_the_engine_never_creates_duplicates_and_never_loses_a_resource() -> None:
-    states, verdict, path = search(Rules(), LIMIT, by_engine)
-    assert verdict is None, path
-    assert states > 100_000
+def misread(field: str, real: object, wrong: object) -> Replace:
+    """Lets `decide` see another value in a field of its situation. With a wrong mark, it also trusts any absence."""
+
+    def change(situation: Situation) -> Situation:
+        if getattr(situation, field) is not real:
+            return situation
+        if field == "mark" and situation.resource in (ResourceState.NOT_FOUND, ResourceState.NOT_CHECKED):
+            situation = situation._replace(resource=ResourceState.GONE)
+        return situation._replace(**{field: wrong})
+
+    return lambda decide: lambda situation: decide(change(situation))
 
 
-@pytest.mark.usefixtures("small")
-@pytest.mark.parametrize("rule", ["fence", "act_within", "reply_proven", "refusal_waits"])
-def test_without_a_rule_outside_the_decision_the_search_finds_a_fault(rule: str) -> None:
-    _, verdict, _ = search(Rules()._replace(**{rule: False}), LIMIT, by_engine)
-    assert verdict is not None
+def choose(step: Step, applies: Callable[[Situation], bool]) -> Replace:
+    """Lets `decide` return this step in some situations."""
+    return wrong_result(lambda real, situation: step if applies(situation) else real)
 
 
-@pytest.mark.usefixtures("small")
-@pytest.mark.parametrize("protection", ["window", "lost mark", "seen first"])
-def test_without_a_protection_of_the_decision_the_search_finds_a_fault(
-    protection: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def weakened(s: Situation):
-        if protection == "window" and s.mark is CreateMark.RECENT:
-            s = s._replace(mark=CreateMark.EXPIRED, resource=ResourceState.GONE if s.resource in BLIND else s.resource)
-        if protection == "lost mark" and s.mark is CreateMark.MISSING:
-            s = s._replace(mark=CreateMark.INTENT, resource=ResourceState.GONE if s.resource in BLIND else s.resource)
-        if protection == "seen first" and s.history is History.CREATED:
-            s = s._replace(history=History.CONFIRMED)
-        return decide(s)
-
-    monkeypatch.setattr("tests.properties.engine_in_model.decide", weakened)
-    ruling.cache_clear()
-    try:
-        _, verdict, _ = search(Rules(), LIMIT, by_engine)
-    finally:
-        ruling.cache_clear()
-    assert verdict is not None
+def accept_older_listing(mark: CreateMark) -> tuple[str, Replace]:
+    older = wrong_result(lambda since, ctx: since - 2 * TICK if since and ctx.create_mark is mark else since)
+    return "aruba.engine.observe.freshness:fresh_since_by_tag", older
 
 
-@pytest.mark.usefixtures("small")
-def test_the_engine_never_takes_a_copied_resource() -> None:
-    _, verdict, path = search(Rules(), LIMIT, by_engine, model.COPIED)
-    assert verdict is None, path
-
-
-@pytest.mark.usefixtures("small")
-@pytest.mark.parametrize(
-    ("protection", "start"), [("a refusal proves nothing", model.EMPTY), ("a copied tag proves nothing", model.COPIED)]
-)
-def test_without_a_protection_of_the_lookup_the_search_finds_a_fault(
-    protection: str, start: model.World, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def believes_refusals(ctx: Context) -> datetime | None:
-        since = resource.fresh_since_by_tag(ctx)
-        return since - 2 * TICK if since is not None and ctx.create_mark is CreateMark.REFUSED else since
-
-    def believes_tags(ctx: Context, live: Live) -> Ownership:
-        return Ownership.OURS if ctx.owner_tag in live.tags else Ownership.OTHERS
-
-    if protection == "a refusal proves nothing":
-        weakened = FunctionType(
-            resource._look_up_by_tag.__code__, {**vars(resource), "fresh_since_by_tag": believes_refusals}
-        )
-        monkeypatch.setattr(resource, "_look_up_by_tag", weakened)
-    else:
-        monkeypatch.setattr(resource, "ownership_of", believes_tags)
-    ruling.cache_clear()
-    try:
-        _, verdict, _ = search(Rules(), LIMIT, by_engine, start)
-    finally:
-        ruling.cache_clear()
-    assert verdict is not None
+FAULTS = {
+    "a create is repeated within its window": ("new", DECIDE, misread("mark", CreateMark.RECENT, CreateMark.EXPIRED)),
+    "a lost mark counts as no attempt": ("new", DECIDE, misread("mark", CreateMark.MISSING, CreateMark.INTENT)),
+    "a resource that no read has shown is gone": (
+        "new",
+        DECIDE,
+        misread("history", History.CREATED, History.CONFIRMED),
+    ),
+    "a deletion does not wait for a create": (
+        "new",
+        DECIDE,
+        choose(
+            Step.DONE, lambda situation: situation.goal is Goal.DELETE and situation.resource is ResourceState.NOT_FOUND
+        ),
+    ),
+    "nobody looks for the owner tag": ("new", "aruba.engine.observe.resource:_match_by_tag", always(None)),
+    "an old listing proves absence": ("new", *accept_older_listing(CreateMark.EXPIRED)),
+    "a refusal proves absence": ("new", *accept_older_listing(CreateMark.REFUSED)),
+    "a copied tag proves ownership": (
+        "copied in the console",
+        "aruba.engine.observe.ownership:ownership_of",
+        wrong_result(lambda _, ctx, live: Ownership.OURS if ctx.owner_tag in live.tags else Ownership.OTHERS),
+    ),
+    "the old resource is deleted first": (
+        "replacement announced",
+        DECIDE,
+        choose(Step.DELETE_REPLACED, lambda situation: situation.replacement is Replacement.LEFT_OVER),
+    ),
+    "the old resource is kept": (
+        "replacement created",
+        DECIDE,
+        misread("replacement", Replacement.LEFT_OVER, Replacement.NONE),
+    ),
+}
+"""For each fault: the start of the search, the function of the engine, and its replacement."""
 
 
 @pytest.fixture
-def brief(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The searches above cover what happens after the window."""
-    monkeypatch.setattr(model, "CALLS", 3)
-    monkeypatch.setattr(model, "HORIZON", model.WINDOW + 1)
+def _uncached_decisions() -> Iterator[None]:
+    engine_decision.cache_clear()
+    yield
+    engine_decision.cache_clear()
 
 
-@pytest.mark.usefixtures("brief")
-@pytest.mark.parametrize("start", range(len(model.REPLACING)))
-def test_the_engine_replaces_a_rule_without_a_gap_a_duplicate_or_a_leftover(start: int) -> None:
-    states, verdict, path = search(Rules(), LIMIT, by_engine, model.REPLACING[start])
-    assert verdict is None, path
-    assert states > 1000
+@pytest.mark.parametrize("start", STARTS)
+def test_the_engine_never_duplicates_loses_or_takes_a_resource(start: str) -> None:
+    states, violation = search(start, decide_by_engine, Rules())
+    assert violation is None
+    assert states > {"new": 100_000, "copied in the console": 400}.get(start, 1000)
 
 
-@pytest.mark.usefixtures("brief")
-@pytest.mark.parametrize(("protection", "start"), [("new one first", 1), ("old one is deleted", 2)])
-def test_without_a_protection_of_the_replacement_the_search_finds_a_fault(
-    protection: str, start: int, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def weakened(s: Situation):
-        if s.replacement is Replacement.LEFT_OVER and protection == "new one first":
-            return Step.DELETE_REPLACED
-        if s.replacement is Replacement.LEFT_OVER and protection == "old one is deleted":
-            s = s._replace(replacement=Replacement.NONE)
-        return decide(s)
-
-    monkeypatch.setattr("tests.properties.engine_in_model.decide", weakened)
-    ruling.cache_clear()
-    try:
-        _, verdict, _ = search(Rules(), LIMIT, by_engine, model.REPLACING[start])
-    finally:
-        ruling.cache_clear()
-    assert verdict is not None
+@pytest.mark.parametrize("rule", Rules._fields)
+def test_without_a_rule_outside_the_decision_the_search_finds_a_violation(rule: str) -> None:
+    _, violation = search("new", decide_by_engine, Rules(**{rule: False}))
+    assert violation is not None
 
 
-BLIND = (ResourceState.NOT_FOUND, ResourceState.NOT_CHECKED)
-
-
-@pytest.mark.parametrize("rule", [None, *Rules._fields])
-@pytest.mark.sample(4)
-def test_the_model_needs_each_of_its_rules(rule: str | None, monkeypatch: pytest.MonkeyPatch) -> None:
-    """With all rules the model has no fault. Without any one of them it has a fault."""
-    monkeypatch.setattr(model, "CALLS", 3)
-    monkeypatch.setattr(model, "HORIZON", 7)
-    start = model.COPIED if rule == "copies_refused" else model.EMPTY
-    _, verdict, _ = search(Rules() if rule is None else Rules()._replace(**{rule: False}), LIMIT, start=start)
-    assert (verdict is None) == (rule is None)
+@pytest.mark.usefixtures("_uncached_decisions")
+@pytest.mark.parametrize(("start", "target", "replace"), FAULTS.values(), ids=FAULTS)
+def test_with_a_fault_in_the_engine_the_search_finds_a_violation(start: str, target: str, replace: Replace) -> None:
+    with plant(target, replace):
+        _, violation = search(start, decide_by_engine, Rules())
+    assert violation is not None

@@ -1,4 +1,4 @@
-"""The exhaustive search of the inventory protocol: with the engine's `plan`, and with each rule removed."""
+"""The exhaustive search of the inventory protocol: with the engine's `plan_waves`, and with each rule removed."""
 
 from __future__ import annotations
 
@@ -11,7 +11,8 @@ from hooks.component.engine.decide import pruning, settling
 from hooks.component.engine.decide import waves as engine
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.model.status import Item
-from tests.properties.inventory_protocol import DELETED, LATEST, Rules, decide, find_settled, search
+from tests.properties.exploration import format_path
+from tests.properties.inventory_protocol import DELETED, MAX_WRITE_DELAY, Rules, decide, find_settled, search
 
 SECOND = timedelta(seconds=1)
 
@@ -28,42 +29,44 @@ def _fresh_decisions() -> Iterator[None]:
 
 def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles() -> None:
     found = search(Rules())
-    assert found.fault is None, found.way(found.fault)
+    assert found.fault is None, format_path(found.earlier, found.fault)
     assert len(found.earlier) > 50_000
-    passes = (world.running for world in found.earlier if world.running)
+    passes = (state.running for state in found.earlier if state.running)
     assert any(running.settled for running in passes if running.component.generation == DELETED)
-    assert (restless := found.find_restless()) is None, found.way(restless)
+    assert (unsettled := found.find_unsettled()) is None, format_path(found.earlier, unsettled)
 
 
 @pytest.mark.parametrize("rule", Rules._fields)
 def test_without_a_rule_outside_the_plan_the_search_finds_a_fault(rule: str) -> None:
     fault = search(Rules()._replace(**{rule: False})).fault
     assert fault is not None
-    assert ("belongs to somebody else" if rule == "fenced" else "outside the stored inventory") in fault.find_fault()
+    assert (
+        "belongs to somebody else" if rule == "writes_are_conditional" else "outside the stored inventory"
+    ) in fault.find_fault()
 
 
 def test_objects_must_be_recorded_before_they_are_created(monkeypatch: pytest.MonkeyPatch) -> None:
     plan = engine.plan_waves
 
-    def impatient(inventory: Sequence[Item], view: Snapshot) -> Plan:
+    def plan_without_storing(inventory: Sequence[Item], view: Snapshot) -> Plan:
         planned = plan(inventory, view)
         return plan(planned.inventory, view) if planned.must_store else planned
 
-    monkeypatch.setattr(engine, "plan_waves", impatient)
+    monkeypatch.setattr(engine, "plan_waves", plan_without_storing)
     assert search(Rules()).fault is not None
 
 
-@pytest.mark.parametrize("seconds", [0, LATEST])
+@pytest.mark.parametrize("seconds", [0, MAX_WRITE_DELAY])
 def test_records_must_outlive_the_last_write_of_an_abandoned_pass(
     seconds: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert (LATEST + 1) * SECOND == pruning.SETTLE_TIME
+    assert (MAX_WRITE_DELAY + 1) * SECOND == pruning.SETTLE_TIME
     monkeypatch.setattr(pruning, "SETTLE_TIME", seconds * SECOND)
     assert search(Rules()).fault is not None
 
 
 def test_existing_objects_are_not_settled_before_the_last_write_is_over(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(settling, "SETTLE_TIME", LATEST * SECOND)
+    monkeypatch.setattr(settling, "SETTLE_TIME", MAX_WRITE_DELAY * SECOND)
     assert search(Rules()).fault is not None
 
 

@@ -7,53 +7,53 @@ import pytest
 from hooks.aruba.engine.act import adopt, create, delete
 from hooks.aruba.engine.observe import name_checks, ownership
 from hooks.aruba.model.by_name import ByName
-from tests.properties.name_protocol import Scene, search
+from tests.properties.name_protocol import Scenario, search
 
-DATABASE, USER = Scene(), Scene("DBaaSUser")
-RIVALS, TWO_SERVICES = Scene(services=("one", "one"), depth=1), Scene(services=("one", "two"), depth=1)
+DATABASE, USER = Scenario(), Scenario("DBaaSUser")
+SAME_SERVICE, TWO_SERVICES = Scenario(services=("one", "one"), depth=1), Scenario(services=("one", "two"), depth=1)
 
 
-@pytest.mark.parametrize("scene", [DATABASE, USER, RIVALS, RIVALS._replace(kind="DBaaSUser"), TWO_SERVICES], ids=str)
-async def test_nothing_of_a_person_is_touched_and_nothing_is_left(scene: Scene) -> None:
-    lives, fault = await search(scene)
+@pytest.mark.parametrize(
+    "scenario", [DATABASE, USER, SAME_SERVICE, SAME_SERVICE._replace(kind="DBaaSUser"), TWO_SERVICES], ids=str
+)
+async def test_nothing_of_a_person_is_touched_and_nothing_is_left(scenario: Scenario) -> None:
+    runs, fault = await search(scenario)
     assert fault is None
-    assert lives > 50
+    assert runs > 50
 
 
-async def nothing(*_: object) -> None:
+async def skip_check(*_: object) -> None:
     return None
 
 
-def without(part: str):
+def id_without(part: str):
     """Returns `ByName.live` with an ID that does not depend on the path, or on the date."""
-    whole = ByName.live
+    real_live = ByName.live
 
     def live(shape, path, body):
-        found = whole(shape, path, body)
-        same = whole(shape, "" if part == "path" else path, body | ({} if part == "path" else {"creationDate": None}))
+        found = real_live(shape, path, body)
+        same = real_live(
+            shape, "" if part == "path" else path, body | ({} if part == "path" else {"creationDate": None})
+        )
         return found._replace(body={**found.body, "metadata": found.body["metadata"] | {"id": same.id}})
 
     return live
 
 
-def always_own(ctx, live):
-    return ctx.owner_tag
-
-
 RULES = {
-    "the path is part of the ID": (TWO_SERVICES, [(ByName, "live", without("path"))]),
-    "the date is part of the ID": (DATABASE, [(ByName, "live", without("date"))]),
-    "the older object goes first": (RIVALS, [(name_checks, "_has_priority", lambda *_: False)]),
-    "the name is free just before the fence": (USER, [(create, "check_name_free", nothing)]),
-    "the resource is the same just before the DELETE": (DATABASE, [(delete, "check_name_not_reused", nothing)]),
-    "data that is found stays": (DATABASE, [(adopt, "creation_tag", always_own)]),
-    "only the time of the request counts": (USER, [(ownership, "_fits_attempt_time", lambda *_: True)]),
+    "the path is part of the ID": (TWO_SERVICES, ByName, "live", id_without("path")),
+    "the date is part of the ID": (DATABASE, ByName, "live", id_without("date")),
+    "the older object has priority": (SAME_SERVICE, name_checks, "_has_priority", lambda *_: False),
+    "the name is free just before the fence": (USER, create, "check_name_free", skip_check),
+    "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", skip_check),
+    "data that is found is kept": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
+    "only the time of the request counts": (USER, ownership, "_fits_attempt_time", lambda *_: True),
 }
+"""For each rule: a scenario that needs it, and the arguments of `monkeypatch.setattr` that remove it."""
 
 
 @pytest.mark.parametrize("rule", RULES)
 async def test_without_a_rule_the_search_finds_a_fault(rule: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    scene, patches = RULES[rule]
-    for patch in patches:
-        monkeypatch.setattr(*patch)
-    assert (await search(scene))[1] is not None
+    scenario, *patch = RULES[rule]
+    monkeypatch.setattr(*patch)
+    assert (await search(scenario))[1] is not None
