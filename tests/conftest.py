@@ -14,7 +14,7 @@ from hypothesis import settings
 
 from tests.selection import LONGEST, WHOLE_SYSTEM, few, sample
 from tests.support import skips
-from tests.support.system import NEEDED, PLURALS, STACK, System
+from tests.support.system import DEFAULT_KINDS, PLURALS, SERVER_KINDS, System
 from tests.support.time import virtual_loop
 
 # Every run uses the same inputs. There is no deadline, since test machines can be busy.
@@ -44,6 +44,10 @@ def pytest_configure(config: pytest.Config) -> None:
         "sample(count): is slow, so the CI runs only this number of its cases, and `make exhaustive` runs all",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
         "sweep: runs in `make sweep`, not in `make test`",
+        "component_scenario(*numbers): shows these scenarios of tests/component/scenarios.md",
+        "field_case(*numbers): guards against these failures of similar operators, in tests/behaviour/field-cases.md",
+        "go_scenario(*numbers): shows these scenarios of tests/behaviour/go_operator/scenarios.md",
+        "promise(number): proves this row of a table in tests/promise",
     ):
         config.addinivalue_line("markers", line)
 
@@ -103,9 +107,9 @@ def _sampled(cases: list[pytest.Function]) -> list[pytest.Function]:
 def _needed_kinds(request: pytest.FixtureRequest) -> Iterator[None]:
     """Lets the test's systems start only its own kinds, and those that they refer to."""
     named = [kind for marker in request.node.iter_markers("kinds") for kind in marker.args]
-    before = NEEDED.set([*named, *filter(None, [_kind(request.node)])] or STACK)
+    before = DEFAULT_KINDS.set([*named, *filter(None, [_kind(request.node)])] or SERVER_KINDS)
     yield
-    NEEDED.reset(before)
+    DEFAULT_KINDS.reset(before)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from hashlib import sha256
 from zlib import crc32
 
-from tests.support.system import STACK
+from tests.support.system import SERVER_KINDS
 
 CORE = ("BlockStorage", "Project")
 """One kind that keeps data, and one without a parent."""
@@ -24,7 +24,7 @@ def few(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> l
 
     A kind outside of STACK is only taken if the test prefers it or has too few others.
     """
-    others = sorted(offered, key=lambda kind: (kind not in STACK, crc32(f"{kind} {test}".encode())))
+    others = sorted(offered, key=lambda kind: (kind not in SERVER_KINDS, crc32(f"{kind} {test}".encode())))
     ranked = [kind for kind in dict.fromkeys((*preferred, *CORE, *others)) if kind in offered]
     return ranked[: max(FEW, len(preferred))]
 

@@ -13,9 +13,8 @@ from hooks.common.advice.details import read_message
 from tests.advice.harness import Case
 from tests.advice.shell import run_line
 from tests.support import kinds
-from tests.support.running_system import running_system
 from tests.support.shop import MERGE
-from tests.support.system import STACK, System
+from tests.support.system import SERVER_KINDS, System, running_system
 from tests.support.types import Object
 
 MARKS = {
@@ -44,7 +43,7 @@ class CloudCase(NamedTuple):
     other_steps: Callable[[CloudProblem], Awaitable[Any]] | None = None
     loses: tuple[str, ...] = ()
     """The kinds whose resources the advice is meant to destroy."""
-    kinds: tuple[str, ...] = STACK
+    kinds: tuple[str, ...] = SERVER_KINDS
     environ: Mapping[str, str] = MappingProxyType({})
     read: Callable[[CloudProblem], Awaitable[Message]] | None = None
     """Returns what a command prints. The default is the status."""
@@ -69,7 +68,7 @@ class CloudProblem:
             await apply(*(_merge_metadata(item, MARKS[self.tool]) for item in items))
 
         self.system.apply = apply_with_marks
-        await self.system.namespace("default")
+        await self.system.ensure_namespace("default")
         await self._patch(ObjectName("Namespace", "", "default"), MARKS[self.tool])
         subject = await self._case.produce(self.system)
         kind, name, namespace, *_ = (

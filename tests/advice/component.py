@@ -22,7 +22,7 @@ from hooks.fakes.kubernetes.registry.patch import json_patch, merge_patch
 from hooks.fakes.lean_client import LeanClient
 from tests.advice.harness import Case
 from tests.advice.shell import run_line
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import User, blueprint, component, secret
 from tests.support.types import Object
 
@@ -43,7 +43,7 @@ DATA_PATHS = (
 
 
 class ComponentProblem:
-    def __init__(self, cluster: RunningCluster, tool: Tool, row: Row) -> None:
+    def __init__(self, cluster: ComponentSystem, tool: Tool, row: Row) -> None:
         self.cluster, self.user, self.tool, self._row = cluster, cluster.user(), tool, row
         self.target: User = self.user
         """The user of the cluster with the objects."""
@@ -56,17 +56,17 @@ class ComponentProblem:
         """What a case keeps for its later steps, such as a backup."""
         self._applies, self._switches = 0, False
 
-    async def provide(self, *manifests: str, files: Object | None = None) -> None:
+    async def set_manifests(self, *manifests: str, files: Object | None = None) -> None:
         """Publishes a version of the source."""
         if not self.has_chart:
-            await self.user.provide(*manifests)
+            await self.user.set_manifests(*manifests)
             return
         templates = {f"templates/{number}.yaml": text for number, text in enumerate(manifests)}
         chart = {"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}"} | templates | (files or {})
         await self.user.apply(blueprint("app") | {"spec": {"files": chart}})
 
     async def deploy(self, *manifests: str, files: Object | None = None, **spec: Any) -> None:
-        await self.provide(*manifests, files=files)
+        await self.set_manifests(*manifests, files=files)
         await self.edit({"spec": spec})
 
     async def install(self, *manifests: str, files: Object | None = None, **spec: Any) -> None:

@@ -27,7 +27,7 @@ from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import kubeconfig
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
-from tests.support.daily import entry_point
+from tests.support.cloud_commands import entry_point
 from tests.support.time import LoopClock
 
 _PASS_TIME = "/pass-time"

@@ -33,7 +33,7 @@ from tests.bench.shapes import SHAPES, Shape, first_stack
 from tests.bench.shipped import PYTHON
 from tests.e2e.installed import PATHS
 from tests.e2e.waiting import until
-from tests.support.rights import named
+from tests.support.rbac import bare_object
 from tests.support.types import Object
 
 EVERYWHERE = {"tree": "tree -A", "graph": "graph -A", "doctor": "doctor"}
@@ -116,7 +116,7 @@ async def filled(rig: Rig, shape: Shape) -> AsyncIterator[Cluster]:
             for item in cluster.definitions.values():
                 (await kube.post(PATHS[item["kind"]], json=item)).raise_for_status()
             for name in {item["metadata"]["namespace"] for item in shape.objects} - {"default"}:
-                (await kube.post("/api/v1/namespaces", json=named("Namespace", name))).raise_for_status()
+                (await kube.post("/api/v1/namespaces", json=bare_object("Namespace", name))).raise_for_status()
         for item in shape.objects:
             cluster.store(item)
         for name, items in shape.files.items():

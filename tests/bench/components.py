@@ -11,7 +11,7 @@ from tests.bench.figures import Figure
 from tests.bench.process import children, peak_memory
 from tests.support.component.app import deployment, manifest
 from tests.support.component.user import User, blueprint, component, config_map
-from tests.support.rights import binding, named
+from tests.support.rbac import bare_object, binding
 from tests.support.types import Object
 
 PER_NAMESPACE = 10
@@ -50,7 +50,7 @@ def _blueprint(name: str, text: str) -> Object:
 async def _fill(user: User, namespace: str, count: int) -> None:
     """Creates the Components of a Namespace, and waits until they are Ready."""
     rights = binding(f"system:serviceaccounts:{namespace}", namespace, "edit", "Group")
-    await user.apply(named("Namespace", namespace), rights)
+    await user.apply(bare_object("Namespace", namespace), rights)
     names = [f"app-{number}" for number in range(count)]
     for name in names:
         both = (

@@ -10,8 +10,8 @@ from hooks.aruba.settings import Settings
 from tests.bench.figures import Figure
 from tests.bench.objects import PATHS, for_each
 from tests.bench.rig import Rig, running_rig
-from tests.support.crowding import CROWD, Crowding, address
 from tests.support.manifests import project
+from tests.support.noisy_neighbor import NOISY_NAMESPACE, NoisyNeighbor, address
 from tests.support.system import running_system
 
 FAILING = 1500
@@ -24,10 +24,10 @@ LATER = 8
 async def fairness() -> list[Figure]:
     """In virtual time, where passes cost nothing. So it shows how the rate limit is shared."""
     async with running_system(environ={"ARUBA_LOG_LEVEL": "error"}) as system:
-        crowd = Crowding(system)
+        crowd = NoisyNeighbor(system)
         usual = await crowd.prepare()
         began, before = system.clock.monotonic(), crowd.requests
-        await crowd.arrive(FAILING)
+        await crowd.apply_addresses(FAILING)
         times = []
         for at in ARRIVALS:
             await asyncio.sleep(max(0.0, began + at - system.clock.monotonic()))
@@ -56,12 +56,14 @@ async def crowd(size: int, real: bool = False) -> list[Figure]:
         rig.cloud.broken = (await rig.objects.get(projects[0]))["status"]["resourceID"]
         usual = median([await _time_to_active(rig, f"usual-{number}", after=1) for number in range(3)])
 
-        kube, path = rig.plane.kube, PATHS["ElasticIP"].replace("/default/", f"/{CROWD}/")
-        namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": CROWD}}
+        kube, path = rig.plane.kube, PATHS["ElasticIP"].replace("/default/", f"/{NOISY_NAMESPACE}/")
+        namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NOISY_NAMESPACE}}
         (await kube.post("/api/v1/namespaces", json=namespace)).raise_for_status()
 
         async def create(number: int) -> None:
-            (await kube.post(path, json=address(f"crowd-{number}", CROWD, "broken"), timeout=None)).raise_for_status()
+            (
+                await kube.post(path, json=address(f"crowd-{number}", NOISY_NAMESPACE, "broken"), timeout=None)
+            ).raise_for_status()
 
         await for_each(range(size), create)
         behind = await _time_to_active(rig, "behind", after=0)

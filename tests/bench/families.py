@@ -10,7 +10,7 @@ from typing import NamedTuple
 from hooks.aruba.model.annotations import owner_tag
 from tests.bench.objects import for_each, path_of
 from tests.bench.rig import Rig
-from tests.support.manifests import make, name_of, project, ref
+from tests.support.manifests import cloud_object, name_of, project, ref
 from tests.support.types import Object
 
 PROJECTS = 10
@@ -26,7 +26,7 @@ async def founded(rig: Rig, count: int) -> list[Family]:
     families = []
     for number in range(count):
         spec = {"tenant": "t-100", "projectReference": ref(f"project-{number}")}
-        families.append(Family(project(f"project-{number}"), make("ElasticIP", f"address-{number}", spec)))
+        families.append(Family(project(f"project-{number}"), cloud_object("ElasticIP", f"address-{number}", spec)))
     items = members(families)
     async with rig.hooks() as hooks, rig.plane.metacontroller(hooks.port), rig.objects.watching():
         await for_each(items, rig.objects.create)
@@ -64,7 +64,7 @@ async def stored(rig: Rig, families: list[Family], total: int) -> list[Object]:
 
     async def store(wanted: tuple[Object, str]) -> None:
         original, name = wanted
-        item = make(original["kind"], name, original["spec"])
+        item = cloud_object(original["kind"], name, original["spec"])
         copy = copied(rig, original, name, (await rig.objects.create(item))["metadata"]["uid"])
         metadata = {key: copy["metadata"][key] for key in ("annotations", "labels", "finalizers")}
         headers = {"Content-Type": "application/merge-patch+json"}

@@ -21,7 +21,7 @@ HOSTS = {KUBE: "kubernetes", CLOUD: "cloud"}
 
 
 async def groups() -> list[Figure]:
-    off, on = [await _requests(names) for names in (kinds.ALWAYS, list(kinds.KINDS))]
+    off, on = [await _requests(names) for names in (kinds.CORE_KINDS, list(kinds.KINDS))]
     figures = []
     for key in sorted(off):
         figures += [

@@ -27,8 +27,8 @@ from hooks.manifests import composite_controllers
 from tests.bench.figures import Figure
 from tests.process.serve.process import Serve
 from tests.support import kinds
-from tests.support.forged_calls import HookCall, Recorder, forged
-from tests.support.system import BEHIND, KUBE, System
+from tests.support.forged_calls import HookCall, HookCallRecorder, mutated_calls
+from tests.support.system import DIRECT_CLOUD, KUBE, System
 
 BODIES = 10_000
 SLOW = 300
@@ -62,7 +62,7 @@ async def hostile() -> list[Figure]:
         urls = [target.serve.told[name] for name in ("url", "watch")]
         async with asyncio.TaskGroup() as group:
             slow = [group.create_task(_drip(urls[n % 2], BEGINNINGS[n % 3])) for n in range(SLOW)]
-            codes = await _send(target, forged(target.real, BODIES))
+            codes = await _send(target, mutated_calls(target.real, BODIES))
             after = target.megabytes()
             for task in slow:
                 task.cancel()
@@ -85,9 +85,9 @@ async def _target() -> AsyncIterator[Target]:
     """Records the calls of a stack's life, and leaves a second stack Active, without Metacontroller."""
     async with AsyncExitStack() as stack:
         folder = Path(stack.enter_context(TemporaryDirectory()))
-        system, clock, recorder = System(), SystemClock(), Recorder()
+        system, clock, recorder = System(), SystemClock(), HookCallRecorder()
         system.kubernetes, system.simulator = KubernetesApi(clock, seeded_random(0)), Simulator(clock, timings=FAST)
-        system.net.hosts |= {KUBE: system.kubernetes.app, BEHIND: system.simulator.app}
+        system.net.hosts |= {KUBE: system.kubernetes.app, DIRECT_CLOUD: system.simulator.app}
         await system.prepare()
         cloud = await serve_app(stack, system.simulator.app)
         (folder / "kubeconfig").write_text(kubeconfig(await serve_app(stack, system.kubernetes.app)))
@@ -106,10 +106,10 @@ async def _target() -> AsyncIterator[Target]:
         controllers = composite_controllers(operator_names(discover(), url))
         running = asyncio.create_task(Metacontroller(controllers, kube=system.kube, hooks=client, clock=clock).run())
         try:
-            await kinds.active(system, "CloudServer")
+            await kinds.create_subject(system, "CloudServer")
             await system.delete("Project", kinds.name("Project"))
             await system.until(system.all_gone)
-            await kinds.active(system, "CloudServer")
+            await kinds.create_subject(system, "CloudServer")
         finally:
             running.cancel()
             await asyncio.gather(running, return_exceptions=True)

@@ -11,7 +11,7 @@ from hooks.fakes.aruba_cloud import REALISTIC
 from tests.bench.figures import Figure, collection, limited, purposes
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all
-from tests.support.checks import refused, twins
+from tests.support.checks import find_duplicates, rejected_writes
 from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
@@ -29,14 +29,18 @@ async def whole_life() -> list[Figure]:
         calls = await system.admin("GET", "calls")
         figures = [
             Figure("apply_to_active", created, "seconds"),
-            Figure("apply_to_active_ratio", created / shortest_time.to_active(items, REALISTIC), "of-critical-path"),
+            Figure(
+                "apply_to_active_ratio", created / shortest_time.seconds_to_active(items, REALISTIC), "of-critical-path"
+            ),
             Figure("delete_to_gone", gone, "seconds"),
             Figure(
-                "delete_to_gone_ratio", gone / (DELAY + shortest_time.to_gone(items, REALISTIC)), "of-critical-path"
+                "delete_to_gone_ratio",
+                gone / (DELAY + shortest_time.seconds_to_gone(items, REALISTIC)),
+                "of-critical-path",
             ),
             Figure("cloud_calls", len(calls), "calls"),
-            Figure("cloud_calls_refused", len(await refused(system)), "calls"),
-            Figure("duplicates", len(twins(await system.resources(everything=True))), "pairs"),
+            Figure("cloud_calls_refused", len(await rejected_writes(system)), "calls"),
+            Figure("duplicates", len(find_duplicates(await system.resources(everything=True))), "pairs"),
             Figure("hook_calls", system.metacontroller.calls.total(), "calls"),
         ]
         by_hook: Counter[str] = Counter()

@@ -10,7 +10,7 @@ from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import MAX_LOOKUPS, Renderer
 from tests.bench.figures import Figure
 from tests.bench.process import cpu_seconds
-from tests.support.rendering import CHAINS, chained, job_of, next_link
+from tests.support.rendering import CHAINS, answer_chained_lookup, build_render_job, chained_lookups
 
 TIMES = 5
 
@@ -18,7 +18,9 @@ TIMES = 5
 async def lookups() -> list[Figure]:
     figures = []
     async with aclosing(WorkerPool([worker := WorkerProcess()])) as pool:
-        await pool.run(job_of(chained("chart", 1)), next_link)  # the start of the process does not count
+        await pool.run(
+            build_render_job(chained_lookups("chart", 1)), answer_chained_lookup
+        )  # the start of the process does not count
         for kind in CHAINS:
             few, many = [await _cpu(pool, worker, kind, count) for count in (MAX_LOOKUPS // 10, MAX_LOOKUPS)]
             figures += [
@@ -31,9 +33,9 @@ async def lookups() -> list[Figure]:
 async def _cpu(pool: WorkerPool, worker: WorkerProcess, kind: str, count: int) -> float:
     """Returns the CPU seconds of one render, in the worker and in this process."""
     assert worker._process is not None
-    pid, job = worker._process.pid, job_of(chained(kind, count))
+    pid, job = worker._process.pid, build_render_job(chained_lookups(kind, count))
     began = cpu_seconds(pid) + time.process_time()
     for _ in range(TIMES):
-        result = await Renderer(pool).render("uid", job, next_link)
+        result = await Renderer(pool).render("uid", job, answer_chained_lookup)
         assert [obj["data"]["text"] for obj in result.objects] == [str(count)], result.fault
     return (cpu_seconds(pid) + time.process_time() - began) / TIMES

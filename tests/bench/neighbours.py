@@ -15,7 +15,7 @@ from tests.bench.component import PATIENCE, Hooks, start
 from tests.bench.figures import Figure
 from tests.bench.process import children
 from tests.support.component.user import User, blueprint, component, config_map
-from tests.support.rights import named
+from tests.support.rbac import bare_object
 from tests.support.types import Object
 
 ENDLESS = "{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}"
@@ -36,7 +36,7 @@ async def neighbours() -> list[Figure]:
         noisy = blueprint("endless", ENDLESS), *(component(f"endless-{n}", sourceRef=source) for n in range(NOISY))
         for item in noisy:
             item["metadata"]["namespace"] = "noisy"
-        await user.apply(named("Namespace", "noisy"), *noisy)
+        await user.apply(bare_object("Namespace", "noisy"), *noisy)
         beside = [await _change(user, BETWEEN) for _ in range(CHANGES)]
         statuses = [(await user.live("Component", f"endless-{n}", "noisy")).get("status") for n in range(NOISY)]
         assert "rendering took longer" in json.dumps(statuses), statuses

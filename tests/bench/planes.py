@@ -17,6 +17,7 @@ from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.loopback import Loopback
 from hooks.fakes.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
@@ -27,7 +28,6 @@ from tests.bench.shipped import metacontroller_flags, workers
 from tests.e2e.controlplane.cluster import Cluster, apply, free_ports
 from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, PATHS, install_controllers
 from tests.e2e.system import install
-from tests.support.loopback import Loopback
 
 Report = Callable[[], Awaitable[list[Figure]]]
 """Returns the figures of Metacontroller since its start."""

@@ -9,8 +9,8 @@ from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.bench.figures import Figure, limited
 from tests.support import shortest_time
-from tests.support.checks import twins
-from tests.support.databases import word
+from tests.support.checks import find_duplicates
+from tests.support.databases import valid_password
 from tests.support.platform import running_platform
 
 CHANGES = 12
@@ -27,19 +27,21 @@ async def platform() -> list[Figure]:
         items, arrivals = await system.objects(), []
         for number in range(CHANGES):
             await asyncio.sleep(7 * number)
-            arrivals.append(await running.change_password(there, word(number)))
+            arrivals.append(await running.change_password(there, valid_password(number)))
         down = await running.remove()
         figures = [
             Figure("apply_to_ready", up, "seconds"),
-            Figure("apply_to_ready_ratio", up / shortest_time.to_active(items, REALISTIC), "of-critical-path"),
+            Figure("apply_to_ready_ratio", up / shortest_time.seconds_to_active(items, REALISTIC), "of-critical-path"),
             Figure("password_mean", sum(arrivals) / CHANGES, "seconds"),
             Figure("password_slowest", max(arrivals), "seconds"),
             Figure("delete_to_gone", down, "seconds"),
             Figure(
-                "delete_to_gone_ratio", down / (DELAY + shortest_time.to_gone(items, REALISTIC)), "of-critical-path"
+                "delete_to_gone_ratio",
+                down / (DELAY + shortest_time.seconds_to_gone(items, REALISTIC)),
+                "of-critical-path",
             ),
             Figure("cloud_calls", len(await system.calls()), "calls"),
-            Figure("duplicates", len(twins(await system.resources(everything=True))), "pairs"),
+            Figure("duplicates", len(find_duplicates(await system.resources(everything=True))), "pairs"),
             Figure("leftovers", len(await system.resources()), "resources"),
         ]
     return [

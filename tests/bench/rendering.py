@@ -15,7 +15,7 @@ from hooks.component.render.pool import KUSTOMIZE_CAPACITY, RENDER_TIMEOUT, Work
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from tests.bench.figures import Figure
-from tests.support.offline import offline
+from tests.support.offline import load_component
 
 TIMES = 7
 PLAIN = "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: config-{0}\ndata:\n  key: value-{0}\n"
@@ -76,7 +76,7 @@ def _apps(objects: int) -> str:
 async def _timed(
     name: str, pool: WorkerPool, files: Files, objects: int, cold: bool = False, times: int = TIMES, **spec: Any
 ) -> Figure:
-    component, seconds = await offline(files, **spec), []
+    component, seconds = await load_component(files, **spec), []
     for _ in range(times):
         if cold:
             await pool.aclose()
@@ -88,7 +88,7 @@ async def _timed(
 
 
 async def _at_rest(pool: WorkerPool, files: Files) -> Figure:
-    component, renderer = await offline(files), Renderer(pool)
+    component, renderer = await load_component(files), Renderer(pool)
     for _ in range(1 + TIMES):
         await component.render(renderer)
     return Figure("render_pass_at_rest", (renderer.renders - 1) / TIMES, "renders")

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, MutableMapping
 from typing import Any
 
 from tests.bench.figures import Figure
-from tests.support.manifests import make, project, ref
+from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import HOOKS, System, running_system
 
 Message = MutableMapping[str, Any]
@@ -42,8 +42,8 @@ async def at_rest() -> list[Figure]:
 def _member(number: int) -> dict[str, Any]:
     spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
     if number % 2:
-        return make("ElasticIP", f"ip-{number}", spec)
-    return make("KeyPair", f"key-{number}", {**spec, "value": f"{KEY} {number}"})
+        return cloud_object("ElasticIP", f"ip-{number}", spec)
+    return cloud_object("KeyPair", f"key-{number}", {**spec, "value": f"{KEY} {number}"})
 
 
 async def _idle_pass(system: System) -> list[Figure]:

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from tests.support.component.running import BEHIND, RunningCluster, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
 from tests.support.component.scenarios_outages import with_stale_group
-from tests.support.component.user import User, blueprint, component, definition, instance
+from tests.support.component.user import User, blueprint, component, crd_manifest, custom_object
 
 GROUP = "metrics.example.com"
 SERVICE = f"""
@@ -25,16 +25,16 @@ metadata: {name: server}
 """
 
 
-async def _prepare(cluster: RunningCluster, runs: Callable[[], Awaitable[Any]]) -> User:
+async def _prepare(cluster: ComponentSystem, runs: Callable[[], Awaitable[Any]]) -> User:
     """Applies a Component with an APIService, its server and one object.
 
     A CustomResourceDefinition plays the server. The API server cannot list the kinds of the group unless `runs`.
     """
     user = User(cluster.client, cluster.clock)
-    await user.apply(definition(GROUP))
-    await user.apply(blueprint("app", SERVICE, SERVER, instance(GROUP, "one")), component("app"))
+    await user.apply(crd_manifest(GROUP))
+    await user.apply(blueprint("app", SERVICE, SERVER, custom_object(GROUP, "one")), component("app"))
     await user.until_state("Ready", "app")
-    cluster.net.hosts[BEHIND] = with_stale_group(cluster.api.app, GROUP, runs)
+    cluster.net.hosts[KUBE_FOR_HOOKS] = with_stale_group(cluster.api.app, GROUP, runs)
     return user
 
 

@@ -22,14 +22,14 @@ async def test_health_follows_the_state_of_a_component() -> None:
 
         await user.apply(component("app"))
         assert await shown("Pending") == "Progressing"
-        await user.provide(config_map("a"))
+        await user.set_manifests(config_map("a"))
         assert await shown("Ready") == "Healthy"
 
         ready = await user.live("Component", "app")
         for change in ({"generation": 9}, {"deletionTimestamp": "2026-01-01T00:00:00Z"}):
             assert health(ready | {"metadata": ready["metadata"] | change}).status == "Progressing"
 
-        await user.provide("{{ broken")
+        await user.set_manifests("{{ broken")
         assert await shown("Error") == "Degraded"
         await user.patch("Component", "app", {"spec": {"suspend": True}})
         assert await shown("Pending") == "Suspended"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support.component.running import running_user
-from tests.support.component.user import blueprint, component, config_map, definition, instance
+from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 
 _DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: bad}\nspec: {replicas: many}\n"
 FAULTS = {
@@ -26,7 +26,7 @@ FAULTS = {
         "ConfigMap default/bad is a duplicate object, 2 times in the manifests: remove or rename all but one",
     ),
     "order upside down": (
-        definition("x.io", apply_order=5) + "---\n" + instance("x.io", "bad"),
+        crd_manifest("x.io", apply_order=5) + "---\n" + custom_object("x.io", "bad"),
         "Widget default/bad cannot exist without CustomResourceDefinition widgets.x.io, but would be applied before it",
     ),
     "refused by the API server": (

@@ -19,19 +19,19 @@ from hooks.component.model.resources import BLUEPRINT_VERSION
 from hooks.component.sources.flux import FluxSource, read_version
 from hooks.component.sources.secrets import read_secrets
 from tests.support import sap
-from tests.support.artifacts import Artifacts, pack
+from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component.app import AppUser, confirm
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.scenarios_rendering import until_text
 from tests.support.component.user import config_map, secret
-from tests.support.rendering import chart, showing
+from tests.support.rendering import chart, config_map_template
 from tests.support.types import Object
 
 APP = ("Component", "app")
 
 
 @asynccontextmanager
-async def observed(edit: Callable[[Object], object] = id) -> AsyncIterator[tuple[RunningCluster, AppUser]]:
+async def observed(edit: Callable[[Object], object] = id) -> AsyncIterator[tuple[ComponentSystem, AppUser]]:
     """`edit` changes the Component that SAP's operator leaves."""
 
     def prepare(item: Object) -> None:
@@ -45,18 +45,18 @@ async def observed(edit: Callable[[Object], object] = id) -> AsyncIterator[tuple
 
     async with running_components() as cluster:
         cluster.start_hooks(mode="observe")
-        await sap.lay_out(cluster.user(), prepare)
+        await sap.create_recorded_objects(cluster.user(), prepare)
         await asyncio.sleep(30)
         yield cluster, cluster.user()
 
 
-async def switch_on(cluster: RunningCluster) -> None:
+async def switch_on(cluster: ComponentSystem) -> None:
     await cluster.restart_hooks()
     cluster.requests.clear()
     await asyncio.sleep(60)
 
 
-def written(cluster: RunningCluster) -> set[str]:
+def written(cluster: ComponentSystem) -> set[str]:
     """Returns the end of each path that the hooks have written to. The operator's own objects do not count."""
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
     paths = {
@@ -69,7 +69,7 @@ def record(component: Object, name: str) -> Object:
     return next(item for item in component["status"]["inventory"] if item["name"] == name)
 
 
-async def hand_back(cluster: RunningCluster) -> int:
+async def hand_back(cluster: ComponentSystem) -> int:
     problem = await process_finalizers(ApiClient(cluster.client, cluster.clock), remove=False, hand_back=True)
     print_message(problem)
     return int(bool(problem))
@@ -107,7 +107,7 @@ async def test_the_digests_outlast_a_first_pass_that_fails() -> None:
     async with observed() as (cluster, user):
         await user.delete("Secret", "values")
         await switch_on(cluster)
-        await user.until_shown("Pending")
+        await user.until_status("Pending")
         await user.apply(secret("values", values="text: hello"))
         await user.until_ready(2)
         assert written(cluster) == set()
@@ -207,7 +207,7 @@ async def test_a_deletion_that_nobody_else_would_finish_waits(capsys: pytest.Cap
 async def test_a_component_that_was_handed_back_in_vain_stays_ours() -> None:
     async with running_components() as cluster:
         user = cluster.user()
-        await user.deploy_files(chart(a=showing("cat .Release.Service .Release.Revision")))
+        await user.deploy_files(chart(a=config_map_template("cat .Release.Service .Release.Revision")))
         await user.until_ready()
         await asyncio.sleep(5)
         assert await hand_back(cluster) == 0
@@ -225,7 +225,7 @@ async def test_to_keep_only_the_dependents_removes_saps_finalizer_too() -> None:
 async def test_the_digest_of_a_component_with_all_fields() -> None:
     odd = read_component(raw := sap.recorded("Component", "odd"))
     async with observed() as (cluster, _):
-        secrets = await read_secrets("default", odd.spec, cluster.objects, cluster.soon())
+        secrets = await read_secrets("default", odd.spec, cluster.objects, cluster.deadline())
     references = {"source": odd.status.sourceRef.digest, "spec.kubeConfig": checksum(b"text: hello"), **secrets.digests}
     assert sap_digest(raw, references) == raw["status"]["processingDigest"]
 
@@ -238,7 +238,7 @@ async def test_the_same_file_behind_a_redirect_is_no_change() -> None:
         component["status"].update(sourceRef=source, processingDigest=digest, lastProcessingDigest=digest)
 
     async with observed(edit) as (cluster, user):
-        server, archive = Artifacts(cluster.net), pack(sap.recorded("Blueprint", "app")["spec"]["files"])
+        server, archive = ArtifactServer(cluster.net), pack(sap.recorded("Blueprint", "app")["spec"]["files"])
         server.put("/a", archive, etag="1")
         await switch_on(cluster)
         await user.until_ready(2)

@@ -12,13 +12,13 @@ from hooks.common.http import Response
 from hooks.component.model.names import TEST_AT
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.commands import Commands
-from tests.support.component.runs import counted, helm, hook_job
+from tests.support.component.runs import hook_job, running_with_recorder, with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
 
 FILES = chart(
     conf=config_map("conf", text="{{ .Values.result }}"),
-    input=helm(config_map("input"), hook="test", hook_weight=-1, hook_delete_policy="hook-succeeded"),
+    input=with_helm_annotations(config_map("input"), hook="test", hook_weight=-1, hook_delete_policy="hook-succeeded"),
     first=hook_job("first", "test-success", "hook-succeeded"),
     second=hook_job("second", "test", takes="{{ .Values.result }}"),
 )
@@ -33,10 +33,10 @@ async def until_cleaned(user: AppUser) -> None:
 
 @pytest.mark.quick
 async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(FILES, values={"result": "2s"})
         await user.until_ready()
-        assert runs.taken() == []
+        assert runs.take_started() == []
         for _ in range(2):
             printed = await Commands(user)("component test app")
             assert [line for line in printed.splitlines() if "log" not in line] == [
@@ -44,7 +44,7 @@ async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else() -
                 "Job default/second: passed",
                 "All tests passed (2)",
             ]
-            assert runs.taken() == ["first", "second"]
+            assert runs.take_started() == ["first", "second"]
         await until_cleaned(user)
         assert [await user.get("Job", "first"), await user.get("ConfigMap", "input")] == [None, None]
         assert not (await user.live("Job", "second"))["metadata"].get("finalizers")
@@ -52,7 +52,7 @@ async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else() -
 
 
 async def test_the_objects_of_the_tests_stay_while_the_request_stands() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(FILES, values={"result": "2s"})
         await user.until_ready()
         await user.patch("Component", "app", {"metadata": {"annotations": {TEST_AT: "1"}}})
@@ -62,13 +62,13 @@ async def test_the_objects_of_the_tests_stay_while_the_request_stands() -> None:
         assert await user.get("Job", "first")
         await user.deploy_files(FILES, values={"result": "1s"})
         await user.until_ready(2)
-        assert runs.taken() == ["first", "second"]
+        assert runs.take_started() == ["first", "second"]
         await user.remove()
 
 
 @pytest.mark.parametrize(("result", "text"), [("failed", "Job default/second failed"), ("never", "did not finish")])
 async def test_a_failure_on_request_does_not_count_for_the_component(result: str, text: str) -> None:
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         await user.deploy_files(FILES, values={"result": result}, rollback={"history": 2}, timeout="10s")
         await user.until_ready()
         with pytest.raises(CommandError, match=text):
@@ -83,13 +83,13 @@ async def test_a_failure_on_request_does_not_count_for_the_component(result: str
 async def test_a_failed_test_rolls_the_upgrade_back() -> None:
     files = FILES | chart(both=hook_job("both", "post-install,post-upgrade,test", hook_weight=-2))
     spec = {"runTests": True, "rollback": {"history": 3}}
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files, values={"result": "2s"}, **spec)
         await user.until_ready()
-        assert runs.taken() == ["both", "both", "first", "second"]
+        assert runs.take_started() == ["both", "both", "first", "second"]
         await user.deploy_files(files, values={"result": "failed"}, **spec)
-        await user.until_shown("Error/RolledBack", "test hook Job default/second failed", within=120)
-        assert runs.taken() == ["both", "both", "first", "second"]
+        await user.until_status("Error/RolledBack", "test hook Job default/second failed", within=120)
+        assert runs.take_started() == ["both", "both", "first", "second"]
         assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "2s"}
         assert [entry["revision"] for entry in (await user.status())["history"]] == [1]
         with pytest.raises(CommandError, match="is not Ready"):
@@ -97,7 +97,7 @@ async def test_a_failed_test_rolls_the_upgrade_back() -> None:
 
 
 async def test_a_component_without_tests() -> None:
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         await user.deploy(config_map("conf"))
         await user.until_ready()
         assert "has no tests" in await Commands(user)("component test app")
@@ -115,8 +115,8 @@ async def test_the_log_is_read_before_the_pod_is_deleted(monkeypatch: pytest.Mon
 
     monkeypatch.setattr(ApiClient, "request", with_logs)
     pod = manifest("Pod", "check", spec={"containers": [{"name": "main", "image": "a"}], "restartPolicy": "Never"})
-    async with counted() as (user, _):
-        test = helm(pod, hook="test", hook_delete_policy="hook-succeeded")
+    async with running_with_recorder() as (user, _):
+        test = with_helm_annotations(pod, hook="test", hook_delete_policy="hook-succeeded")
         await user.deploy_files(chart(conf=config_map("conf"), test=test))
         await user.until_ready()
         assert "Pod default/check: passed\n  main: ok?[2J\n" in await Commands(user)("component test app")

@@ -13,10 +13,10 @@ from cryptography import x509
 from hooks.component.model.names import APPLY_ORDER
 from tests.support.component.app import deployment, job, manifest
 from tests.support.component.running import HOOKS, running_components, running_user
-from tests.support.component.runs import helm
+from tests.support.component.runs import with_helm_annotations
 from tests.support.component.scenarios_rendering import capabilities, until_text
 from tests.support.component.user import config_map, secret
-from tests.support.rendering import chart, showing
+from tests.support.rendering import chart, config_map_template
 
 
 def in_wave(kind: str, wave: int) -> dict:
@@ -24,8 +24,9 @@ def in_wave(kind: str, wave: int) -> dict:
     return {"target": {"kind": kind}, "patch": yaml.safe_dump(patch)}
 
 
-async def test_cs_22_only_a_folder_with_chart_yaml_is_a_chart() -> None:
-    files = chart(a=showing('hasKey . "Release"'))
+@pytest.mark.component_scenario(22)
+async def test_only_a_folder_with_chart_yaml_is_a_chart() -> None:
+    files = chart(a=config_map_template('hasKey . "Release"'))
     async with running_user() as user:
         await user.deploy_files(files)
         await until_text(user, "true")
@@ -35,8 +36,9 @@ async def test_cs_22_only_a_folder_with_chart_yaml_is_a_chart() -> None:
 
 
 @pytest.mark.quick
-async def test_cs_23_values_are_merged_in_their_order() -> None:
-    files = chart(a=showing(".Values.m")) | {"values.yaml": "m: {a: 0, b: 0, c: 0, d: 0, l: [0]}"}
+@pytest.mark.component_scenario(23)
+async def test_values_are_merged_in_their_order() -> None:
+    files = chart(a=config_map_template(".Values.m")) | {"values.yaml": "m: {a: 0, b: 0, c: 0, d: 0, l: [0]}"}
     async with running_user() as user:
         await user.apply(secret("a", values="m: {b: 1, c: 1, d: 1, l: [1, 1]}"))
         await user.apply(secret("b", values="m: {c: 2, d: 2, l: [2]}"))
@@ -44,9 +46,12 @@ async def test_cs_23_values_are_merged_in_their_order() -> None:
         await until_text(user, "map[a:0 b:1 c:2 d:3 l:[2]]")
 
 
-async def test_cs_24_cs_25_the_first_usual_key_counts_and_a_change_is_rendered() -> None:
+@pytest.mark.component_scenario(24, 25)
+async def test_the_first_usual_key_counts_and_a_change_is_rendered() -> None:
     async with running_user() as user:
-        await user.deploy_files(chart(a=showing(".Values.key")), valuesFrom=[{"name": "a"}], requeueInterval="30s")
+        await user.deploy_files(
+            chart(a=config_map_template(".Values.key")), valuesFrom=[{"name": "a"}], requeueInterval="30s"
+        )
         data = {}
         for key in ("values.yml", "values.yaml", "values"):
             data[key] = f"key: {key}"
@@ -55,9 +60,12 @@ async def test_cs_24_cs_25_the_first_usual_key_counts_and_a_change_is_rendered()
         await user.until_ready(3)
 
 
-async def test_cs_26_the_release_follows_the_revision() -> None:
+@pytest.mark.component_scenario(26)
+async def test_the_release_follows_the_revision() -> None:
     """Charts get a revision that counts the changes (R#362)."""
-    files = chart(a=showing("cat .Release.Name .Release.Revision .Release.IsInstall .Release.IsUpgrade now.Hour"))
+    files = chart(
+        a=config_map_template("cat .Release.Name .Release.Revision .Release.IsInstall .Release.IsUpgrade now.Hour")
+    )
     async with running_user() as user:
         await user.deploy_files(files)
         await asyncio.sleep(3600)
@@ -66,35 +74,38 @@ async def test_cs_26_the_release_follows_the_revision() -> None:
         await until_text(user, "shop 2 false true 9")
 
 
-async def test_cs_27_capabilities_are_those_of_the_cluster() -> None:
+@pytest.mark.component_scenario(27)
+async def test_capabilities_are_those_of_the_cluster() -> None:
     async with running_user() as user:
         await capabilities(user)
 
 
-async def test_cs_28_only_a_patch_may_add_annotations_of_the_operator() -> None:
+@pytest.mark.component_scenario(28)
+async def test_only_a_patch_may_add_annotations_of_the_operator() -> None:
     async with running_user() as user:
         await user.deploy_files(chart(a=config_map("a", apply_order=3)))
-        await user.until_shown("Error", f"ConfigMap a: a chart must not set the annotation {APPLY_ORDER}")
+        await user.until_status("Error", f"ConfigMap a: a chart must not set the annotation {APPLY_ORDER}")
         await user.deploy_files(chart(a=config_map("a")), postBuild={"patches": [in_wave("ConfigMap", 3)]})
-        await user.until_shown("Ready")
-        assert (await user.item("a"))["applyOrder"] == 3
+        await user.until_status("Ready")
+        assert (await user.inventory_entry("a"))["applyOrder"] == 3
 
 
 @pytest.mark.quick
-async def test_cs_29_a_post_install_hook_runs_once() -> None:
-    hook = helm(
+@pytest.mark.component_scenario(29)
+async def test_a_post_install_hook_runs_once() -> None:
+    hook = with_helm_annotations(
         job("hook", ready_after="5s"), hook="post-install", hook_weight="5", hook_delete_policy="hook-succeeded"
     )
     files = chart(hook=hook, web=deployment("web"))
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy_files(files)
-        await user.until_shown("Processing", "web")
+        await user.until_status("Processing", "web")
         assert await user.get("Job", "hook") is None
         await user.run_deployment("web")
         await user.until_live("Job", "hook")
         await user.until_ready()
-        item = await user.item("hook")
+        item = await user.inventory_entry("hook")
         assert (item["phase"], item["applyOrder"], await user.get("Job", "hook")) == ("Completed", 106, None)
         cluster.requests.clear()
         await user.deploy_files(files, values={"new": True})
@@ -102,16 +113,21 @@ async def test_cs_29_a_post_install_hook_runs_once() -> None:
         assert not [path for method, path in cluster.requests if method != "GET" and "/jobs" in path]
 
 
-async def test_cs_30_tests_and_unknown_hooks_are_left_out() -> None:
-    hooks = {name: helm(job(name), hook=name) for name in ("test", "pre-rollback", "crd-install")}
+@pytest.mark.component_scenario(30)
+async def test_tests_and_unknown_hooks_are_left_out() -> None:
+    hooks = {name: with_helm_annotations(job(name), hook=name) for name in ("test", "pre-rollback", "crd-install")}
     async with running_user() as user:
         await user.deploy_files(chart(a=config_map("a"), **hooks))
         await user.until_ready()
         assert [item["name"] for item in (await user.status())["inventory"]] == ["a"]
 
 
-async def test_cs_31_a_pre_upgrade_hook_runs_before_each_upgrade() -> None:
-    files = chart(hook=helm(job("hook", ready_after="5s"), hook="pre-upgrade"), a=showing(".Release.Revision"))
+@pytest.mark.component_scenario(31)
+async def test_a_pre_upgrade_hook_runs_before_each_upgrade() -> None:
+    files = chart(
+        hook=with_helm_annotations(job("hook", ready_after="5s"), hook="pre-upgrade"),
+        a=config_map_template(".Release.Revision"),
+    )
     async with running_user() as user:
         await user.deploy_files(files)
         await user.until_ready()
@@ -126,13 +142,17 @@ async def test_cs_31_a_pre_upgrade_hook_runs_before_each_upgrade() -> None:
 
 
 @pytest.mark.quick
-async def test_cs_32_kept_objects_stay() -> None:
+@pytest.mark.component_scenario(32)
+async def test_kept_objects_stay() -> None:
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    claims = {name: helm(manifest("PersistentVolumeClaim", name, spec=spec), resource_policy="keep") for name in "ab"}
+    claims = {
+        name: with_helm_annotations(manifest("PersistentVolumeClaim", name, spec=spec), resource_policy="keep")
+        for name in "ab"
+    }
     async with running_user() as user:
         await user.deploy_files(chart(**claims))
         await user.until_ready()
-        assert (await user.item("a"))["deletePolicy"] == "Orphan"
+        assert (await user.inventory_entry("a"))["deletePolicy"] == "Orphan"
         await user.deploy_files(chart(a=claims["a"]))
         await user.until_ready(2)
         await user.remove()
@@ -199,7 +219,7 @@ async def test_another_component_gets_other_passwords() -> None:
     async with running_user() as user:
         passwords = set()
         for _ in range(2):
-            await user.deploy_files(chart(a=showing("randAlphaNum 16")))
+            await user.deploy_files(chart(a=config_map_template("randAlphaNum 16")))
             await user.until_ready()
             passwords.add((await user.live("ConfigMap", "shown"))["data"]["text"])
             await user.remove()

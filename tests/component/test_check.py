@@ -12,7 +12,7 @@ from hooks.__main__ import main
 from hooks.cli import check
 from hooks.cli.check import schemas
 from tests.support.pages import TOP
-from tests.support.rendering import InProcess
+from tests.support.rendering import InProcessWorker
 from tests.support.sops import age_key, encrypted
 from tools import kubernetes_fields
 
@@ -35,7 +35,7 @@ PROJECT = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name:
 def run(tmp_path, monkeypatch, capsys):
     """Writes files into an empty folder, and returns the errors and what is not checked as `FILE:LINE: MESSAGE`."""
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(check, "WorkerProcess", InProcess)
+    monkeypatch.setattr(check, "WorkerProcess", InProcessWorker)
 
     def run(files: dict[str, str], *words: str) -> tuple[list[str], list[str]]:
         for name, text in files.items():

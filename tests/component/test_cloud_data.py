@@ -13,16 +13,16 @@ import yaml
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.times import format_time
 from hooks.component.model.names import CONFIRM, DELETE_ORDER, DELETE_POLICY, DRIFT, MOVED, OWNER_ID, PRUNE
-from tests.support import rights
-from tests.support.component.app import asked_confirmation, deployment, job, manifest
+from tests.support import rbac
+from tests.support.component.app import advised_confirmation, deployment, job, manifest
 from tests.support.component.cloud_objects import (
     BOOT,
     KEEP,
     NETWORK,
     PROJECT,
     PROTECTED,
-    Platform,
-    cloud,
+    PlatformTeam,
+    cloud_manifest,
     database,
     dbaas,
     disk,
@@ -32,18 +32,18 @@ from tests.support.component.cloud_objects import (
     schedule,
     server,
 )
-from tests.support.component.user import blueprint, component, config_map, definition
+from tests.support.component.user import blueprint, component, config_map, crd_manifest
 
 A = "arubacloud.com/"
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
 WITH_DATABASE = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
 ORPHANED = {f"{A}delete-policy": "orphan"}
-ORPHANED_PROJECT = cloud("Project", "shop", ORPHANED)
+ORPHANED_PROJECT = cloud_manifest("Project", "shop", ORPHANED)
 DISK_CRD = ("CustomResourceDefinition", "blockstorages.arubacloud.com")
 pytestmark = pytest.mark.sweep
 
 
-async def make_copies(platform: Platform, count: int) -> None:
+async def make_copies(platform: PlatformTeam, count: int) -> None:
     for number in range(count):
         await platform.annotate("BackupSchedule", "nightly", {f"{A}run-at": str(number)})
         await asyncio.sleep(90)
@@ -56,7 +56,7 @@ async def make_copies(platform: Platform, count: int) -> None:
 @pytest.mark.parametrize("policy", ["SsaOverride", "Replace", "Recreate", "drift"])
 async def test_no_update_removes_an_instruction_that_the_manifests_did_not_set(policy: str) -> None:
     def manifests(tag: str, annotations: dict[str, str]) -> tuple[str, ...]:
-        group = cloud("VPC", "shop", annotations, projectReference="shop", tags=[tag])
+        group = cloud_manifest("VPC", "shop", annotations, projectReference="shop", tags=[tag])
         return PROJECT, group, manifest("Namespace", "team")
 
     by_hand = {f"{A}drift-policy": "report", "example.com/note": "by hand"}
@@ -78,7 +78,7 @@ async def test_no_update_removes_an_instruction_that_the_manifests_did_not_set(p
 async def test_a_description_that_was_set_by_hand_outlasts_a_reapply_of_its_crd() -> None:
     crd = ("CustomResourceDefinition", "widgets.things.example")
     async with running_both() as platform:
-        await platform.deploy(definition("things.example"))
+        await platform.deploy(crd_manifest("things.example"))
         await platform.annotate(*crd, {KIND_DESCRIPTION: "{}"})
         await platform.reapply()
         assert KIND_DESCRIPTION in await platform.annotations(*crd)
@@ -114,9 +114,9 @@ async def test_an_invalid_description_stops_the_component_until_it_is_corrected(
         ((PROJECT, disk("data", {f"{A}delete-policy": "orphan"}), disk("other")), ["BlockStorage", "Project"]),
         ((*NETWORK, rule(), dbaas({"helm.sh/resource-policy": "keep"}), database(), disk()), WITH_DATABASE),
         ((*NETWORK, rule(), dbaas(), database(KEEP), disk()), WITH_DATABASE),
-        ((cloud("Project", "shop", {f"{A}delete-policy": "orphan"}), disk()), ["BlockStorage", "Project"]),
+        ((cloud_manifest("Project", "shop", {f"{A}delete-policy": "orphan"}), disk()), ["BlockStorage", "Project"]),
         (
-            (cloud("Project", "shop", {f"{A}delete-policy": "orphan", DELETE_ORDER: "1"}), disk()),
+            (cloud_manifest("Project", "shop", {f"{A}delete-policy": "orphan", DELETE_ORDER: "1"}), disk()),
             ["BlockStorage", "Project"],
         ),
     ],
@@ -132,7 +132,7 @@ async def test_what_is_kept_keeps_what_it_needs_and_contains(manifests: tuple[st
 async def test_a_database_in_the_server_of_another_component_goes_with_that_server() -> None:
     async with running_both() as platform:
         await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
-        second = cloud("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
+        second = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), second)
         await platform.remove()
         await platform.assert_untouched(WITH_DATABASE)
@@ -148,7 +148,7 @@ async def test_what_waits_for_a_confirmation_holds_back_what_it_needs() -> None:
         await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
         await platform.deploy(PROJECT)
         await platform.assert_untouched(WITH_DATABASE)
-        await platform.annotate("Component", "app", {CONFIRM: asked_confirmation(await platform.user.status())})
+        await platform.annotate("Component", "app", {CONFIRM: advised_confirmation(await platform.user.status())})
         await platform.user.until_gone("VPC", "shop", within=600)
 
 
@@ -170,7 +170,7 @@ async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where:
                 "templates/hook.yaml": yaml.dump(hook),
             }
             await platform.user.deploy_files(files)
-            await platform.user.until_shown("Ready", within=600)
+            await platform.user.until_status("Ready", within=600)
         elif where == "child":
             child = blueprint("child", manifests[-1]), component("child")
             await platform.deploy(*manifests[:-1], *map(yaml.safe_dump, child))
@@ -196,10 +196,10 @@ async def test_a_parent_deletes_the_cloud_objects_of_its_child_and_two_component
 async def test_two_components_that_need_each_other_stop_together_and_go_together(between: str) -> None:
     """The first has the Project, the second a part of it, and that part is needed by an object in the Project."""
     first, second = {
-        "snapshot": ((cloud("Snapshot", volumeReference="data"),), (disk(),)),
+        "snapshot": ((cloud_manifest("Snapshot", volumeReference="data"),), (disk(),)),
         "key": (
-            (cloud("KMSKey", kmsReference="data", algorithm="Aes"),),
-            (cloud("KMS", "data", projectReference="shop"),),
+            (cloud_manifest("KMSKey", kmsReference="data", algorithm="Aes"),),
+            (cloud_manifest("KMS", "data", projectReference="shop"),),
         ),
         "copy": ((), (disk(), schedule())),
     }[between]
@@ -284,7 +284,7 @@ async def test_a_moved_disk_keeps_the_project_of_its_former_component() -> None:
         await platform.deploy(PROJECT, disk("data", {MOVED: "true"}), disk("other"))
         await platform.deploy(disk(), name="second")
         assert "BlockStorage default/data of Component default/second still needs" in await platform.blocked_deletion()
-        await platform.annotate("Component", "app", {CONFIRM: asked_confirmation(await platform.user.status())})
+        await platform.annotate("Component", "app", {CONFIRM: advised_confirmation(await platform.user.status())})
         await platform.user.until_gone("Component", "app", within=600)
         await platform.assert_untouched(["BlockStorage", "Project"])
 
@@ -311,9 +311,9 @@ async def test_a_reference_from_another_namespace_blocks_only_with_the_id_of_its
         await platform.remove()
 
 
-async def allow_team(platform: Platform, resources: str) -> None:
-    granted = rights.rule(resources, "*", "arubacloud.com"), rights.rule("events")
-    await platform.user.apply(rights.role("team", "default", *granted), rights.binding("team", "default"))
+async def allow_team(platform: PlatformTeam, resources: str) -> None:
+    granted = rbac.rule(resources, "*", "arubacloud.com"), rbac.rule("events")
+    await platform.user.apply(rbac.role("team", "default", *granted), rbac.binding("team", "default"))
 
 
 @pytest.mark.parametrize("how", ["deletion", "pruning"])
@@ -321,7 +321,7 @@ async def test_a_database_stays_in_a_server_that_its_account_cannot_see(how: str
     async with running_both() as platform:
         await allow_team(platform, "dbaasdatabases")
         await platform.deploy(*NETWORK, rule(), dbaas(), name="base")
-        other = cloud("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
+        other = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
         await platform.deploy(database(), other, serviceAccountName="team")
         await (platform.remove() if how == "deletion" else platform.deploy(other, serviceAccountName="team"))
         await platform.assert_untouched(sorted(WITH_DATABASE + ["DBaaSDatabase"] * (how == "pruning")))
@@ -362,7 +362,7 @@ async def test_an_obstacle_in_another_namespace_is_not_named_without_the_id_of_i
 @pytest.mark.parametrize(
     ("dropped", "resources", "cause"),
     [
-        (cloud("Project", "second"), "*", "in all Namespaces: Backup.arubacloud.com"),
+        (cloud_manifest("Project", "second"), "*", "in all Namespaces: Backup.arubacloud.com"),
         (database(), "dbaasdatabases", "is the data of DBaaS default/shop, which may be kept"),
     ],
     ids=["parts", "parent"],
@@ -380,7 +380,7 @@ async def test_what_nobody_may_read_is_an_obstacle(dropped: str, resources: str,
 async def test_a_namespace_with_a_protected_object_is_kept() -> None:
     async with running_both() as platform:
         await platform.deploy(manifest("Namespace", "team"))
-        by_hand = yaml.safe_load(cloud("Project", "shop", PROTECTED))
+        by_hand = yaml.safe_load(cloud_manifest("Project", "shop", PROTECTED))
         by_hand["metadata"]["namespace"] = "team"
         await platform.user.apply(by_hand)
         await platform.remove()
@@ -390,7 +390,7 @@ async def test_a_namespace_with_a_protected_object_is_kept() -> None:
 async def test_a_used_object_is_updated_instead_of_being_re_created() -> None:
     async with running_both() as platform:
         await platform.deploy(*NETWORK, BOOT, server(), updatePolicy="Recreate")
-        tagged = cloud("SecurityGroup", vpcReference="shop", tags=["tagged"])
+        tagged = cloud_manifest("SecurityGroup", vpcReference="shop", tags=["tagged"])
         await platform.deploy(*NETWORK[:-1], tagged, BOOT, server(), updatePolicy="Recreate")
         assert await platform.system.calls(method="DELETE") == []
 
@@ -399,7 +399,7 @@ async def test_the_message_names_a_dropped_server_that_keeps_its_successor_waiti
     async with running_both() as platform:
         await platform.deploy(*NETWORK, BOOT, server())
         await platform.deploy(*NETWORK, BOOT, server("renamed"), state="Processing")
-        await platform.user.until_shown("Processing", f"annotation {A}moved-from=shop")
+        await platform.user.until_status("Processing", f"annotation {A}moved-from=shop")
 
 
 # Rollbacks
@@ -409,7 +409,7 @@ async def test_a_rollback_destroys_and_replaces_nothing() -> None:
     async with running_both() as platform:
         await platform.deploy(*NETWORK, rule(80), BOOT, server(), disk(), schedule(1), **HISTORY)
         attached = {"dataVolumeReferences": [{"name": "data"}], "flavorName": "CSO4A8", "resizePolicy": "Replace"}
-        added = cloud("SecurityGroup", "second", vpcReference="shop")
+        added = cloud_manifest("SecurityGroup", "second", vpcReference="shop")
         later = (rule(443), BOOT, server(**attached), disk("data", PROTECTED, sizeGB=40), schedule(14), added)
         await platform.deploy(*NETWORK, *later, **HISTORY)
         await make_copies(platform, 3)
@@ -427,7 +427,7 @@ async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> 
     async with running_both() as platform:
         for old, new in zip(("", *names), names, strict=False):
             annotations = PROTECTED | ({f"{A}moved-from": f"disk-{old}"} if old else {})
-            snapshot = cloud("Snapshot", volumeReference=f"disk-{new}")
+            snapshot = cloud_manifest("Snapshot", volumeReference=f"disk-{new}")
             await platform.deploy(PROJECT, disk(f"disk-{new}", annotations), snapshot, **HISTORY)
         assert f"disk-{names[-1]} keeps its name instead of disk-a" in await platform.roll_back()
         await platform.assert_untouched(["BlockStorage", "Project", "Snapshot"])
@@ -508,9 +508,9 @@ async def test_a_rollback_skips_an_object_whose_resource_another_component_has(h
 
 async def test_a_rollback_does_not_repeat_a_restore() -> None:
     async with running_both() as platform:
-        backup = cloud("Backup", volumeReference="data")
+        backup = cloud_manifest("Backup", volumeReference="data")
         await platform.deploy(PROJECT, disk(), backup, **HISTORY)
-        restore = cloud("VolumeRestore", "again", backupReference="shop", volumeReference="data")
+        restore = cloud_manifest("VolumeRestore", "again", backupReference="shop", volumeReference="data")
         await platform.deploy(PROJECT, disk("data", {f"{A}allow-restore": "again"}), backup, restore, **HISTORY)
         await platform.deploy(PROJECT, disk(), backup, **HISTORY)
         since = len(await platform.system.calls())
@@ -532,7 +532,7 @@ async def test_a_rollback_does_not_bring_back_a_schedule_that_would_delete_copie
 async def test_a_failed_backup_blocks_no_upgrade() -> None:
     async with running_both() as platform:
         await platform.deploy(PROJECT, disk(), schedule())
-        await platform.system.quirks(copyFails=True)
+        await platform.system.set_quirks(copyFails=True)
         await make_copies(platform, 1)
         assert "has failed" in (await platform.system.status("BackupSchedule", "nightly"))["message"]
         await platform.deploy(PROJECT, disk(), schedule(), config_map("settings"))
@@ -542,7 +542,7 @@ async def test_a_failed_backup_blocks_no_upgrade() -> None:
 async def test_a_rollback_keeps_the_new_name_of_a_schedule(is_pruned: bool) -> None:
     renamed = yaml.safe_load(schedule())
     renamed["metadata"] = {"name": "daily", "annotations": {f"{A}moved-from": "nightly"}}
-    unready = cloud("VPC", projectReference="missing")
+    unready = cloud_manifest("VPC", projectReference="missing")
     async with running_both() as platform:
         await platform.deploy(PROJECT, disk(), schedule(), **HISTORY)
         await make_copies(platform, 1)
@@ -557,7 +557,7 @@ async def test_a_rollback_keeps_the_new_name_of_a_schedule(is_pruned: bool) -> N
 async def test_a_rollback_skips_a_job_whose_time_has_passed() -> None:
     async with running_both(kinds=("ScheduledJob", "CloudServer")) as platform:
         at = format_time(platform.user.clock.now() + timedelta(minutes=20))
-        once = cloud("ScheduledJob", serverReference="shop", action="PowerOff", at=at)
+        once = cloud_manifest("ScheduledJob", serverReference="shop", action="PowerOff", at=at)
         await platform.deploy(*NETWORK, BOOT, server(), once, **HISTORY)
         await platform.deploy(*NETWORK, BOOT, server(), **HISTORY)
         await asyncio.sleep(1200)

@@ -18,15 +18,15 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.planning.planner import ComponentPlan
-from tests.support import rights
+from tests.support import rbac
 from tests.support.component import deploying
 from tests.support.component.cloud_objects import (
     KEEP,
     NETWORK,
     PROJECT,
     PROTECTED,
-    Platform,
-    cloud,
+    PlatformTeam,
+    cloud_manifest,
     dbaas,
     disk,
     rule,
@@ -34,14 +34,14 @@ from tests.support.component.cloud_objects import (
     schedule,
 )
 from tests.support.component.commands import Commands
-from tests.support.component.plans import Shown, plan
+from tests.support.component.plans import PlanOutput, plan
 from tests.support.component.user import blueprint, component
 
 pytestmark = pytest.mark.sweep
 
 
 @asynccontextmanager
-async def with_credentials(monkeypatch: pytest.MonkeyPatch, secret: bool = True) -> AsyncIterator[Platform]:
+async def with_credentials(monkeypatch: pytest.MonkeyPatch, secret: bool = True) -> AsyncIterator[PlatformTeam]:
     async with running_both() as platform:
         for name, value in platform.system.environ.items():
             if secret or "CLIENT" not in name:
@@ -50,7 +50,7 @@ async def with_credentials(monkeypatch: pytest.MonkeyPatch, secret: bool = True)
         yield platform
 
 
-async def plan_both(platform: Platform, *manifests: str) -> tuple[Shown, bool, str]:
+async def plan_both(platform: PlatformTeam, *manifests: str) -> tuple[PlanOutput, bool, str]:
     """Returns the Component's plan, and whether the plan for the cloud succeeds, with its text in one line."""
     shown = await plan(platform.user, blueprint("app", *manifests), component("app"))
     rendered = find_rendered([ComponentPlan(("default", "app"), changes=shown.changes)])
@@ -64,7 +64,7 @@ async def plan_both(platform: Platform, *manifests: str) -> tuple[Shown, bool, s
 async def test_a_plan_finds_the_mistakes_in_cloud_objects(
     monkeypatch: pytest.MonkeyPatch, has_credentials: bool
 ) -> None:
-    mistakes = (cloud("Subnet", "other", vpcReference="shpo", cidr="10.20.2.0/24"), rule(70000))
+    mistakes = (cloud_manifest("Subnet", "other", vpcReference="shpo", cidr="10.20.2.0/24"), rule(70000))
     async with with_credentials(monkeypatch, has_credentials) as platform:
         _, succeeds, text = await plan_both(platform, *NETWORK, *mistakes, disk(), schedule().replace("0 3", "0 25"))
         assert not succeeds
@@ -120,9 +120,9 @@ async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch
     async with with_credentials(monkeypatch) as platform:
         user = platform.user
         assert await deploying.deploy(user, deploying.manifests(PROJECT, disk())) == 0
-        await user.apply(rights.role("me", "default", rights.rule("*", "*", "*")), rights.binding("me", "default"))
-        await user.apply(rights.role("ids", "", rights.rule("namespaces", "get")), rights.binding("me", "", "ids"))
-        user.client.headers["Impersonate-User"] = rights.username("me")
+        await user.apply(rbac.role("me", "default", rbac.rule("*", "*", "*")), rbac.binding("me", "default"))
+        await user.apply(rbac.role("ids", "", rbac.rule("namespaces", "get")), rbac.binding("me", "", "ids"))
+        user.client.headers["Impersonate-User"] = rbac.username("me")
         text = await Commands(user)("component remove app --dry-run")
         assert "Project default/shop (WITH ITS DATA; unless the operator finds related objects" in text
         shown = await plan(user, blueprint("app", PROJECT), component("app"))
@@ -134,7 +134,7 @@ async def test_the_preview_of_a_rollback_says_what_it_leaves(monkeypatch: pytest
     async with with_credentials(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk("older", tags=["first"]), disk(), schedule(1), **history)
         renamed = disk("newer", {"arubacloud.com/moved-from": "older"}, tags=["second"])
-        added = cloud("VPC", projectReference="shop")
+        added = cloud_manifest("VPC", projectReference="shop")
         await platform.deploy(PROJECT, renamed, disk("data", PROTECTED), schedule(14), added, **history)
         text = " ".join((await Commands(platform.user)("component rollback app --dry-run")).split())
         for line in (

@@ -21,14 +21,14 @@ from hooks.cli.shared.object_client import CommandError
 from tests.component.test_environment import both
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.component.test_rollback import rolled_back, text_of, version, with_versions
+from tests.support.cloud_commands import annotate
 from tests.support.component import pod_states
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands
 from tests.support.component.running import HOOKS, running_components, running_user
-from tests.support.component.runs import counted, hook_job
+from tests.support.component.runs import hook_job, running_with_recorder
 from tests.support.component.user import blueprint, component, config_map, secret
-from tests.support.daily import annotate
-from tests.support.manifests import make, project, vpc
+from tests.support.manifests import cloud_object, project, vpc
 from tests.support.rendering import chart
 from tests.support.shop import MERGE
 
@@ -44,7 +44,7 @@ def _terminal(monkeypatch):
 async def test_reconcile_repairs_drift_and_runs_no_hook() -> None:
     hook = hook_job("migrate", "pre-install,pre-upgrade,post-upgrade")
     files = chart(hook=hook, a=config_map("a"))
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         kubectl = Commands(user)
         await user.deploy_files(files)
         await user.until_ready()
@@ -52,7 +52,7 @@ async def test_reconcile_repairs_drift_and_runs_no_hook() -> None:
             await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
             assert (await kubectl("component reconcile app")).startswith("Component default/app is Ready\n")
             assert await text_of(user, "a") == "hello"
-        assert runs.taken() == ["migrate"]
+        assert runs.take_started() == ["migrate"]
         assert not any(item.get("due") for item in (await user.status())["inventory"])
         await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
         await asyncio.sleep(700)
@@ -62,32 +62,32 @@ async def test_reconcile_repairs_drift_and_runs_no_hook() -> None:
 async def test_a_request_outlasts_the_wait_for_an_earlier_wave() -> None:
     async with running_user() as user:
         await user.deploy(deployment("web"), config_map("a", apply_order=1), config_map("b", reconcile_policy="once"))
-        await user.until_shown("Processing", "web")
+        await user.until_status("Processing", "web")
         await user.run_deployment("web")
         await user.until_ready()
         await user.set_status("Deployment", "web", readyReplicas=0)
-        await user.until_shown("Processing", "web")
+        await user.until_status("Processing", "web")
         assert "Deployment/web  InProgress  False" in await Commands(user)("component tree")
         for name in "ab":
             await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
         assert "Deployment default/web is not ready" in await Commands(user)("component reconcile app")
         await user.run_deployment("web")
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         assert [await text_of(user, name) for name in "ab"] == ["hello", "edited"]
         assert not any(item.get("due") for item in (await user.status())["inventory"])
 
 
 async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         kubectl = Commands(user)
         await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed"), a=config_map("a")))
-        await user.until_shown("Error", " failed")
+        await user.until_status("Error", " failed")
         uid = (await user.live("Job", "migrate"))["metadata"]["uid"]
         owner = {"apiVersion": "batch/v1", "kind": "Job", "name": "migrate", "uid": uid}
         meta = {"name": "run", "ownerReferences": [owner], "annotations": {"simulated/ready-after": "never"}}
         spec = {"nodeName": "one", "containers": [{"name": "main", "image": pod_states.IMAGE}]}
         await user.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
-        status = pod_states.placed("Failed", pod_states.container(pod_states.ended(3)))
+        status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))
         path, headers = "/api/v1/namespaces/default/pods/run/status", {"Content-Type": "application/merge-patch+json"}
         (await user.client.patch(path, json={"status": status}, headers=headers)).raise_for_status()
         assert (
@@ -99,9 +99,9 @@ async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again() 
         ) in await kubectl("component why app")
         kubectl.forbidden = ("/pods",)
         assert "further causes" in (await kubectl.root_causes("component why app"))["Job/migrate"]["message"]
-        runs.taken()
+        runs.take_started()
         await kubectl("component reconcile app")
-        assert runs.taken() == ["migrate"]
+        assert runs.take_started() == ["migrate"]
 
 
 async def test_a_suspension_lasts_although_another_component_has_the_object() -> None:
@@ -128,7 +128,7 @@ async def test_reconcile_tries_a_failed_upgrade_again_and_resume_does_not() -> N
     async with running_user() as user:
         kubectl = Commands(user)
         await with_versions(user, 1)
-        await user.provide(*version("2", takes="never"))
+        await user.set_manifests(*version("2", takes="never"))
         await rolled_back(user)
         assert "reconcile" not in await kubectl("component why app")
         await kubectl("component suspend app")
@@ -161,7 +161,7 @@ async def test_a_component_that_contains_itself_is_shown_once() -> None:
     async with running_user() as user:
         kubectl = Commands(user)
         await user.deploy(yaml.safe_dump(component("app")), deployment("web"))
-        await user.until_shown("Processing", "web")
+        await user.until_status("Processing", "web")
         assert (await kubectl("aruba tree")).count("Component/app") == 1
         assert list(await kubectl.root_causes("aruba why app -A")) == ["Deployment/web"]
 
@@ -172,7 +172,7 @@ async def test_objects_in_another_cluster_are_not_looked_up_here() -> None:
         add_cluster(cluster)
         await user.apply(secret("far", value=kubeconfig()))
         await user.deploy(deployment("web"), kubeConfig=REMOTE)
-        await user.until_shown("Processing", "web")
+        await user.until_status("Processing", "web")
         found = (await kubectl.root_causes("component why app"))["Deployment/web"]
         assert (found["cluster"], found["phase"]) == ("http://far.test", "Creating")
         assert not any("deployments" in path for path in kubectl.requests)
@@ -282,8 +282,10 @@ async def test_why_looks_below_an_object_in_all_namespaces_or_says_that_it_canno
         await user.apply(blueprint("app", yaml.safe_dump(project())), component("app"))
         await user.until_state("Ready", "app")
         assert "No action is needed" in await kubectl("aruba why project/prj-a")
-        await system.faults({"match": {"method": "POST", "path": "vpcs"}, "then": {"status": 403}})
-        await system.apply(make("VPC", "far", {"projectReference": {"name": "prj-a", "namespace": "default"}}, "team"))
+        await system.inject_faults({"match": {"method": "POST", "path": "vpcs"}, "then": {"status": 403}})
+        await system.apply(
+            cloud_object("VPC", "far", {"projectReference": {"name": "prj-a", "namespace": "default"}}, "team")
+        )
         await asyncio.sleep(5)
         assert list(await kubectl.root_causes("aruba why project/prj-a")) == ["VPC/far"]
         for path, unread in (("v1alpha1/vpcs", "other Namespaces"), ("/projects", "Project default/prj-a")):

@@ -97,7 +97,7 @@ async def test_nothing_is_pruned_if_an_older_crd_has_dropped_the_archive():
         await deploy(user, bundle("large"))
         await user.patch("Component", "app", {"spec": {"digest": None}})
         await user.patch("Blueprint", "app", {"spec": {"archive": None}})
-        await user.until_shown("Error", "spec.archive is missing")
+        await user.until_status("Error", "spec.archive is missing")
         assert await user.get("ConfigMap", "a")
 
 

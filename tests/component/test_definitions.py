@@ -6,7 +6,7 @@ import pytest
 
 from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.component.running import running_user
-from tests.support.component.user import User, blueprint, component, config_map, definition, instance
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.types import Object
 
 GROUP = "shop.example.com"
@@ -16,9 +16,9 @@ CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
 @pytest.mark.quick
 async def test_an_instance_that_came_seconds_after_its_definition_blocks_too() -> None:
     async with running_user() as user:
-        await user.apply(blueprint("app", definition(GROUP)), component("app"))
+        await user.apply(blueprint("app", crd_manifest(GROUP)), component("app"))
         await user.until_state("Ready", "app")
-        await user.apply(instance(GROUP, "foreign"))
+        await user.apply(custom_object(GROUP, "foreign"))
         await user.delete("Component", "app")
         await user.until_state("Deleting/DeletionBlocked", "app", "Widget default/foreign")
 
@@ -26,9 +26,9 @@ async def test_an_instance_that_came_seconds_after_its_definition_blocks_too() -
 async def test_a_definition_that_moved_to_another_component_does_not_block_the_old_one() -> None:
     """An object of somebody else is not deleted, and blocks nothing (R#317, R#414)."""
     async with running_user() as user:
-        await user.apply(blueprint("old", definition(GROUP), config_map("old")), component("old"))
+        await user.apply(blueprint("old", crd_manifest(GROUP), config_map("old")), component("old"))
         await user.until_state("Ready", "old")
-        await user.apply(blueprint("new", definition(GROUP), instance(GROUP, "one")))
+        await user.apply(blueprint("new", crd_manifest(GROUP), custom_object(GROUP, "one")))
         await user.apply(component("new", adoptionPolicy="Always"))
         await user.until_state("Ready", "new")
         await user.delete("Component", "old")
@@ -41,7 +41,7 @@ async def test_a_definition_that_moved_to_another_component_does_not_block_the_o
 
 async def test_a_definition_whose_label_was_removed_stays_and_can_be_deleted_by_hand() -> None:
     async with running_user() as user:
-        await user.apply(blueprint("app", definition(GROUP)), component("app"))
+        await user.apply(blueprint("app", crd_manifest(GROUP)), component("app"))
         await user.until_state("Ready", "app")
         await user.patch(*CRD, {"metadata": {"labels": {OWNER_ID: None}}})
         await user.delete("Component", "app")
@@ -63,16 +63,16 @@ async def _until_recreated(user: User, old: Object) -> None:
 
 async def test_a_definition_can_be_recreated() -> None:
     async with running_user() as user:
-        await user.apply(blueprint("app", definition(GROUP, update_policy="recreate")), component("app"))
+        await user.apply(blueprint("app", crd_manifest(GROUP, update_policy="recreate")), component("app"))
         await user.until_state("Ready", "app")
         before = await user.live(*CRD)
-        await user.apply(blueprint("app", definition(GROUP, update_policy="recreate", delete_order=1)))
+        await user.apply(blueprint("app", crd_manifest(GROUP, update_policy="recreate", delete_order=1)))
         await _until_recreated(user, before)
 
 
 async def test_a_definition_deleted_by_hand_comes_back_with_its_instances() -> None:
     async with running_user() as user:
-        await user.apply(blueprint("app", definition(GROUP), instance(GROUP, "one")))
+        await user.apply(blueprint("app", crd_manifest(GROUP), custom_object(GROUP, "one")))
         await user.apply(component("app", requeueInterval="10s"))
         await user.until_state("Ready", "app")
         before = await user.live(*CRD)
@@ -83,7 +83,7 @@ async def test_a_definition_deleted_by_hand_comes_back_with_its_instances() -> N
 
 async def test_a_definition_and_its_instances_are_gone_within_seconds() -> None:
     async with running_user() as user:
-        await user.apply(blueprint("app", definition(GROUP), instance(GROUP, "one")), component("app"))
+        await user.apply(blueprint("app", crd_manifest(GROUP), custom_object(GROUP, "one")), component("app"))
         await user.until_state("Ready", "app")
         await user.delete("Component", "app")
         await user.until_gone("Component", "app", within=5)
@@ -92,7 +92,7 @@ async def test_a_definition_and_its_instances_are_gone_within_seconds() -> None:
 @pytest.mark.quick
 async def test_a_copied_label_does_not_cost_an_object() -> None:
     async with running_user() as user:
-        await user.apply(blueprint("app", definition(GROUP), config_map("controller")), component("app"))
+        await user.apply(blueprint("app", crd_manifest(GROUP), config_map("controller")), component("app"))
         await user.until_state("Ready", "app")
         labels = (await user.live(*CRD))["metadata"]["labels"]
         copied = {"name": "copied", "labels": labels}

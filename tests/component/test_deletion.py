@@ -7,8 +7,8 @@ import pytest
 from hooks.component.model.names import OWNER_ID
 from tests.support.component.app import manifest
 from tests.support.component.running import running_user
-from tests.support.component.scenarios_ownership import cs_71_foreign_instance, cs_74_finalizer_of_a_definition
-from tests.support.component.user import User, blueprint, component, config_map, definition, instance
+from tests.support.component.scenarios_ownership import finalizer_of_a_crd, foreign_instance
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.types import Object
 
 GROUP = "shop.example.com"
@@ -19,15 +19,17 @@ RELEASED = {"metadata": {"finalizers": None}}
 
 
 @pytest.mark.quick
-async def test_cs_71_foreign_instance() -> None:
+@pytest.mark.component_scenario(71)
+async def test_foreign_instance() -> None:
     async with running_user() as user:
-        await cs_71_foreign_instance(user)
+        await foreign_instance(user)
 
 
-async def test_cs_74_finalizer_of_a_definition() -> None:
+@pytest.mark.component_scenario(74)
+async def test_finalizer_of_a_definition() -> None:
     """A CRD that is left behind can be deleted by hand (R#367)."""
     async with running_user() as user:
-        await cs_74_finalizer_of_a_definition(user)
+        await finalizer_of_a_crd(user)
 
 
 async def _existing(user: User, *names: str) -> list[str]:
@@ -35,7 +37,8 @@ async def _existing(user: User, *names: str) -> list[str]:
 
 
 @pytest.mark.quick
-async def test_cs_69_delete_waves() -> None:
+@pytest.mark.component_scenario(69)
+async def test_delete_waves() -> None:
     """Unneeded objects are deleted last, in waves, and as their policy says (R#180)."""
     async with running_user() as user:
         names = ("first", "second", "third")
@@ -60,7 +63,8 @@ async def test_cs_69_delete_waves() -> None:
 
 
 @pytest.mark.quick
-async def test_cs_70_namespace_after_its_contents() -> None:
+@pytest.mark.component_scenario(70)
+async def test_namespace_after_its_contents() -> None:
     async with running_user() as user:
         namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
         await user.apply(blueprint("app", namespace, config_map("inside", "shop")), component("app"))
@@ -75,12 +79,13 @@ async def test_cs_70_namespace_after_its_contents() -> None:
 
 
 @pytest.mark.quick
-async def test_cs_72_orphans_do_not_block() -> None:
+@pytest.mark.component_scenario(72)
+async def test_orphans_do_not_block() -> None:
     async with running_user() as user:
-        await user.apply(blueprint("app", definition(GROUP), config_map("kept")))
+        await user.apply(blueprint("app", crd_manifest(GROUP), config_map("kept")))
         await user.apply(component("app", deletePolicy="Orphan"))
         await user.until_state("Ready", "app")
-        await user.apply(instance(GROUP, "foreign"))
+        await user.apply(custom_object(GROUP, "foreign"))
         await user.delete("Component", "app")
         await user.until_gone("Component", "app")
         assert await user.get(*CRD)
@@ -89,11 +94,12 @@ async def test_cs_72_orphans_do_not_block() -> None:
 
 
 @pytest.mark.quick
-async def test_cs_73_additional_managed_types() -> None:
+@pytest.mark.component_scenario(73)
+async def test_additional_managed_types() -> None:
     """Kinds that an installed operator defines can block a deletion (R#225)."""
     async with running_user() as user:
-        await user.apply(definition("a.b.x.io", "Deep"), definition("x.io", "Flat"))
-        await user.apply(instance("a.b.x.io", "deep", "Deep"), instance("x.io", "flat", "Flat"))
+        await user.apply(crd_manifest("a.b.x.io", "Deep"), crd_manifest("x.io", "Flat"))
+        await user.apply(custom_object("a.b.x.io", "deep", "Deep"), custom_object("x.io", "flat", "Flat"))
         await user.apply(blueprint("app", config_map("one")))
         await user.apply(component("app", additionalManagedTypes=[{"group": "*.x.io", "kind": "*"}]))
         await user.until_state("Ready", "app")
@@ -116,7 +122,8 @@ async def test_a_wildcard_does_not_select_the_component_itself() -> None:
         await user.until_gone("Component", "app")
 
 
-async def test_cs_75_suspended() -> None:
+@pytest.mark.component_scenario(75)
+async def test_suspended() -> None:
     """A suspended Component applies nothing, but can be deleted (R#418, O#88)."""
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("one")), component("app"))
@@ -131,7 +138,8 @@ async def test_cs_75_suspended() -> None:
 
 
 @pytest.mark.parametrize("theirs", ["example.com/somebody", "metacontroller.io/decoratorcontroller-backup"])
-async def test_cs_76_foreign_finalizer(theirs: str) -> None:
+@pytest.mark.component_scenario(76)
+async def test_foreign_finalizer(theirs: str) -> None:
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("one")), component("app"))
         await user.until_state("Ready", "app")
@@ -146,7 +154,8 @@ async def test_cs_76_foreign_finalizer(theirs: str) -> None:
 
 
 @pytest.mark.quick
-async def test_cs_78_object_recreated_by_somebody_else() -> None:
+@pytest.mark.component_scenario(78)
+async def test_object_recreated_by_somebody_else() -> None:
     """An object of somebody else is not deleted, and blocks nothing (R#219, R#236)."""
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("one", delete_order=-1), config_map("last")), component("app"))
@@ -237,8 +246,8 @@ async def test_an_edited_status() -> None:
 async def test_what_a_kept_object_needs_stays_too() -> None:
     async with running_user() as user:
         namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
-        kept = config_map("data", "shop", delete_policy="orphan"), instance(GROUP, "kept", delete_policy="orphan")
-        await user.apply(blueprint("app", namespace, definition(GROUP), *kept, config_map("other", "shop")))
+        kept = config_map("data", "shop", delete_policy="orphan"), custom_object(GROUP, "kept", delete_policy="orphan")
+        await user.apply(blueprint("app", namespace, crd_manifest(GROUP), *kept, config_map("other", "shop")))
         await user.apply(component("app"))
         await user.until_state("Ready", "app")
         await user.delete("Component", "app")

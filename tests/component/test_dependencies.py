@@ -20,7 +20,8 @@ async def test_a_chain_and_a_cycle() -> None:
         await a_chain_and_a_cycle(user, within=5)
 
 
-async def test_cs_79_a_ready_dependency_wakes_its_depender() -> None:
+@pytest.mark.component_scenario(79)
+async def test_a_ready_dependency_wakes_its_depender() -> None:
     async with running_user() as user:
         await user.apply(*depending("web", "app"))
         await user.until_state("Pending/Retrying", "web", "default/app is not found")
@@ -32,7 +33,8 @@ async def test_cs_79_a_ready_dependency_wakes_its_depender() -> None:
         await user.until_state("Ready", "web", within=1)
 
 
-async def test_cs_80_a_dependency_with_the_same_source_goes_first() -> None:
+@pytest.mark.component_scenario(80)
+async def test_a_dependency_with_the_same_source_goes_first() -> None:
     def source(text: str) -> dict[str, Any]:
         return blueprint("all") | {"spec": {"files": {f"{name}/a.yaml": config_map(name, text=text) for name in "ab"}}}
 
@@ -51,7 +53,8 @@ async def test_cs_80_a_dependency_with_the_same_source_goes_first() -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("way", ["deleted", "edited"])
-async def test_cs_81_a_dependency_is_deleted_after_its_depender(way: str) -> None:
+@pytest.mark.component_scenario(81)
+async def test_a_dependency_is_deleted_after_its_depender(way: str) -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.apply(*depending("db"), *depending("web", "db"))
@@ -114,7 +117,8 @@ async def test_a_cycle_stays_while_another_component_needs_one_member() -> None:
 
 
 @pytest.mark.parametrize("allowed", [True, False])
-async def test_co_86_a_dependency_in_another_namespace(allowed: bool) -> None:
+@pytest.mark.promise("CO-86")
+async def test_a_dependency_in_another_namespace(allowed: bool) -> None:
     """Both have a Blueprint with the name app. These are two sources, so they need not be synced."""
     async with running_components() as cluster:
         cluster.operator = cluster.start_hooks(cross_namespace_dependencies=allowed)
@@ -122,7 +126,7 @@ async def test_co_86_a_dependency_in_another_namespace(allowed: bool) -> None:
         await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "infra"}})
         await user.apply(*(item | {"metadata": place} for item in depending("app")))
         await user.deploy(config_map("other"), dependencies=[place])
-        await user.until_shown(*(("Ready",) if allowed else ("Error", "cross-namespace-dependencies is false")))
+        await user.until_status(*(("Ready",) if allowed else ("Error", "cross-namespace-dependencies is false")))
         await user.delete("Component", "app", "infra")
         await asyncio.sleep(10)
         assert bool(await user.get("Component", "app", "infra")) is allowed
@@ -135,7 +139,7 @@ async def test_co_86_a_dependency_in_another_namespace(allowed: bool) -> None:
 async def test_dependencies_that_can_never_be_met(names: list[str], text: str) -> None:
     async with running_user() as user:
         await user.apply(*depending("app", *names))
-        await user.until_shown("Error", text)
+        await user.until_status("Error", text)
         await user.remove()
 
 

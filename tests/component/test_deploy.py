@@ -16,7 +16,7 @@ from hooks.cli.deploy.writes import DeployError
 from hooks.cli.shared.cluster import ApiClient
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.cluster import KUBE
-from tests.support.component.running import BEHIND, running_components, running_user
+from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
 from tests.support.component.user import blueprint, component, config_map
 
 INGRESS = "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {rules: [{host: a.test}]}}"
@@ -153,7 +153,7 @@ async def test_it_does_not_wait_for_a_version_that_somebody_has_rolled_back():
         await user.until_ready()
         await deploy(user, config_map("b"))
         await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
-        await user.until_shown("Pending", "as requested")
+        await user.until_status("Pending", "as requested")
         code, said = await deploy(user, config_map("b"))
         assert (code, "--undo" in said) == (1, True)
 
@@ -177,7 +177,7 @@ def refuse_ingresses(cluster, seconds):
         refusal = JSONResponse({"message": "the webhook says no"}, 400)
         await (refusal if writes and cluster.user().clock.monotonic() < end else cluster.api.app)(scope, receive, reply)
 
-    cluster.net.hosts[BEHIND] = app
+    cluster.net.hosts[KUBE_FOR_HOOKS] = app
 
 
 async def test_it_follows_the_retries_and_the_rollback_and_keeps_the_other_fields(capsys):
@@ -243,7 +243,7 @@ async def test_an_earlier_rollback_is_not_the_result_of_new_files():
         await deploy(user, web("never"))
         made = build_bundle("app", PackedFiles("files", {"a.yaml": web("1s").encode()}), {})
         await user.patch("Component", "app", {"spec": {"digest": made.component["digest"]}})
-        await user.until_shown("Error/RolledBack", "The current version cannot be applied")
+        await user.until_status("Error/RolledBack", "The current version cannot be applied")
         assert not has_failed(await user.live("Component", "app"), timedelta(0))
 
 

@@ -6,11 +6,11 @@ import asyncio
 from contextlib import asynccontextmanager
 
 from hooks.cli.deploy.apply import FETCH_REQUEST
-from tests.support.artifacts import Artifacts, Flux, Repository, pack
+from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, deploy_git, manifests
 from tests.support.component.running import running_components, running_user
-from tests.support.component.user import component, config_map, definition
+from tests.support.component.user import component, config_map, crd_manifest
 
 URL, SOURCE = "https://git.test/app.git", Repository("app")
 KUSTOMIZATION = """
@@ -24,7 +24,7 @@ async def with_flux():
     """Yields a Flux that takes five seconds for each request to fetch."""
     async with running_components() as cluster:
         user = cluster.user()
-        flux = await Flux(user, Artifacts(cluster.net)).install()
+        flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
 
         async def fetch_on_request():
             while True:
@@ -70,7 +70,7 @@ async def test_a_component_changes_its_source_and_remove_deletes_both_unless_flu
         uid = (await user.live("ConfigMap", "a"))["metadata"]["uid"]
         assert await deploy_git(user, URL, "--tag", "v1", "--path", "prod") == 0
         assert (await user.live("ConfigMap", "a"))["metadata"]["uid"] == uid
-        await user.install(definition("kustomize.toolkit.fluxcd.io", "Kustomization"))
+        await user.install_crd(crd_manifest("kustomize.toolkit.fluxcd.io", "Kustomization"))
         await user.apply(KUSTOMIZATION)
         assert "source of Kustomization default/theirs" in await Commands(user)("component remove app")
         assert (await user.get("Blueprint", "app"), bool(await user.get("GitRepository", "app"))) == (None, True)

@@ -9,7 +9,7 @@ from hooks.cli.deploy.bundle import PackedFiles
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, manifests
-from tests.support.component.running import BEHIND, running_components, running_user
+from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
 from tests.support.component.user import config_map
 
 FILES = manifests(config_map("a"))
@@ -53,7 +53,7 @@ async def test_an_operator_that_may_not_store_the_history_still_deploys(capsys):
             stores = scope["method"] == "POST" and scope["path"].endswith("/default/secrets")
             await (JSONResponse({"message": "forbidden"}, 403) if stores else cluster.api.app)(scope, receive, reply)
 
-        cluster.net.hosts[BEHIND] = app
+        cluster.net.hosts[KUBE_FOR_HOOKS] = app
         assert await deploy(cluster.user(), FILES) == 0
         out, err = capsys.readouterr()
         assert ("cannot be stored for a rollback" in out, "add --history 0" in err) == (True, True)

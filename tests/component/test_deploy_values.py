@@ -10,7 +10,7 @@ from tests.component.test_deploy_git import SOURCE, URL, with_flux
 from tests.support.artifacts import pack
 from tests.support.component.deploying import deploy, deploy_git
 from tests.support.component.running import running_user
-from tests.support.component.user import config_map, definition, instance
+from tests.support.component.user import config_map, crd_manifest, custom_object
 
 PVC = "PersistentVolumeClaim"
 CLAIM = """
@@ -96,8 +96,8 @@ async def test_fewer_replicas_count_if_their_volumes_are_deleted():
 
 async def test_an_object_counts_if_it_owns_a_claim():
     async with running_user() as user:
-        await user.install(definition("db.example", "Database"))
-        database = chart(optional=instance("db.example", "db", "Database"))
+        await user.install_crd(crd_manifest("db.example", "Database"))
+        database = chart(optional=custom_object("db.example", "db", "Database"))
         assert await deploy(user, database, *WITH_DISK) == 0
         owner = {"apiVersion": "db.example/v1", "kind": "Database", "name": "db"}
         owner["uid"] = (await user.live("Database", "db"))["metadata"]["uid"]

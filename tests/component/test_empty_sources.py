@@ -10,8 +10,8 @@ from hooks.component.model.names import CONFIRM
 from tests.support.component.app import confirm
 from tests.support.component.plans import plan
 from tests.support.component.running import running_user
-from tests.support.component.user import blueprint, component, config_map, definition
-from tests.support.rendering import chart, inside, job_of, run
+from tests.support.component.user import blueprint, component, config_map, crd_manifest
+from tests.support.rendering import build_render_job, chart, in_folder, run_render_job
 
 OPTIONAL = "{{ if .Values.on }}\n" + config_map("data") + "{{ end }}\n"
 BLANK = {
@@ -27,11 +27,11 @@ BLANK = {
     "a kustomization of empty files": {"kustomization.yaml": "resources: [a.yaml]", "a.yaml": ""},
     "a chart": chart(),
     "a chart of helpers": chart(_a='{{ define "a" }}a{{ end }}', b="# b") | {"templates/NOTES.txt": "Hello"},
-    "a chart with an empty subchart": chart() | inside("charts/a", chart("a")),
+    "a chart with an empty subchart": chart() | in_folder("charts/a", chart("a")),
 }
 SWITCHED_OFF = {
     "a chart": chart(a=OPTIONAL),
-    "a subchart": chart() | inside("charts/a", chart("a", a=OPTIONAL)),
+    "a subchart": chart() | in_folder("charts/a", chart("a", a=OPTIONAL)),
     "a template": {"a.yaml": OPTIONAL.replace(".Values", "")},
     "a kustomization": {"kustomization.yaml": "namespace: a\nresources: [{{ if .on }}a.yaml{{ end }}]"},
 }
@@ -39,13 +39,13 @@ SWITCHED_OFF = {
 
 @pytest.mark.parametrize("name", BLANK)
 def test_a_source_without_manifests_is_blank(name: str) -> None:
-    result = run(job_of(BLANK[name]))
+    result = run_render_job(build_render_job(BLANK[name]))
     assert (result.fault, result.objects, result.blank) == ("", [], True)
 
 
 @pytest.mark.parametrize("name", SWITCHED_OFF)
 def test_templates_that_are_switched_off_are_not_blank(name: str) -> None:
-    result = run(job_of(SWITCHED_OFF[name]))
+    result = run_render_job(build_render_job(SWITCHED_OFF[name]))
     assert (result.fault, result.objects, result.blank) == ("", [], False)
 
 
@@ -54,26 +54,26 @@ async def test_an_emptied_source_needs_a_confirmation_each_time() -> None:
     async with running_user() as user:
         for _ in range(2):
             await user.deploy(config_map("data"))
-            await user.until_shown("Ready", "(1)")
+            await user.until_status("Ready", "(1)")
             shown = await plan(user, blueprint("app", ""))
-            await user.provide("")
-            message = await user.until_shown("Error", "The source has no manifest, so ConfigMap default/data would")
+            await user.set_manifests("")
+            message = await user.until_status("Error", "The source has no manifest, so ConfigMap default/data would")
             assert (shown.code, shown.changes, shown.says(message)) == (1, [], True)
             await user.clock.sleep(60)
             assert await user.get("ConfigMap", "data")
             assert re.search(rf"{CONFIRM}=empty:\w{{12}}`$", message)
             await confirm(user, message)
-            await user.until_shown("Ready", "no objects")
+            await user.until_status("Ready", "no objects")
             assert await user.get("ConfigMap", "data") is None
 
 
 async def test_a_chart_that_has_only_its_definitions_left() -> None:
-    definitions = {"crds/a.yaml": definition("a.example")}
+    definitions = {"crds/a.yaml": crd_manifest("a.example")}
     async with running_user() as user:
         await user.deploy_files(chart(a=config_map("data")) | definitions)
         await user.until_ready()
         await user.deploy_files(chart() | definitions)
-        await user.until_shown("Error", "has no manifest, so ConfigMap default/data would")
+        await user.until_status("Error", "has no manifest, so ConfigMap default/data would")
 
 
 async def test_a_path_without_manifests() -> None:
@@ -82,7 +82,7 @@ async def test_a_path_without_manifests() -> None:
         await user.deploy_files(files, path="app")
         await user.until_ready()
         await user.deploy_files(files, path="docs")
-        await user.until_shown("Error", 'path "docs" of the source has no manifest')
+        await user.until_status("Error", 'path "docs" of the source has no manifest')
 
 
 async def test_values_may_switch_a_whole_chart_off() -> None:
@@ -90,4 +90,4 @@ async def test_values_may_switch_a_whole_chart_off() -> None:
         await user.deploy_files(chart(a=OPTIONAL), values={"on": True})
         await user.until_ready()
         await user.apply(component("app", values={"on": False}))
-        await user.until_shown("Ready", "no objects")
+        await user.until_status("Ready", "no objects")

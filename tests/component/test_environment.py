@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT
-from tests.support.checks import no_leftovers, no_refusals
+from tests.support.checks import assert_no_leftovers, assert_no_rejected_writes
 from tests.support.component.running import running_components
 from tests.support.component.user import User
 from tests.support.system import System, running_system
@@ -28,7 +28,9 @@ async def both() -> AsyncIterator[tuple[User, System]]:
 
 async def test_it_is_ready_only_when_the_cloud_is() -> None:
     async with both() as (user, system):
-        await system.faults({"match": {"method": "POST", "path": "cloudServers"}, "times": 1, "then": {"status": 503}})
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": "cloudServers"}, "times": 1, "then": {"status": 503}}
+        )
         await user.apply(MANIFESTS.read_text())
         await user.until_state("Processing", "shop", "CloudServer default/shop")
 
@@ -58,8 +60,8 @@ async def test_its_deletion_empties_the_cloud_in_order_after_the_application_is_
         await user.patch("Deployment", "shop", {"metadata": {"finalizers": None}})
         await user.until_gone("Component", "shop")
 
-        await no_leftovers(system)
-        await no_refusals(system)
+        await assert_no_leftovers(system)
+        await assert_no_rejected_writes(system)
         kinds = {row["id"]: row["kind"] for row in await system.resources(everything=True)}
         order = [kinds[call["path"].rpartition("/")[2]] for call in await system.calls(method="DELETE")]
         assert len(order) == len(kinds) == RESOURCE_COUNT

@@ -12,25 +12,26 @@ from starlette.responses import JSONResponse
 from hooks.component.model.names import DISABLE_EVENTS
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.support.component.app import deployment, manifest
-from tests.support.component.monitoring import Receiver, events, reasons, scrape, values
-from tests.support.component.running import BEHIND, HOOKS, RunningCluster, running_components, running_user
+from tests.support.component.monitoring import EventReceiver, events, metric_values, reasons, scrape
+from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS, ComponentSystem, running_components, running_user
 from tests.support.component.user import blueprint, component, config_map, secret
 
 
-def refuse(cluster: RunningCluster, *methods: str) -> set[str]:
+def refuse(cluster: ComponentSystem, *methods: str) -> set[str]:
     """Refuses these requests for ConfigMaps, as long as the returned set has their method."""
-    refused, app = set(methods), cluster.net.hosts[BEHIND]
+    refused, app = set(methods), cluster.net.hosts[KUBE_FOR_HOOKS]
 
     async def guarded(scope: Any, receive: Any, send: Any) -> None:
         denied = scope["method"] in refused and "/configmaps" in scope["path"]
         await (JSONResponse({"message": "not today"}, 403) if denied else app)(scope, receive, send)
 
-    cluster.net.hosts[BEHIND] = guarded
+    cluster.net.hosts[KUBE_FOR_HOOKS] = guarded
     return refused
 
 
 @pytest.mark.quick
-async def test_cs_88_events_tell_what_happened_and_only_an_error_is_repeated_after_five_minutes() -> None:
+@pytest.mark.component_scenario(88)
+async def test_events_tell_what_happened_and_only_an_error_is_repeated_after_five_minutes() -> None:
     """R#242: each pass recorded the same Event again."""
     async with running_user() as user:
         await user.deploy(config_map("a"))
@@ -44,8 +45,8 @@ async def test_cs_88_events_tell_what_happened_and_only_an_error_is_repeated_aft
         await asyncio.sleep(700)
         assert await events(user, "Component") == told
 
-        await user.provide("{{ broken")
-        await user.until_shown("Error")
+        await user.set_manifests("{{ broken")
+        await user.until_status("Error")
         assert (await events(user, "Component"))[-1]["type"] == "Warning"
         await user.restart_hooks()
         for count in (1, 2):
@@ -54,7 +55,8 @@ async def test_cs_88_events_tell_what_happened_and_only_an_error_is_repeated_aft
 
 
 @pytest.mark.parametrize("replicas", [1, 2])
-async def test_cs_88_ready_is_told_again_after_an_error(replicas: int) -> None:
+@pytest.mark.component_scenario(88)
+async def test_ready_is_told_again_after_an_error(replicas: int) -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("a"), requeueInterval="10s")
@@ -62,8 +64,8 @@ async def test_cs_88_ready_is_told_again_after_an_error(replicas: int) -> None:
         if replicas == 2:
             cluster.start_hooks()
         refused = refuse(cluster, "GET")
-        await user.until_shown("Error")
-        assert values(await scrape(cluster), "reconcile_errors_total", type="403")
+        await user.until_status("Error")
+        assert metric_values(await scrape(cluster), "reconcile_errors_total", type="403")
         cluster.net.hosts[HOOKS] = cluster.operator.app
         refused.clear()
         await user.until_ready()
@@ -73,7 +75,7 @@ async def test_cs_88_ready_is_told_again_after_an_error(replicas: int) -> None:
 async def test_a_timeout_is_a_warning() -> None:
     async with running_user() as user:
         await user.deploy(deployment("web"), timeout="2s")
-        message = await user.until_shown("Error/Timeout")
+        message = await user.until_status("Error/Timeout")
         last = (await events(user, "Component"))[-1]
         assert (last["type"], last["reason"], last["message"]) == ("Warning", "Timeout", message)
 
@@ -85,7 +87,7 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
             await user.deploy(config_map("a", text=str(revision)), role)
             await user.until_ready(revision)
         uid, refused = (await user.live("ConfigMap", "a"))["metadata"]["uid"], refuse(cluster, "PATCH", "DELETE")
-        await user.provide(config_map("a"), role)
+        await user.set_manifests(config_map("a"), role)
         await asyncio.sleep(5)
         refused.remove("PATCH")
         await user.until_ready(3)
@@ -99,7 +101,7 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         assert {item["involvedObject"]["uid"] for item in told} == {uid}
         assert all((item["type"] == "Warning") == ("not today" in item["message"]) for item in told)
         assert await reasons(user, "ClusterRole") == ["Created", "Deleted"]
-        assert values(await scrape(cluster), "events_total", to="dependent") == [8]
+        assert metric_values(await scrape(cluster), "events_total", to="dependent") == [8]
 
 
 @pytest.mark.parametrize(
@@ -119,8 +121,8 @@ async def test_steps_and_writes_get_events_only_on_request(setting: dict, of_com
         await user.deploy(config_map("a"))
         await user.until_ready()
         refused = refuse(cluster, "PATCH")
-        await user.provide(config_map("a", text="new"))
-        await user.until_shown("Error")
+        await user.set_manifests(config_map("a", text="new"))
+        await user.until_status("Error")
         refused.clear()
         await user.until_ready(2)
         await user.remove()
@@ -128,11 +130,12 @@ async def test_steps_and_writes_get_events_only_on_request(setting: dict, of_com
         assert await reasons(user, "ConfigMap") == of_object.split()
 
 
-async def test_cs_90_no_events_on_objects() -> None:
+@pytest.mark.component_scenario(90)
+async def test_no_events_on_objects() -> None:
     """R#365: the Events on dependents were too many, and could not be switched off."""
     async with running_components(events="all") as cluster:
         user = cluster.user()
-        await user.provide(config_map("a"))
+        await user.set_manifests(config_map("a"))
         await user.apply(component("app") | {"metadata": {"name": "app", "annotations": {DISABLE_EVENTS: "true"}}})
         await user.until_ready()
         await user.remove()
@@ -142,7 +145,7 @@ async def test_cs_90_no_events_on_objects() -> None:
 
 async def test_an_account_that_may_not_write_events_costs_one_request_in_five_minutes() -> None:
     async with running_components(events="all") as cluster:
-        user, closed = cluster.user(), Receiver(cluster, BEHIND, 403, only="/closed")
+        user, closed = cluster.user(), EventReceiver(cluster, KUBE_FOR_HOOKS, 403, only="/closed")
         rbac = {"apiVersion": "rbac.authorization.k8s.io/v1", "metadata": {"name": "all"}}
         role = {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "all"}
         account = {"kind": "ServiceAccount", "name": "deployer", "namespace": "default"}
@@ -163,7 +166,7 @@ async def test_an_account_that_may_not_write_events_costs_one_request_in_five_mi
 async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays_no_others() -> None:
     async with running_components(events="all") as cluster:
         user, _ = cluster.user(), add_cluster(cluster)
-        far = Receiver(cluster, "far.test", 201, delay=30)
+        far = EventReceiver(cluster, "far.test", 201, delay=30)
         await user.apply(secret("far", value=kubeconfig()), blueprint("two", config_map("a"), config_map("b")))
         for name in "vwxyz":
             await user.apply(
@@ -176,7 +179,7 @@ async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays
         assert (await reasons(user, "Component")).count("Ready") == 6
         await asyncio.sleep(60)
         assert [body["involvedObject"]["kind"] for body in far.bodies] == ["ConfigMap"] * 5
-        assert values(await scrape(cluster), "clients_total") == [1, 1]
+        assert metric_values(await scrape(cluster), "clients_total") == [1, 1]
 
 
 @pytest.mark.parametrize("count", [110, 1000])
@@ -186,7 +189,7 @@ async def test_many_objects_get_a_hundred_events_and_still_their_warnings(count:
         await user.deploy(many, config_map("a"))
         await user.until_ready()
         refuse(cluster, "PATCH")
-        await user.provide(many, config_map("a", text="new"))
-        await user.until_shown("Error")
+        await user.set_manifests(many, config_map("a", text="new"))
+        await user.until_status("Error")
         assert await reasons(user, "ConfigMap") == [*["Created"] * 100, "UpdateError"]
-        assert values(await scrape(cluster), "events_total", outcome="dropped") == [count - 100]
+        assert metric_values(await scrape(cluster), "events_total", outcome="dropped") == [count - 100]

@@ -6,10 +6,10 @@ import asyncio
 
 import pytest
 
+from tests.support.component.recording import COMPONENTS, recording_components
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.types import Object
-from tests.support.watched import COMPONENTS, watched
 
 TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
 
@@ -20,8 +20,9 @@ def _told(component: Object) -> tuple[str, str]:
     return status.get("state", ""), next((each["reason"] for each in status.get("conditions", ())), "")
 
 
-async def test_cs_04_the_first_status_is_not_ready() -> None:
-    async with running_components() as cluster, watched(cluster.client) as seen:
+@pytest.mark.component_scenario(4)
+async def test_the_first_status_is_not_ready() -> None:
+    async with running_components() as cluster, recording_components(cluster.client) as seen:
         user = cluster.user()
         await user.deploy(config_map("hello"))
         await user.until_ready()
@@ -33,7 +34,8 @@ async def test_cs_04_the_first_status_is_not_ready() -> None:
         ]
 
 
-async def test_cs_06_kubectl_shows_the_state() -> None:
+@pytest.mark.component_scenario(6)
+async def test_kubectl_shows_the_state() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello"))
@@ -45,7 +47,8 @@ async def test_cs_06_kubectl_shows_the_state() -> None:
         assert table["rows"][0]["cells"][:3] == ["app", "Ready", "Ready"]
 
 
-async def test_cs_08_a_pass_without_news_writes_nothing() -> None:
+@pytest.mark.component_scenario(8)
+async def test_a_pass_without_news_writes_nothing() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello"), config_map("world"), requeueInterval="1m")
@@ -58,8 +61,9 @@ async def test_cs_08_a_pass_without_news_writes_nothing() -> None:
         assert await user.live("Component", "app") == before
 
 
-async def test_cs_09_the_finalizer_is_there_before_the_first_dependent() -> None:
-    async with running_components() as cluster, watched(cluster.client) as seen:
+@pytest.mark.component_scenario(9)
+async def test_the_finalizer_is_there_before_the_first_dependent() -> None:
+    async with running_components() as cluster, recording_components(cluster.client) as seen:
         user = cluster.user()
         await user.deploy(config_map("hello"))
         await user.until_ready()
@@ -73,7 +77,8 @@ def _config(name: str) -> str:
 
 
 @pytest.mark.quick
-async def test_cs_33_all_yaml_files_of_the_folder_are_applied() -> None:
+@pytest.mark.component_scenario(33)
+async def test_all_yaml_files_of_the_folder_are_applied() -> None:
     files = {
         "app/one.yaml": f"{_config('one')}---\n{_config('two')}",
         "app/more/three.yml": _config("three"),
@@ -88,7 +93,8 @@ async def test_cs_33_all_yaml_files_of_the_folder_are_applied() -> None:
         assert {item["name"] for item in (await user.status())["inventory"]} == {"one", "two", "three"}
 
 
-async def test_cs_33_a_source_without_manifests_is_ready() -> None:
+@pytest.mark.component_scenario(33)
+async def test_a_source_without_manifests_is_ready() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy()

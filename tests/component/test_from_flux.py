@@ -10,14 +10,14 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.component.importing.switch import import_flux
 from hooks.component.model.names import OWNER_ID
 from tests.component.test_takeover import FILES, SHOWN, as_helm, record
-from tests.support.artifacts import Artifacts, Flux, pack
+from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component.app import confirm
 from tests.support.component.flux_objects import GROUPS, flux_object, installed_by_flux
 from tests.support.component.running import running_components, running_user
-from tests.support.component.runs import counted
+from tests.support.component.runs import running_with_recorder
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import blueprint, component, config_map, definition, secret
-from tests.support.rendering import chart, showing
+from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
+from tests.support.rendering import chart, config_map_template
 
 BLOCKED = "Error/TakeoverBlocked"
 ROLE = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: 'shop:view'}, rules: []}"
@@ -53,11 +53,11 @@ async def test_a_protecting_setting_needs_its_counterpart(setting, text, counter
         await user.apply(namespace("shop"), secret("keys"), *team_may(""))
         await installed_by_flux(user, "Kustomization", config_map("a", place), **setting)
         await user.deploy(config_map("a"))
-        await user.until_shown(BLOCKED, text)
+        await user.until_status(BLOCKED, text)
         assert OWNER_ID not in (await user.live("ConfigMap", "a", place))["metadata"]["labels"]
         assert place == "default" or await user.get("ConfigMap", "a") is None
         await user.deploy(config_map("a"), **counterpart)
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
 
 
 @pytest.mark.parametrize(
@@ -75,8 +75,8 @@ async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confir
         applied = config_map("a"), config_map("b"), ROLE
         await installed_by_flux(user, "Kustomization", *applied, name="apps", namespace="other", **setting)
         await user.deploy(config_map("a"), ROLE, serviceAccountName="team")
-        await confirm(user, await user.until_shown(BLOCKED, text))
-        await user.until_shown("Ready")
+        await confirm(user, await user.until_status(BLOCKED, text))
+        await user.until_status("Ready")
         assert await user.get("ConfigMap", "b")
 
 
@@ -88,13 +88,13 @@ async def test_without_labels_or_the_same_name_a_suspended_kustomization_of_the_
 ):
     async with running_components() as cluster:
         user = cluster.user()
-        source = await (await Flux(user, Artifacts(cluster.net)).install()).publish(
+        source = await (await FakeSourceController(user, ArtifactServer(cluster.net)).install()).publish(
             "apps", pack({"a.yaml": config_map("a")})
         )
         await user.apply(namespace("shop"))
         await installed_by_flux(user, "Kustomization", config_map("a", "shop"), name="shop", path=path, suspend=suspend)
         await user.apply(component("app", sourceRef=source))
-        await user.until_shown(state)
+        await user.until_status(state)
 
 
 async def test_a_kustomization_in_another_namespace_is_read_only_with_the_permissions_of_the_component() -> None:
@@ -102,7 +102,7 @@ async def test_a_kustomization_in_another_namespace_is_read_only_with_the_permis
         await user.apply(namespace("other"), *team_may(""))
         await installed_by_flux(user, "Kustomization", config_map("a"), config_map("private"), namespace="other")
         await user.deploy(config_map("a"), serviceAccountName="team")
-        assert "private" not in await user.until_shown(BLOCKED, "replace Kustomization other/app without comparing it")
+        assert "private" not in await user.until_status(BLOCKED, "replace Kustomization other/app without comparing it")
 
 
 async def test_a_component_that_has_objects_is_not_compared_again() -> None:
@@ -110,20 +110,20 @@ async def test_a_component_that_has_objects_is_not_compared_again() -> None:
         await user.deploy(config_map("a"))
         await user.until_ready()
         await installed_by_flux(user, "Kustomization", config_map("b"), prune=False)
-        await user.provide(config_map("a"), config_map("b"))
+        await user.set_manifests(config_map("a"), config_map("b"))
         await user.until_ready(2)
 
 
 async def test_a_helm_release_of_flux_must_be_the_same_release_and_a_confirmation_runs_no_hook() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await installed_by_flux(user, "HelmRelease", SHOWN, config_map("extra"))
         await as_helm(user, SHOWN, record(1, "deployed"))
         await user.deploy_files(FILES, values={"n": 1}, name="other")
-        await user.until_shown(BLOCKED, "install another release than app of HelmRelease default/app")
+        await user.until_status(BLOCKED, "install another release than app of HelmRelease default/app")
         await user.deploy_files(FILES, values={"n": 1})
-        await confirm(user, await user.until_shown(BLOCKED, "would leave out ConfigMap default/extra"))
-        await user.until_shown("Ready")
-        assert runs.taken() == []
+        await confirm(user, await user.until_status(BLOCKED, "would leave out ConfigMap default/extra"))
+        await user.until_status("Ready")
+        assert runs.take_started() == []
 
 
 async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux() -> None:
@@ -133,19 +133,19 @@ async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux() -> N
         await installed_by_flux(user, "HelmRelease")
         await as_helm(user, SHOWN, ROLE, record(1, "deployed", files, manifest=manifest))
         await user.deploy_files(files, values={"n": 1})
-        await user.until_shown(BLOCKED, "would leave out ConfigMap default/extra of HelmRelease default/app.")
+        await user.until_status(BLOCKED, "would leave out ConfigMap default/extra of HelmRelease default/app.")
 
 
 def versioned(version: str) -> dict:
     metadata = yaml.safe_dump({"apiVersion": "v2", "name": "app", "version": version})
-    return chart(a=showing("cat .Chart.Version .Values.n")) | {"Chart.yaml": metadata}
+    return chart(a=config_map_template("cat .Chart.Version .Values.n")) | {"Chart.yaml": metadata}
 
 
 @pytest.mark.parametrize(("from_registry", "later"), [(True, "1.3.0+bbbbbbbbbbbb 2"), (False, "v1.3.0 2")])
 async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(from_registry, later) -> None:
     async with running_components() as cluster:
         user = cluster.user()
-        flux = await Flux(user, Artifacts(cluster.net)).install()
+        flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
 
         async def deploy(version: str, digest: str, n: int) -> None:
             if not from_registry:
@@ -172,19 +172,19 @@ async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_
     async with running_user() as user:
         await user.apply(secret("db", **contents))
         spec = {"valuesFrom": refs, "values": {"users": [{"plain": "", "name": "a"}]}}
-        await user.deploy_files(chart(a=showing("toJson .Values")), **spec)
+        await user.deploy_files(chart(a=config_map_template("toJson .Values")), **spec)
         user_values = '{"list":["a","b"],"name":"a","number":7,"plain":"example,other=1","quoted":"007"}'
         await until_text(user, f'{{"users":[{user_values}]}}')
         await user.deploy_files(chart(a="{{ fail (first .Values.users).plain }}"), **spec)
-        assert "example" not in await user.until_shown("Error", "(hidden)")
+        assert "example" not in await user.until_status("Error", "(hidden)")
         await user.deploy_files(FILES, valuesFrom=[refs[0] | {"targetPath": "a=b"}])
-        await user.until_shown("Error", 'the targetPath "a=b", which cannot be set')
+        await user.until_status("Error", 'the targetPath "a=b", which cannot be set')
 
 
 async def test_import_knows_a_parent_that_is_a_component_already() -> None:
     child = flux_object("Kustomization", "child", postBuild={"substitute": {"A": "${PASSWORD}"}})
     async with running_user() as user:
-        await user.install(definition(GROUPS["Kustomization"], "Kustomization"))
+        await user.install_crd(crd_manifest(GROUPS["Kustomization"], "Kustomization"))
         await user.apply(secret("variables", PASSWORD="example"))
         await user.deploy(yaml.safe_dump(child), postBuild={"substituteFrom": [{"name": "variables"}]})
         await user.until_ready()
@@ -202,7 +202,7 @@ async def test_a_parent_prunes_an_active_object_of_flux_only_if_no_component_has
         await user.deploy(config_map("b"), *(yaml.safe_dump(flux_object(kind, name)) for name in ("child", "other")))
         await user.until_ready()
         await user.patch(kind, "child", {"spec": {"suspend": False}})
-        await user.provide(config_map("b"))
-        await user.until_shown("Processing", "Flux would delete the objects of Component default/child")
+        await user.set_manifests(config_map("b"))
+        await user.until_status("Processing", "Flux would delete the objects of Component default/child")
         await user.until_gone(kind, "other")
         assert await user.get(kind, "child")

@@ -10,11 +10,17 @@ import yaml
 
 from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
-from tests.support.component.running import BEHIND, HOOKS
-from tests.support.component.runs import annotate, counted, expiring, helm, hook_job
+from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS
+from tests.support.component.runs import (
+    hook_job,
+    running_with_recorder,
+    touch_component,
+    with_helm_annotations,
+    with_ttl,
+)
 from tests.support.component.scenarios_protection import uid
-from tests.support.component.user import config_map, definition
-from tests.support.rendering import chart, showing
+from tests.support.component.user import config_map, crd_manifest
+from tests.support.rendering import chart, config_map_template
 
 BOTH = "pre-install,pre-upgrade"
 AS_VALUES_SAY = "{{ .Values.takes }}"
@@ -37,12 +43,12 @@ def moving(name: str, order: int) -> dict:
 @pytest.mark.parametrize("policy", ["", "hook-succeeded"])
 async def test_a_job_runs_once_for_each_operation(ttl: int | None, policy: str) -> None:
     files = chart(migrate=hook_job("migrate", BOTH, policy, ttl), a=config_map("a"))
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         for revision in (1, 2):
             await user.deploy_files(files, values={"n": revision}, requeueInterval="10s")
             await user.until_ready(revision)
             await asyncio.sleep(60)
-            assert runs.taken() == ["migrate"]
+            assert runs.take_started() == ["migrate"]
             live = await user.get("Job", "migrate")
             assert bool(live) == (ttl is None and not policy)
             assert not (live and live["metadata"].get("finalizers"))
@@ -50,14 +56,14 @@ async def test_a_job_runs_once_for_each_operation(ttl: int | None, policy: str) 
 
 async def test_a_finished_hook_that_somebody_deletes_stays_away() -> None:
     files = chart(init=hook_job("init-{{ .Values.n }}", "post-install"), a=config_map("a"))
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files, values={"n": 1}, requeueInterval="10s")
         await user.until_ready()
         await user.delete("Job", "init-1")
         await asyncio.sleep(30)
         await user.deploy_files(files, values={"n": 2})
         await user.until_ready(2)
-        assert runs.taken() == ["init-1"]
+        assert runs.take_started() == ["init-1"]
 
 
 @pytest.mark.quick
@@ -70,20 +76,20 @@ async def test_hooks_run_one_after_the_other_by_weight_and_name() -> None:
         e=hook_job("last", "post-install", hook_weight=6),
         f=job("plain", ready_after="3s"),
     )
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files)
         await user.until_ready()
-        assert runs.taken() == ["z-first", "a-schema", "b-seed", "twice", "plain", "twice", "last"]
+        assert runs.take_started() == ["z-first", "a-schema", "b-seed", "twice", "plain", "twice", "last"]
         assert runs.overlaps == runs.killed == []
 
 
 async def test_a_hook_and_an_ordinary_object_can_have_one_name() -> None:
-    early = helm(config_map("conf", text="hook"), hook=BOTH, hook_delete_policy="hook-succeeded")
+    early = with_helm_annotations(config_map("conf", text="hook"), hook=BOTH, hook_delete_policy="hook-succeeded")
     files = chart(early=early, job=hook_job("job", BOTH, takes="9s"), conf=config_map("conf", text="ordinary"))
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         for revision in (1, 2):
             await user.deploy_files(files, values={"n": revision})
-            await user.until_shown("Processing", "hook Job default/job has not finished")
+            await user.until_status("Processing", "hook Job default/job has not finished")
             assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "hook"}
             await user.until_ready(revision)
             assert (await user.live("ConfigMap", "conf"))["data"] == {"text": "ordinary"}
@@ -95,15 +101,17 @@ async def test_a_hook_and_an_ordinary_object_can_have_one_name() -> None:
 async def test_a_pod_is_done_only_when_it_has_succeeded(phase: str) -> None:
     spec = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "a"}]}
     pod = manifest("Pod", "work", spec=spec, ready_after="never")
-    files = chart(pod=helm(pod, hook="pre-install", hook_delete_policy="hook-succeeded"), a=config_map("a"))
-    async with counted() as (user, runs):
+    files = chart(
+        pod=with_helm_annotations(pod, hook="pre-install", hook_delete_policy="hook-succeeded"), a=config_map("a")
+    )
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files)
         await asyncio.sleep(20)
         path, merge = "/api/v1/namespaces/default/pods/work/status", {"Content-Type": "application/merge-patch+json"}
         await user.client.patch(path, json={"status": {"phase": "Running"}}, headers=merge)
-        await user.until_shown("Processing", "Pod default/work has not finished: its phase is Running")
+        await user.until_status("Processing", "Pod default/work has not finished: its phase is Running")
         await user.client.patch(path, json={"status": {"phase": phase}}, headers=merge)
-        await user.until_shown("Ready" if phase == "Succeeded" else "Error")
+        await user.until_status("Ready" if phase == "Succeeded" else "Error")
         found = await user.get("ConfigMap", "a"), await user.get("Pod", "work")
         assert [bool(item) for item in found] == [phase == "Succeeded", phase == "Failed"]
         assert runs.killed == []
@@ -114,8 +122,8 @@ async def test_a_pod_is_done_only_when_it_has_succeeded(phase: str) -> None:
     "key", ["{{ if .Release.IsInstall }}\n" + KEY % "pre-install" + "\n{{ end }}", UNLESS_KEY % (KEY % BOTH)]
 )
 async def test_what_a_hook_has_made_stays(key: str) -> None:
-    files = chart(key=key, claim=helm(CLAIM, hook=BOTH), a=showing(".Values.n"))
-    async with counted() as (user, _):
+    files = chart(key=key, claim=with_helm_annotations(CLAIM, hook=BOTH), a=config_map_template(".Values.n"))
+    async with running_with_recorder() as (user, _):
         made = set()
         for revision in (1, 2):
             await user.deploy_files(files, values={"n": revision}, requeueInterval="10s")
@@ -129,27 +137,27 @@ async def test_what_a_hook_has_made_stays(key: str) -> None:
 
 
 async def test_an_object_that_becomes_a_hook_is_not_pruned() -> None:
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         await user.deploy_files(chart(claim=CLAIM, a=config_map("a")))
         await user.until_ready()
         before = await uid(user, "PersistentVolumeClaim", "data")
-        await user.deploy_files(chart(claim=helm(CLAIM, hook=BOTH), a=config_map("a")))
+        await user.deploy_files(chart(claim=with_helm_annotations(CLAIM, hook=BOTH), a=config_map("a")))
         await user.until_ready(2)
         assert await uid(user, "PersistentVolumeClaim", "data") == before
 
 
 async def test_a_hook_runs_although_an_earlier_one_has_made_what_its_lookup_missed() -> None:
     guarded = UNLESS_KEY % "\n---\n".join((KEY % BOTH, hook_job("sign", BOTH), hook_job("tell", "post-install")))
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(chart(hooks=guarded, a=config_map("a")))
         await user.until_ready()
-        assert runs.taken() == ["sign", "tell"]
+        assert runs.take_started() == ["sign", "tell"]
 
 
 async def test_a_hook_has_looked_up_before_the_first_write_whenever_a_pass_is_killed() -> None:
     seen = "{{ lookup `v1` `ConfigMap` `default` `shown` | dig `data` `text` `` }}"
-    files = chart(tell=hook_job(f"saw-{seen}", "post-upgrade"), a=showing(".Values.n"))
-    async with counted() as (user, runs):
+    files = chart(tell=hook_job(f"saw-{seen}", "post-upgrade"), a=config_map_template(".Values.n"))
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files, values={"n": 1})
         await user.until_ready()
 
@@ -158,71 +166,75 @@ async def test_a_hook_has_looked_up_before_the_first_write_whenever_a_pass_is_ki
             if scope["method"] != "GET" and scope["path"].endswith("/shown"):
                 await runs.cluster.restart_hooks()
 
-        runs.cluster.net.hosts[BEHIND] = dying
+        runs.cluster.net.hosts[KUBE_FOR_HOOKS] = dying
         await user.deploy_files(files, values={"n": 2})
         await user.until_ready(2)
-        assert runs.taken() == ["saw-1"]
+        assert runs.take_started() == ["saw-1"]
 
 
 @pytest.mark.parametrize(("policy", "ttl"), [("", None), ("hook-failed", None), ("hook-succeeded", 0)])
 async def test_a_failed_hook_runs_again_after_a_correction(policy: str, ttl: int | None) -> None:
-    account = helm(manifest("ServiceAccount", "account"), hook="pre-install", hook_delete_policy="hook-succeeded")
+    account = with_helm_annotations(
+        manifest("ServiceAccount", "account"), hook="pre-install", hook_delete_policy="hook-succeeded"
+    )
     init = hook_job("init", "pre-install", policy, ttl, AS_VALUES_SAY)
-    files = chart(account=account, early=hook_job("early", "pre-install"), init=init, a=showing(".Release.IsInstall"))
-    async with counted() as (user, runs):
+    files = chart(
+        account=account, early=hook_job("early", "pre-install"), init=init, a=config_map_template(".Release.IsInstall")
+    )
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files, values={"takes": "failed"})
-        message = await user.until_shown("Error", "The pre-install hook Job default/init failed (")
+        message = await user.until_status("Error", "The pre-install hook Job default/init failed (")
         assert "backoff limit" in message
         assert "kubectl component reconcile" in message
         await asyncio.sleep(900)
-        assert runs.taken() == ["early", "init"]
+        assert runs.take_started() == ["early", "init"]
         assert bool(await user.get("Job", "init")) == (not policy)
         assert await user.get("ServiceAccount", "account") is await user.get("ConfigMap", "shown") is None
 
         runs.cluster.requests.clear()
-        await annotate(user)
+        await touch_component(user)
         await asyncio.sleep(60)
-        assert runs.taken() == ["init"]
+        assert runs.take_started() == ["init"]
         assert ("POST", "/api/v1/namespaces/default/serviceaccounts") in runs.cluster.requests
 
         await user.deploy_files(files, values={"takes": "1s"})
         await user.until_ready(3)
-        assert runs.taken() == ["early", "init"]
+        assert runs.take_started() == ["early", "init"]
         assert (await user.live("ConfigMap", "shown"))["data"] == {"text": "true"}
 
 
 async def test_a_failed_hook_runs_again_when_a_person_deletes_it() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(chart(init=hook_job("init", "pre-install", takes="failed")))
-        await user.until_shown("Error", " failed (")
+        await user.until_status("Error", " failed (")
         await user.delete("Job", "init")
         await asyncio.sleep(120)
-        assert runs.taken() == ["init", "init"]
+        assert runs.take_started() == ["init", "init"]
 
 
 async def test_drift_is_repaired_while_a_post_hook_has_failed() -> None:
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         await user.deploy_files(chart(tell=hook_job("tell", "post-install", takes="failed"), a=config_map("a")))
-        await user.until_shown("Error", "post-install hook")
+        await user.until_status("Error", "post-install hook")
         await user.delete("ConfigMap", "a")
         await user.until_live("ConfigMap", "a")
 
 
 async def test_a_change_lets_a_working_hook_finish() -> None:
     files = chart(migrate=hook_job("migrate", BOTH, takes=AS_VALUES_SAY))
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files, values={"takes": "30s"})
         await user.until_live("Job", "migrate")
         await user.deploy_files(files, values={"takes": "1s"})
-        await user.until_shown("Processing", "of an earlier operation is still running")
+        await user.until_status("Processing", "of an earlier operation is still running")
         await user.until_ready(2)
-        assert (runs.taken(), runs.killed, runs.overlaps) == (["migrate", "migrate"], [], [])
+        assert (runs.take_started(), runs.killed, runs.overlaps) == (["migrate", "migrate"], [], [])
 
 
 @pytest.mark.parametrize("starts", [True, False])
 async def test_a_hook_that_hangs_gives_way_to_its_correction(starts: bool) -> None:
     files = chart(migrate=hook_job("migrate", BOTH, takes=AS_VALUES_SAY))
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files, values={"takes": "never"}, timeout="5m")
         await user.until_live("Job", "migrate")
         if not starts:
@@ -236,11 +248,11 @@ async def test_a_hook_that_hangs_gives_way_to_its_correction(starts: bool) -> No
 
 
 async def test_a_definition_that_is_a_hook_is_updated_in_place() -> None:
-    crd = helm(
-        definition(GROUP), hook=BOTH, hook_delete_policy="before-hook-creation,hook-succeeded", n="{{ .Values.n }}"
+    crd = with_helm_annotations(
+        crd_manifest(GROUP), hook=BOTH, hook_delete_policy="before-hook-creation,hook-succeeded", n="{{ .Values.n }}"
     )
     files = chart(crd=crd, own=widget("own"))
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         await user.deploy_files(files, values={"n": 1})
         await user.until_ready()
         await user.apply(widget("theirs"))
@@ -253,8 +265,10 @@ async def test_a_definition_that_is_a_hook_is_updated_in_place() -> None:
 
 
 async def test_the_folder_crds_comes_before_the_hooks_and_stays_with_their_objects() -> None:
-    files = chart(hook=helm(widget("default"), hook="pre-install")) | {"crds/a.yaml": definition(GROUP)}
-    async with counted() as (user, _):
+    files = chart(hook=with_helm_annotations(widget("default"), hook="pre-install")) | {
+        "crds/a.yaml": crd_manifest(GROUP)
+    }
+    async with running_with_recorder() as (user, _):
         await user.deploy_files(files)
         await user.until_ready()
         await user.remove()
@@ -264,9 +278,9 @@ async def test_the_folder_crds_comes_before_the_hooks_and_stays_with_their_objec
 
 async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it() -> None:
     files = chart(key=KEY % "post-install", web=deployment("web"))
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         await user.deploy_files(files)
-        message = await user.until_shown("Processing", "post-install hooks: Secret default/key")
+        message = await user.until_status("Processing", "post-install hooks: Secret default/key")
         assert f"annotate that hook with {APPLY_ORDER}=0" in message
         await user.deploy_files(files, postBuild={"patches": [moving("key", 0)]})
         await user.until_live("Secret", "key")
@@ -274,70 +288,70 @@ async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it
 
 async def test_far_waves_come_before_and_after_the_hooks() -> None:
     files = chart(hook=hook_job("hook", "pre-install,post-install"), **{name: job(name) for name in "abc"})
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files, postBuild={"patches": [moving("c", -102), moving("a", 102)]})
         await user.until_ready()
-        assert runs.taken() == ["c", "hook", "b", "hook", "a"]
+        assert runs.take_started() == ["c", "hook", "b", "hook", "a"]
 
 
 async def test_a_job_that_is_no_hook_is_not_deleted_for_one() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.apply(job("init"))
         await user.deploy_files(chart(init=hook_job("init", "pre-install")))
-        await user.until_shown("Error", "Job default/init already exists and is not a hook")
-        assert runs.taken() == ["init"]
+        await user.until_status("Error", "Job default/init already exists and is not a hook")
+        assert runs.take_started() == ["init"]
 
 
 async def test_the_job_of_an_earlier_component_is_no_result() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         for _ in range(2):
             await user.deploy_files(chart(init=hook_job("init", "pre-install")))
             await user.until_ready()
             await user.remove()
-        assert runs.taken() == ["init", "init"]
+        assert runs.take_started() == ["init", "init"]
 
 
 async def test_hooks_can_be_switched_off() -> None:
     files = chart(a=config_map("a"), hook=hook_job("hook", "pre-install,post-upgrade,pre-delete"))
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         for revision in (1, 2):
             await user.deploy_files(files, skipHooks=True, values={"n": revision})
             await user.until_ready(revision)
         await user.remove()
-        assert runs.taken() == []
+        assert runs.take_started() == []
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("ttl", [0, 5])
 async def test_a_plain_job_with_a_time_to_live_runs_once_for_each_manifest(ttl: int) -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         for revision, image in enumerate("aab", 1):
-            once = expiring(job("once", image, ready_after="2s"), ttl)
+            once = with_ttl(job("once", image, ready_after="2s"), ttl)
             await user.deploy(once, config_map("a", text=str(revision)), requeueInterval="10s", reapplyInterval="10s")
             await user.until_ready(revision)
             await asyncio.sleep(40 * (revision != 2))
-        assert runs.taken() == ["once", "once"]
-        assert ((await user.item("once"))["phase"], await user.get("Job", "once")) == ("Completed", None)
+        assert runs.take_started() == ["once", "once"]
+        assert ((await user.inventory_entry("once"))["phase"], await user.get("Job", "once")) == ("Completed", None)
 
 
 @pytest.mark.parametrize("ttl", [0, 3600])
 async def test_a_failed_plain_job_with_a_time_to_live_waits_for_a_change(ttl: int) -> None:
-    async with counted() as (user, runs):
-        await user.deploy(expiring(job("once", ready_after="failed"), ttl))
+    async with running_with_recorder() as (user, runs):
+        await user.deploy(with_ttl(job("once", ready_after="failed"), ttl))
         await asyncio.sleep(300)
-        await user.until_shown("Processing", "Job default/once failed", within=0)
-        await annotate(user)
+        await user.until_status("Processing", "Job default/once failed", within=0)
+        await touch_component(user)
         await asyncio.sleep(60)
-        assert runs.taken() == ["once", "once"]
-        await user.provide(expiring(job("once", "mended"), ttl))
+        assert runs.take_started() == ["once", "once"]
+        await user.set_manifests(with_ttl(job("once", "mended"), ttl))
         await user.until_ready(3)
 
 
 async def test_a_deletion_leaves_no_running_job_and_no_finalizer() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         for files in (
             chart(a=hook_job("a", "pre-install", takes="never")),
-            chart(a=expiring(job("a", ready_after="never"), 0)),
+            chart(a=with_ttl(job("a", ready_after="never"), 0)),
         ):
             await user.deploy_files(files)
             await user.until_live("Job", "a", lambda live: live["metadata"]["finalizers"] == [RESULT_FINALIZER])
@@ -352,11 +366,11 @@ async def test_kills_change_nothing(every: int, lost: str) -> None:
     events = "pre-install,post-install,pre-upgrade,post-upgrade,pre-delete,post-delete"
     files = chart(
         a=hook_job("a", events, "hook-succeeded", ttl=0, takes="0s"),
-        b=helm(config_map("b"), hook=events, hook_delete_policy="hook-succeeded"),
+        b=with_helm_annotations(config_map("b"), hook=events, hook_delete_policy="hook-succeeded"),
         c=hook_job("c", events, ttl=0),
-        plain=expiring(job("plain"), 0),
+        plain=with_ttl(job("plain"), 0),
     )
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         cluster, count = runs.cluster, iter(range(1, 10**6))
 
         async def losing(scope, receive, send) -> None:
@@ -373,13 +387,13 @@ async def test_kills_change_nothing(every: int, lost: str) -> None:
             if scope["method"] != "GET" and "/events" not in scope["path"] and next(count) % every == 0:
                 await cluster.restart_hooks()
 
-        cluster.net.hosts |= {HOOKS: losing} if lost == "reply" else {BEHIND: dying}
+        cluster.net.hosts |= {HOOKS: losing} if lost == "reply" else {KUBE_FOR_HOOKS: dying}
         for revision in (1, 2):
             await user.deploy_files(files, values={"n": revision})
             await user.until_ready(revision, within=3000)
         await user.delete("Component", "app")
         await user.until_gone("Component", "app", within=3000)
-        assert runs.taken() == [*"ac", "plain", *"ac" * 5]
+        assert runs.take_started() == [*"ac", "plain", *"ac" * 5]
         assert next(count) > 10 * every
         assert runs.killed == runs.overlaps == []
         for plural in ("api/v1/secrets", "apis/batch/v1/jobs"):

@@ -13,7 +13,7 @@ import pytest
 
 from tests.support import component as support
 from tests.support.component.app import AppUser
-from tests.support.component.runs import Runs, counted
+from tests.support.component.runs import RunRecorder, running_with_recorder
 from tests.support.types import Object
 
 RECORDING = Path(support.__file__).with_name("hooks_as_waves.jsonl")
@@ -26,7 +26,7 @@ def recorded(state: str) -> list[tuple[str, Object]]:
     return [(line["table"], line["object"]) for line in lines if state in line["states"]]
 
 
-def lay_out(runs: Runs, objects: list[tuple[str, Object]]) -> None:
+def lay_out(runs: RunRecorder, objects: list[tuple[str, Object]]) -> None:
     """Writes past the API, to keep the UIDs. No controller may start again what has finished."""
     store = runs.cluster.api._store
     observers = store.observers
@@ -38,7 +38,7 @@ def lay_out(runs: Runs, objects: list[tuple[str, Object]]) -> None:
             item["spec"].setdefault("volumeMode", "Filesystem")
         store.put(table, item)
     store.observers = observers
-    runs.taken()
+    runs.take_started()
 
 
 async def lasting(user: AppUser, *names: tuple[str, str]) -> list[object]:
@@ -52,7 +52,7 @@ async def go_on(user: AppUser, state: str) -> None:
     if state.startswith(("suspended", "waiting")):
         await user.patch("Component", "app" if state == "suspended" else "base", {"spec": {"suspend": False}})
     if state.startswith("failed"):
-        await user.until_shown("Error", "hook Job default/migrate failed")
+        await user.until_status("Error", "hook Job default/migrate failed")
         await user.patch("Component", "app", {"spec": {"values": {"migrate": None}}})
 
 
@@ -79,16 +79,16 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(state: str, 
     has_pods = any(item["kind"] == "Deployment" for _, item in objects)
     restarts = not has_pods or state in ("waiting-to-upgrade", "pre-upgrade", "failed-upgrade")
     kept = [*OF_HOOKS, *[("Secret", "db")] * has_pods]
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         lay_out(runs, objects)
         steady = kept if restarts else [*kept, ("Deployment", "web")]
         before = await lasting(user, *steady)
         await asyncio.sleep(30)
         assert await lasting(user, *steady) == before
         await go_on(user, state)
-        await user.until_shown("Ready", within=200)
+        await user.until_status("Ready", within=200)
         await asyncio.sleep(30)
-        assert (runs.taken(), runs.killed) == (due, [])
+        assert (runs.take_started(), runs.killed) == (due, [])
         assert await user.get("Job", "init") is await user.get("Job", "notify") is None
         if "init" in due:  # the installation has begun again
             before[0] = (await lasting(user, steady[0]))[0]
@@ -98,7 +98,7 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(state: str, 
         revision = (await user.status())["revision"]
         await user.patch("Component", "app", {"spec": {"values": {"n": 9}}})
         await user.until_ready(revision + 1, within=200)
-        assert runs.taken() == UPGRADE
+        assert runs.take_started() == UPGRADE
         assert await lasting(user, *kept) == before[: len(kept)]
 
         await user.remove()
@@ -107,16 +107,16 @@ async def test_only_due_hooks_run_and_the_next_operations_are_right(state: str, 
 
 
 async def test_an_edit_during_the_suspension_is_an_upgrade() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         lay_out(runs, recorded("suspended"))
         await user.patch("Component", "app", {"spec": {"suspend": False, "values": {"n": 9}}})
         await user.until_ready(4, within=200)
-        assert runs.taken() == UPGRADE
+        assert runs.take_started() == UPGRADE
 
 
 @pytest.mark.parametrize("state", ["deleting", "suspended"])
 async def test_a_deletion_needs_no_render(state: str) -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         lay_out(runs, recorded(state))
         if state == "deleting":
             await user.patch("Deployment", "web", {"metadata": {"finalizers": None}})
@@ -124,6 +124,6 @@ async def test_a_deletion_needs_no_render(state: str) -> None:
             await user.until_live("Lease", f"component-{(await user.live('Component', 'app'))['metadata']['uid']}")
             await user.delete("Component", "app")
         await user.until_gone("Component", "app")
-        assert runs.taken() == []
+        assert runs.take_started() == []
         assert await user.get("Deployment", "web") is await user.get("Secret", "db") is None
         assert state == "deleting" or await lasting(user, *OF_HOOKS)

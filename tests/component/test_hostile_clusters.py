@@ -18,18 +18,18 @@ from hooks.common.http.pool import MAX_HEADERS
 from hooks.component.clusters.remotes import MAX_KUBECONFIGS, RemoteCluster, RemoteClusterCache
 from hooks.component.model.resources import NAMESPACES
 from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.loopback import Loopback
 from hooks.kube.config import untrusted_client
 from hooks.kube.events import EventContent, build_event
 from hooks.kube.kubeconfig import KubeconfigError, RestConfig, parse_untrusted
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import blueprint, component, config_map, secret
-from tests.support.loopback import Loopback
-from tests.support.rendering import showing
+from tests.support.rendering import config_map_template
 from tests.support.time import LoopClock
 from tests.unit.test_transport import OK, answering
 
-LOOKUP = showing('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')
+LOOKUP = config_map_template('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')
 REFUSED = {
     "wide": ("[" + "a," * 60_000 + "]", "few entries"),
     "deep": ("[" * 3000, "few entries|not a valid"),
@@ -78,7 +78,7 @@ async def test_a_queued_event_is_small() -> None:
     assert len(str(build_event(answered, EventContent(False, "Created", ""), "test", LoopClock().now()))) < 2000
 
 
-def replace_path(cluster: RunningCluster, ending: str, app: Any) -> None:
+def replace_path(cluster: ComponentSystem, ending: str, app: Any) -> None:
     """Adds a cluster in which another app serves the paths with this ending."""
     add_cluster(cluster)
     honest = cluster.net.hosts["far.test"]
@@ -97,7 +97,7 @@ async def test_nonsense_is_shown_and_is_no_internal_error(ending: str, status: i
         await user.apply(secret("far", value=kubeconfig()))
         spec = {"kubeConfig": REMOTE} if remote else {"values": {"far": kubeconfig()}}
         await user.deploy(config_map("a") if remote else LOOKUP, **spec)
-        await user.until_shown("Error", "does not answer like a Kubernetes API")
+        await user.until_status("Error", "does not answer like a Kubernetes API")
         assert '"ERROR"' not in cluster.log.getvalue()
 
 

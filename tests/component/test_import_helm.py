@@ -20,9 +20,9 @@ from hooks.cli.usage import usage_of
 from tests.component.test_takeover import FILES, SHOWN, as_helm, record
 from tests.support.artifacts import pack
 from tests.support.component.running import running_user
-from tests.support.component.runs import counted
-from tests.support.component.user import blueprint, component, config_map, definition, instance
-from tests.support.rendering import InProcess, chart, showing
+from tests.support.component.runs import running_with_recorder
+from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
+from tests.support.rendering import InProcessWorker, chart, config_map_template
 from tests.support.types import Object
 
 FLUX_OBJECT = """
@@ -47,7 +47,7 @@ async def run_import(user, *words: str) -> Imported:
     usage_of("import").add_arguments(parser := ArgumentParser())
     args = parser.parse_args(["--helm", *words])
     with redirect_stdout(io.StringIO()) as out, redirect_stderr(io.StringIO()) as err:
-        code = await import_from_helm(args, ApiClient(user.client, user.clock), InProcess)
+        code = await import_from_helm(args, ApiClient(user.client, user.clock), InProcessWorker)
     return Imported(code, list(yaml.safe_load_all(out.getvalue())), err.getvalue())
 
 
@@ -67,8 +67,11 @@ async def install_with_subchart(user, folder: Path) -> Path:
 
 
 async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(tmp_path):
-    files, values = FILES | chart(a=showing("cat .Values.tag .Values.size")), {"tag": 20260101, "size": 5000000}
-    async with counted() as (user, runs):
+    files, values = (
+        FILES | chart(a=config_map_template("cat .Values.tag .Values.size")),
+        {"tag": 20260101, "size": 5000000},
+    )
+    async with running_with_recorder() as (user, runs):
         await as_helm(user, config_map("shown", text="20260101 5e+06"), record(1, "deployed", files, values=values))
         code, _, said = await run_import(user, "--output", str(tmp_path))
         assert (code, "may hold passwords" in said, await user.get("Component", "app")) == (0, True, None)
@@ -76,7 +79,7 @@ async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(tmp_pat
         assert file.stat().st_mode & 0o077 == 0
         await user.apply(*yaml.safe_load_all(file.read_text()))
         await user.until_ready()
-        assert runs.taken() == []
+        assert runs.take_started() == []
         assert (await run_import(user))[:2] == (0, []), "it has a Component now"
 
 
@@ -94,7 +97,7 @@ async def test_a_chart_with_subcharts_must_be_the_installed_one(tmp_path):
 @pytest.mark.parametrize("folder", ["crds", "files"])
 async def test_a_chart_with_crds_is_told_that_they_will_be_updated(folder):
     async with running_user() as user:
-        files = FILES | {f"{folder}/a.yaml": definition("example.org", "Widget")}
+        files = FILES | {f"{folder}/a.yaml": crd_manifest("example.org", "Widget")}
         await as_helm(user, SHOWN, record(1, "deployed", files))
         assert ("also updates the chart's CRDs" in (await run_import(user)).said) == (folder == "crds")
 
@@ -128,7 +131,7 @@ async def test_a_release_is_left_to_its_helm_release_while_that_exists():
     async with running_user() as user:
         await as_helm(user, SHOWN, with_manifest(record(1, "deployed"), FLUX_OBJECT))
         assert (await run_import(user)).objects
-        await user.install(definition("helm.toolkit.fluxcd.io", "HelmRelease"))
-        await user.apply(instance("helm.toolkit.fluxcd.io", "theirs", "HelmRelease"))
+        await user.install_crd(crd_manifest("helm.toolkit.fluxcd.io", "HelmRelease"))
+        await user.apply(custom_object("helm.toolkit.fluxcd.io", "theirs", "HelmRelease"))
         code, objects, said = await run_import(user)
         assert (code, objects, "HelmRelease default/theirs: import that with --flux" in said) == (0, [], True)

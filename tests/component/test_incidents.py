@@ -52,7 +52,7 @@ async def test_the_history_names_the_chart_and_what_changed_but_no_value() -> No
             spec = {"values": {"image": {"tag": word, "name": "same"}}, "valuesFrom": [{"name": "extra"}], **HISTORY}
             await user.deploy_files(versioned(f"1.{number}.0", a=page), **spec)
             await user.patch("Component", "app", {"spec": {"suspend": None}})
-            await user.until_shown("Ready")
+            await user.until_status("Ready")
         text = await Commands(user)("component history app")
         assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]
         changes = "values: from Secret default/extra, image.tag; changed: ConfigMap/a"
@@ -111,8 +111,8 @@ async def test_why_ends_with_the_way_out_of_a_stuck_rollout(history: Object, way
     async with running_user() as user:
         await user.deploy(*version("1"), **history)
         await user.until_ready()
-        await user.provide(*version("2", takes="never"))
-        await user.until_shown("Processing", "web is not ready")
+        await user.set_manifests(*version("2", takes="never"))
+        await user.until_status("Processing", "web is not ready")
         assert unwrapped(await Commands(user)("component why app")).endswith(way_out)
 
 
@@ -127,7 +127,7 @@ async def test_why_names_the_finished_pod_that_holds_a_pvc() -> None:
         volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
         await add_pod(user, await user.live("Job", "seed"), {"phase": "Succeeded"}, volumes=volumes)
         await user.delete("Component", "app")
-        await user.until_shown("Deleting", "pvc-protection")
+        await user.until_status("Deleting", "pvc-protection")
         cause = (await kubectl.root_causes("component why app"))["Pod/pod-0"]
         assert cause["advice"].endswith("with its data, run `kubectl delete job.batch/seed -n default`")
         await user.delete("Pod", "pod-0")
@@ -148,7 +148,7 @@ async def test_why_names_a_pod_that_must_be_deleted(kind: str, strategy: str, re
     del spec["replicas"]
     async with running_user() as user:
         await user.deploy(manifest(kind, "web", "apps/v1", spec, ready_after="never"))
-        await user.until_shown("Ready" if strategy == "OnDelete" else "Processing/Processing", "ready")
+        await user.until_status("Ready" if strategy == "OnDelete" else "Processing/Processing", "ready")
         status = {"desiredNumberScheduled": 2} if kind == "DaemonSet" else {"updateRevision": "new"}
         path = f"/apis/apps/v1/namespaces/default/{kind.lower()}s/web/status"
         (await user.client.patch(path, json={"status": status}, headers=MERGE)).raise_for_status()
@@ -164,8 +164,10 @@ async def test_a_denial_by_a_policy_gets_no_advice_to_replace_the_object() -> No
         refuse(
             cluster, "PATCH", "ValidatingAdmissionPolicy 'p' with binding 'b' denied request: text is immutable", 422
         )
-        await user.provide(config_map("a", text="new"))
-        message = await user.until_shown("Error", "the ValidatingAdmissionPolicy 'p' forbids this: change the manifest")
+        await user.set_manifests(config_map("a", text="new"))
+        message = await user.until_status(
+            "Error", "the ValidatingAdmissionPolicy 'p' forbids this: change the manifest"
+        )
         assert "update-policy" not in message
 
 

@@ -7,7 +7,7 @@ import pytest
 from hooks.component.model.status import Phase
 from tests.support.component.app import job
 from tests.support.component.cluster import KUBE
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import config_map
 
 
@@ -22,7 +22,7 @@ def _manifests(version: str) -> list[str]:
     ]
 
 
-def _die_at(cluster: RunningCluster, request: int) -> None:
+def _die_at(cluster: ComponentSystem, request: int) -> None:
     """Kills the hooks after the API server has carried out their request with this number."""
     app = cluster.api.app
 
@@ -43,7 +43,7 @@ async def test_hooks_killed_during_an_update(request_number: int) -> None:
         await user.until_ready()
         cluster.requests.clear()
         _die_at(cluster, request_number)
-        await user.provide(*_manifests("2"))
+        await user.set_manifests(*_manifests("2"))
         await user.until_ready(revision=2)
         phases = {item["name"]: item["phase"] for item in (await user.status())["inventory"]}
         ready = dict.fromkeys(("first", "recreated", "only-2", "last"), Phase.READY)

@@ -15,7 +15,7 @@ from tests.support.component.app import deployment
 from tests.support.component.running import running_components, running_user
 from tests.support.component.scenarios_rendering import lookups, until_text
 from tests.support.component.user import config_map, secret
-from tests.support.rendering import inside, showing
+from tests.support.rendering import config_map_template, in_folder
 from tests.support.sops import age_key, encrypted
 
 CONFIG = ".component-config.yaml"
@@ -23,15 +23,21 @@ PAGE = Path(__file__).parents[2] / "docs/reference/component-operator/templates.
 
 
 @pytest.mark.parametrize("path", ["", "apps/shop"])
-async def test_cs_34_an_ignored_file_can_only_be_read(path: str) -> None:
+@pytest.mark.component_scenario(34)
+async def test_an_ignored_file_can_only_be_read(path: str) -> None:
     """`.component-ignore` works, also below the top folder (R#293, R#455, R#456)."""
-    files = {".component-ignore": "/data/", "data/a.yaml": "{{ broken", "a.yaml": showing('readFile "data/a.yaml"')}
+    files = {
+        ".component-ignore": "/data/",
+        "data/a.yaml": "{{ broken",
+        "a.yaml": config_map_template('readFile "data/a.yaml"'),
+    }
     async with running_user() as user:
-        await user.deploy_files(inside(path, files) if path else files, path=path)
+        await user.deploy_files(in_folder(path, files) if path else files, path=path)
         await until_text(user, "{{ broken")
 
 
-async def test_cs_35_other_delimiters() -> None:
+@pytest.mark.component_scenario(35)
+async def test_other_delimiters() -> None:
     config = "{leftTemplateDelimiter: '{%', rightTemplateDelimiter: '%}'}"
     text = "{{ x }} {% name %} {% tpl `{{ y }}` . %} {% tpl `{{% name %}}` . %}"
     async with running_user() as user:
@@ -39,27 +45,30 @@ async def test_cs_35_other_delimiters() -> None:
         await until_text(user, "{{ x }} app {{ y }} {app}")
 
 
-async def test_cs_36_a_base_is_included_and_a_cycle_is_named() -> None:
+@pytest.mark.component_scenario(36)
+async def test_a_base_is_included_and_a_cycle_is_named() -> None:
     """A kustomization can include what is outside its folder (R#360)."""
     top = {CONFIG: "includedKustomizations: [../base]", "kustomization.yaml": "{resources: [../base], namePrefix: sh}"}
-    files = inside("top", top) | {"base/a.yaml": showing(".text", "own")}
+    files = in_folder("top", top) | {"base/a.yaml": config_map_template(".text", "own")}
     async with running_user() as user:
         await user.deploy_files(files, path="top", values={"text": "from the base"})
         await until_text(user, "from the base")
         await user.deploy_files(files | {f"base/{CONFIG}": "includedKustomizations: [../top]"}, path="top")
-        await user.until_shown("Error", f'base/{CONFIG}: "../top" in includedKustomizations overlaps with "top"')
+        await user.until_status("Error", f'base/{CONFIG}: "../top" in includedKustomizations overlaps with "top"')
 
 
-async def test_cs_37_name_and_namespace() -> None:
+@pytest.mark.component_scenario(37)
+async def test_name_and_namespace() -> None:
     async with running_user() as user:
-        await user.deploy(showing("cat namespace name"))
+        await user.deploy(config_map_template("cat namespace name"))
         await until_text(user, "default app")
-        await user.deploy(showing("cat namespace name"), namespace="team", name="shop")
+        await user.deploy(config_map_template("cat namespace name"), namespace="team", name="shop")
         await user.until_ready(2)
         assert (await user.live("ConfigMap", "shown", "team"))["data"]["text"] == "team shop"
 
 
-async def test_cs_38_lookups() -> None:
+@pytest.mark.component_scenario(38)
+async def test_lookups() -> None:
     async with running_user() as user:
         await lookups(user)
 
@@ -68,7 +77,8 @@ async def test_cs_38_lookups() -> None:
     ("account", "text"),
     [({"tokenFile": "/etc/hostname"}, "'tokenFile' names a file"), ({"exec": {"command": "id"}}, "'exec' is not")],
 )
-async def test_cs_38_a_kubeconfig_may_not_use_this_machine(account: dict, text: str) -> None:
+@pytest.mark.component_scenario(38)
+async def test_a_kubeconfig_may_not_use_this_machine(account: dict, text: str) -> None:
     config = {
         "current-context": "a",
         "contexts": [{"name": "a", "context": {"cluster": "a", "user": "a"}}],
@@ -76,11 +86,14 @@ async def test_cs_38_a_kubeconfig_may_not_use_this_machine(account: dict, text: 
         "users": [{"name": "a", "user": account}],
     }
     async with running_user() as user:
-        await user.deploy(showing('lookupWithKubeConfig "v1" "Secret" "a" "b" .k'), values={"k": json.dumps(config)})
-        await user.until_shown("Error", text)
+        await user.deploy(
+            config_map_template('lookupWithKubeConfig "v1" "Secret" "a" "b" .k'), values={"k": json.dumps(config)}
+        )
+        await user.until_status("Error", text)
 
 
-async def test_cs_39_variables_are_replaced() -> None:
+@pytest.mark.component_scenario(39)
+async def test_variables_are_replaced() -> None:
     text = "${A} ${B} ${B:=d} $${A} ${C}"
     manifests = config_map("shown", text=text), config_map("script", text=text, disableSubstitution="true")
     async with running_user() as user:
@@ -94,7 +107,8 @@ async def test_cs_39_variables_are_replaced() -> None:
 
 
 @pytest.mark.quick
-async def test_cs_40_images_and_patches_follow_the_substitution() -> None:
+@pytest.mark.component_scenario(40)
+async def test_images_and_patches_follow_the_substitution() -> None:
     """Patches and images change the rendered objects (R#399, O#87)."""
     patch = {"target": {"name": "web"}, "patch": "- {op: replace, path: /spec/replicas, value: 3}"}
     changes = {
@@ -110,20 +124,21 @@ async def test_cs_40_images_and_patches_follow_the_substitution() -> None:
 
 
 @pytest.mark.quick
-async def test_cs_41_encrypted_files() -> None:
+@pytest.mark.component_scenario(41)
+async def test_encrypted_files() -> None:
     key = age_key()
     files = {
         "app/a.yaml": encrypted("a.yaml", config_map("a", text="hidden"), key, "--encrypted-regex", "^data$").decode(),
-        "app/b.yaml": showing('readFile "../password"'),
+        "app/b.yaml": config_map_template('readFile "../password"'),
         f"app/{CONFIG}": "includedFiles: [../password]",
         "password": encrypted("password", "binary envelope", key).decode(),
     }
     async with running_user() as user:
         await user.deploy_files(files, path="app")
-        await user.until_shown("Error", "ConfigMap a is still encrypted with SOPS: set spec.decryption")
+        await user.until_status("Error", "ConfigMap a is still encrypted with SOPS: set spec.decryption")
         await user.apply(secret("keys", **{"a.agekey": age_key().private.decode()}))
         await user.deploy_files(files, path="app", decryption={"secretRef": {"name": "keys"}})
-        await user.until_shown("Error", "app/a.yaml")
+        await user.until_status("Error", "app/a.yaml")
         await user.apply(secret("keys", **{"a.agekey": key.private.decode()}))
         await until_text(user, "binary envelope")
         await user.until_live("ConfigMap", "a", lambda live: live["data"] == {"text": "hidden"})
@@ -135,7 +150,7 @@ async def test_each_function_has_an_example_with_the_right_result() -> None:
     """
     examples = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", PAGE.read_text(), re.MULTILINE))
     assert set(template_functions(RenderContext({}), {})) - set(re.findall(r"\w+", " ".join(examples))) == set()
-    files = {f"{number}.yaml": showing(example, f"n{number}") for number, example in enumerate(examples)}
+    files = {f"{number}.yaml": config_map_template(example, f"n{number}") for number, example in enumerate(examples)}
     async with running_components() as cluster:
         user, url = cluster.user(), str(cluster.client.base_url)
         await user.apply(secret("db") | {"metadata": {"name": "db", "labels": {"team": "shop"}}})

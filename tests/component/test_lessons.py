@@ -12,8 +12,8 @@ from hooks.component.model.names import SAP_OPERATOR_NAME
 from tests.support.component.app import GROUP, manifest
 from tests.support.component.running import running_components, running_user
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import config_map, definition, instance
-from tests.support.rendering import chart, inside, objects_of, showing
+from tests.support.component.user import config_map, crd_manifest, custom_object
+from tests.support.rendering import chart, config_map_template, in_folder, render_objects
 from tests.support.time import EPOCH
 
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
@@ -22,15 +22,15 @@ OTHER = "example.com/somebody"
 
 async def test_instances_are_found_if_the_first_version_is_not_served() -> None:
     """Instances are found also if the first version of their CRD is not served (R#416)."""
-    crd = yaml.safe_load(definition(GROUP))
+    crd = yaml.safe_load(crd_manifest(GROUP))
     versions = crd["spec"]["versions"]
     versions.insert(0, versions[0] | {"name": "v2", "served": False, "storage": False})
     async with running_user() as user:
         await user.deploy(yaml.safe_dump(crd))
         await user.until_ready()
-        await user.apply(instance(GROUP, "foreign"))
+        await user.apply(custom_object(GROUP, "foreign"))
         await user.delete("Component", "app")
-        await user.until_shown("Deleting/DeletionBlocked", "Widget default/foreign")
+        await user.until_status("Deleting/DeletionBlocked", "Widget default/foreign")
         await user.delete("Widget", "foreign")
         await user.until_gone(*CRD)
 
@@ -38,10 +38,10 @@ async def test_instances_are_found_if_the_first_version_is_not_served() -> None:
 async def test_an_update_keeps_all_finalizers_and_a_release_those_of_others() -> None:
     """No write loses a finalizer (R#266, R#402)."""
     async with running_user() as user:
-        await user.deploy(definition(GROUP), updatePolicy="SsaMerge")
+        await user.deploy(crd_manifest(GROUP), updatePolicy="SsaMerge")
         await user.until_ready()
         await user.patch(*CRD, {"metadata": {"finalizers": [SAP_OPERATOR_NAME, OTHER]}})
-        await user.provide(definition(GROUP, delete_policy="orphan"))
+        await user.set_manifests(crd_manifest(GROUP, delete_policy="orphan"))
         await user.until_ready(2)
         assert set((await user.live(*CRD))["metadata"]["finalizers"]) == {SAP_OPERATOR_NAME, OTHER}
         await user.remove()
@@ -53,7 +53,7 @@ async def test_a_field_that_was_written_with_put_is_removed_by_an_apply() -> Non
     async with running_user() as user:
         await user.deploy(config_map("one", update_policy="replace"))
         await user.until_ready()
-        await user.provide(manifest("ConfigMap", "one", update_policy="ssa-merge"))
+        await user.set_manifests(manifest("ConfigMap", "one", update_policy="ssa-merge"))
         await user.until_ready(2)
         assert not (await user.live("ConfigMap", "one")).get("data")
 
@@ -98,7 +98,7 @@ async def test_a_role_is_written_before_its_binding() -> None:
 async def test_lookup_works_inside_include_and_tpl(as_chart: bool) -> None:
     """`lookup` works inside `include` and `tpl` (R#79)."""
     call = '{{ (lookup "v1" "ConfigMap" "default" "other").data.text }}'
-    text = '{{ define "h" }}' + call + "{{ end }}" + showing(f'cat (include "h" .) (tpl `{call}` .)')
+    text = '{{ define "h" }}' + call + "{{ end }}" + config_map_template(f'cat (include "h" .) (tpl `{call}` .)')
     async with running_user() as user:
         await user.apply(config_map("other", text="found"))
         await user.deploy_files(chart(a=text) if as_chart else {"a.yaml": text})
@@ -108,19 +108,19 @@ async def test_lookup_works_inside_include_and_tpl(as_chart: bool) -> None:
 def test_a_missing_value_is_an_empty_text() -> None:
     """A missing value prints nothing (R#227)."""
     for files in ({"a.yaml": config_map("a", text="<{{ .x }}>")}, chart(a=config_map("a", text="<{{ .Values.x }}>"))):
-        assert objects_of(files)[0]["data"]["text"] == "<>"
+        assert render_objects(files)[0]["data"]["text"] == "<>"
 
 
 def test_the_files_of_a_chart_are_relative_to_it() -> None:
     """The paths of `.Files` are relative to the chart (R#278, R#280)."""
-    files = chart(a=showing('cat (.Files.Get "conf/a") (.Files.Glob "conf/*").AsConfig')) | {"conf/a": "x"}
-    assert objects_of(inside("charts/shop", files), path="./charts/shop/")[0]["data"]["text"] == "x a: x"
+    files = chart(a=config_map_template('cat (.Files.Get "conf/a") (.Files.Glob "conf/*").AsConfig')) | {"conf/a": "x"}
+    assert render_objects(in_folder("charts/shop", files), path="./charts/shop/")[0]["data"]["text"] == "x a: x"
 
 
 @pytest.mark.parametrize("files", [{"kustomization.yaml": "resources: []"}, {"a.yaml": "{{ if .x }}a: b{{ end }}"}])
 def test_a_kustomization_may_have_no_objects(files: dict[str, str]) -> None:
     """A source without objects is valid (R#304, R#406)."""
-    assert objects_of(inside("app", files), path="app") == []
+    assert render_objects(in_folder("app", files), path="app") == []
 
 
 @pytest.mark.parametrize(

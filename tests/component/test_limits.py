@@ -13,9 +13,9 @@ from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH
 from hooks.component.engine.read import limits
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources.blueprints import decode_files
-from tests.support.artifacts import Artifacts, pack
+from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component import scenarios_limits as scenarios
-from tests.support.component.running import BEHIND, HOOKS, running_components, running_user
+from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS, running_components, running_user
 from tests.support.component.user import component, config_map
 from tests.support.types import Object
 
@@ -45,7 +45,7 @@ SLASHED = {"name": "a/b"}
 async def test_a_wrong_name_in_the_spec(spec: Object, told: str) -> None:
     async with running_user() as user:
         await user.deploy(config_map("a"), **spec)
-        await user.until_shown("Error/Error", told)
+        await user.until_status("Error/Error", told)
         await user.remove()
 
 
@@ -56,7 +56,7 @@ async def test_a_blueprint_has_the_limits_of_an_archive() -> None:
     )
     async with running_user() as user:
         await user.deploy_files({"a/" * 600 + "x.yaml": config_map("a")})
-        assert len(await user.until_shown("Error/Error", "has more than 1024 characters")) < 200
+        assert len(await user.until_status("Error/Error", "has more than 1024 characters")) < 200
 
 
 async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_deleted(
@@ -68,8 +68,8 @@ async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_dele
         monkeypatch.setattr(limits, "ETCD_MAX_BYTES", limits.RESERVED_BYTES + 100)
         await asyncio.sleep(20)
         assert (await user.status())["state"] == "Ready"
-        await user.provide(config_map("a"), config_map("b"))
-        await user.until_shown("Error", "The list of 2 objects needs")
+        await user.set_manifests(config_map("a"), config_map("b"))
+        await user.until_status("Error", "The list of 2 objects needs")
         await user.remove()
         assert await user.get("ConfigMap", "a") is None
 
@@ -80,7 +80,7 @@ async def test_no_record_is_larger_than_its_estimate(monkeypatch: pytest.MonkeyP
         monkeypatch.setattr(limits, "_estimate_record", lambda one: estimates.append(record(one)) or estimates[-1])
         await user.deploy(config_map("a"))
         await user.until_ready()
-        assert 0 <= len(json.dumps(estimates[0])) - len(json.dumps(await user.item("a"))) < 20
+        assert 0 <= len(json.dumps(estimates[0])) - len(json.dumps(await user.inventory_entry("a"))) < 20
 
 
 @pytest.mark.parametrize("levels", [300, 5000])
@@ -113,9 +113,9 @@ async def test_an_unreadable_component_fails_no_list_and_still_counts(odd: str) 
         def api(scope: Any, *more: Any) -> Any:
             return (listed if scope["path"].endswith("/components") else cluster.api.app)(scope, *more)
 
-        cluster.net.hosts[BEHIND] = api
+        cluster.net.hosts[KUBE_FOR_HOOKS] = api
         await user.delete("Component", "app")
-        await user.until_shown("DeletionPending", "depend on this one: default/other")
+        await user.until_status("DeletionPending", "depend on this one: default/other")
         await user.delete("Blueprint", "app")
         await user.until_live("Blueprint", "app", lambda live: "default/other" in str(live.get("status")))
 
@@ -134,7 +134,7 @@ async def test_a_call_about_an_earlier_component_of_the_same_name_changes_nothin
 @pytest.mark.quick
 async def test_the_setting_limits_http_sources_and_their_redirects() -> None:
     async with running_components() as cluster:
-        user, server = cluster.user(), Artifacts(cluster.net)
+        user, server = cluster.user(), ArtifactServer(cluster.net)
         archive = pack({"a.yaml": config_map("a")})
         good, other = (server.put(path, archive, etag="1") for path in ("/team/a", "/team-b/a"))
         server.answers["/team/head"] = Response(status_code=302, headers={"location": other})
@@ -142,7 +142,7 @@ async def test_the_setting_limits_http_sources_and_their_redirects() -> None:
 
         async def use(url: str, state: str, text: str = "") -> None:
             await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
-            await user.until_shown(state, text, within=400)
+            await user.until_status(state, text, within=400)
 
         await use(f"{server.url}/team/get", "Ready")
         server.downloads.clear()

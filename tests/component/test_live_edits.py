@@ -149,7 +149,7 @@ async def test_an_edit_that_a_program_repeats_causes_one_event() -> None:
     async with running_user() as user:
         await user.deploy(config_map("a"))
         await user.patch("Component", "app", {"metadata": {"annotations": {DRIFT: "correct"}}})
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         for _ in range(3):
             await as_manager(user, "script").patch("ConfigMap", "a", {"data": {"text": "edited"}})
             await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "hello")
@@ -159,7 +159,7 @@ async def test_an_edit_that_a_program_repeats_causes_one_event() -> None:
 async def test_after_an_automatic_rollback_no_advice_deploys_the_failed_version() -> None:
     async with running_user() as user:
         await with_versions(user, 1)
-        await user.provide(*version("2", takes="never"))
+        await user.set_manifests(*version("2", takes="never"))
         await rolled_back(user)
         assert await repairs(user) == []
         await set_image(user)

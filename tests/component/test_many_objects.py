@@ -5,16 +5,16 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.recording import COMPONENTS
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import config_map
-from tests.support.watched import COMPONENTS
 
 COUNT = 1000
 SELF = ("GET", f"{COMPONENTS}/app")
 """The first request of each pass."""
 
 
-def _since_the_last_look(cluster: RunningCluster) -> tuple[int, Counter[str]]:
+def _since_the_last_look(cluster: ComponentSystem) -> tuple[int, Counter[str]]:
     """Returns the passes of the Component, and the requests of the webhooks by method."""
     requests, cluster.requests[:] = list(cluster.requests), []
     return requests.count(SELF), Counter(method for method, _ in requests)

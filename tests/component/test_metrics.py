@@ -10,8 +10,8 @@ import yaml
 from hooks.component.monitoring.collectors import LISTING_TTL
 from tests.support.alerts import check_names, queries
 from tests.support.component.app import deployment
-from tests.support.component.monitoring import scrape, values
-from tests.support.component.running import BEHIND, HOOKS, running_components
+from tests.support.component.monitoring import metric_values, scrape
+from tests.support.component.running import HOOKS, KUBE_FOR_HOOKS, running_components
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.pages import TOP
 
@@ -24,25 +24,25 @@ async def test_a_replica_without_passes_shows_the_same_components_and_none_that_
         user, _ = cluster.user(), cluster.start_hooks("idle.test")
         await user.apply(component("paused", suspend=True))
         await user.deploy(config_map("a"), deployment("web"))
-        await user.until_shown("Processing", "Deployment")
+        await user.until_status("Processing", "Deployment")
         for host in (HOOKS, "idle.test"):
             page = await scrape(cluster, host)
-            assert sorted(values(page, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]
-            assert values(page, "component_state", name="app", namespace="default", state="Processing") == [1]
-            assert values(page, "runtime_dependents_total", name="app") == [2]
-            assert values(page, "unready_dependents_total", name="app") == [1]
-            assert values(page, "component_suspended") == [0, 1]
+            assert sorted(metric_values(page, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]
+            assert metric_values(page, "component_state", name="app", namespace="default", state="Processing") == [1]
+            assert metric_values(page, "runtime_dependents_total", name="app") == [2]
+            assert metric_values(page, "unready_dependents_total", name="app") == [1]
+            assert metric_values(page, "component_suspended") == [0, 1]
         await user.remove()
         await asyncio.sleep(LISTING_TTL)
         for host in ("idle.test", HOOKS):
             page = await scrape(cluster, host)
-            assert values(page, "", name="app") == []
-        assert [values(page, "operations_total", action=item) for item in ("create", "update", "delete")] == [
+            assert metric_values(page, "", name="app") == []
+        assert [metric_values(page, "operations_total", action=item) for item in ("create", "update", "delete")] == [
             [2],
             [],
             [2],
         ]
-        assert values(page, "reconcile_errors_total") == []
+        assert metric_values(page, "reconcile_errors_total") == []
 
 
 async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails() -> None:
@@ -51,12 +51,12 @@ async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails() -> Non
         await asyncio.sleep(1)
         before, cluster.net.latency = len(cluster.requests), 0.01
         for page in await asyncio.gather(*(scrape(cluster) for _ in range(3))):
-            assert values(page, "listing_success") == [1]
-            assert sum(values(page, "runtime_requests_total")) == len(cluster.requests) == before + 1
-        cluster.net.cut(BEHIND)
+            assert metric_values(page, "listing_success") == [1]
+            assert sum(metric_values(page, "runtime_requests_total")) == len(cluster.requests) == before + 1
+        cluster.net.cut(KUBE_FOR_HOOKS)
         await asyncio.sleep(LISTING_TTL)
         page = await scrape(cluster)
-        assert (values(page, "listing_success"), values(page, "component_state")) == ([0], [])
+        assert (metric_values(page, "listing_success"), metric_values(page, "component_state")) == ([0], [])
 
 
 async def test_passes_that_only_observe_count_so_that_no_alert_fires() -> None:
@@ -64,7 +64,7 @@ async def test_passes_that_only_observe_count_so_that_no_alert_fires() -> None:
         cluster.operator = cluster.start_hooks(mode="observe")
         await cluster.user().apply(component("app"))
         await asyncio.sleep(600)
-        assert values(await scrape(cluster), "reconcile_total")[0] > 1
+        assert metric_values(await scrape(cluster), "reconcile_total")[0] > 1
 
 
 async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist() -> None:
@@ -89,4 +89,4 @@ async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist
     for query, shown in queries(MONITORING):
         check_names(query, shown, served)
         for name, selector in re.findall(r"(\w+){(.*?)}", query):
-            assert values(page, name, **dict(re.findall(r'(\w+)!?="(.*?)"', selector))), query
+            assert metric_values(page, name, **dict(re.findall(r'(\w+)!?="(.*?)"', selector))), query

@@ -13,24 +13,25 @@ from starlette.responses import Response
 
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
-from tests.support.component.monitoring import ADDRESS, events, flux, reasons, scrape, values
+from tests.support.component.monitoring import ADDRESS, enable_notifications, events, metric_values, reasons, scrape
 from tests.support.component.running import running_components, running_user
-from tests.support.component.user import component, config_map, definition
+from tests.support.component.user import component, config_map, crd_manifest
 from tests.support.pages import steps
 
 
-async def test_cs_89_each_event_is_posted_once_with_revision_and_token() -> None:
+@pytest.mark.component_scenario(89)
+async def test_each_event_is_posted_once_with_revision_and_token() -> None:
     """O#39, O#40: without them, Flux shows no revision, and takes the next rollout for a duplicate."""
     async with running_components() as cluster:
-        user, receiver, passed = cluster.user(), flux(cluster), {"event.toolkit.fluxcd.io/env": "prod"}
+        user, receiver, passed = cluster.user(), enable_notifications(cluster), {"event.toolkit.fluxcd.io/env": "prod"}
         annotations = {"event.toolkit.fluxcd.io/big": "x" * 5000, "private": "yes", **passed}
-        await user.provide(config_map("a"))
+        await user.set_manifests(config_map("a"))
         await user.apply(component("app") | {"metadata": {"name": "app", "annotations": annotations}})
         await user.until_ready()
         await user.patch("Component", "app", {"spec": {"values": {"a": 1}}})
         await user.until_ready(2)
-        await user.provide("{{ broken")
-        await user.until_shown("Error")
+        await user.set_manifests("{{ broken")
+        await user.until_status("Error")
 
         for event, body in zip(await events(user, "Component"), receiver.bodies, strict=True):
             assert body == {
@@ -51,7 +52,7 @@ async def test_cs_89_each_event_is_posted_once_with_revision_and_token() -> None
 
 async def test_flux_gets_the_steps_that_have_no_event() -> None:
     async with running_components() as cluster:
-        user, receiver = cluster.user(), flux(cluster, told="changes")
+        user, receiver = cluster.user(), enable_notifications(cluster, event_level="changes")
         await user.deploy(config_map("a"))
         await user.until_ready()
         assert await reasons(user, "Component") == ["Ready"]
@@ -63,9 +64,10 @@ async def test_flux_gets_the_steps_that_have_no_event() -> None:
     [(429, 0, 1), (400, 0, 1), (503, 0, 3), (202, 10, 3), (202, 0, 0)],
     ids=["duplicate", "refused", "failing", "hanging", "down"],
 )
-async def test_cs_89_a_receiver_delays_nothing(status: int, delay: float, attempts: int) -> None:
+@pytest.mark.component_scenario(89)
+async def test_a_receiver_delays_nothing(status: int, delay: float, attempts: int) -> None:
     async with running_components() as cluster:
-        user, receiver = cluster.user(), flux(cluster, status, delay)
+        user, receiver = cluster.user(), enable_notifications(cluster, status, delay)
         if not attempts:
             cluster.net.cut("flux.test")
         await user.deploy(config_map("a"))
@@ -75,24 +77,25 @@ async def test_cs_89_a_receiver_delays_nothing(status: int, delay: float, attemp
         await asyncio.sleep(120)
         assert Counter(body["reason"] for body in receiver.bodies) == Counter(told * attempts)
         outcome = "sent" if status == 429 else "failed"
-        assert values(await scrape(cluster), "events_total", to="receiver", outcome=outcome) == [len(told)]
+        assert metric_values(await scrape(cluster), "events_total", to="receiver", outcome=outcome) == [len(told)]
         assert cluster.log.getvalue().count("notifications are lost") == (outcome == "failed")
 
 
-async def test_cs_88_a_new_replica_repeats_an_error_only_after_five_minutes() -> None:
+@pytest.mark.component_scenario(88)
+async def test_a_new_replica_repeats_an_error_only_after_five_minutes() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(deployment("web"), timeout="2s")
-        await user.until_shown("Error/Timeout")
+        await user.until_status("Error/Timeout")
         for seconds, repeats in ((290, 0), (200, 1), (290, 1)):
-            receiver = flux(cluster)
+            receiver = enable_notifications(cluster)
             await asyncio.sleep(seconds)
             assert len(receiver.bodies) == repeats
 
 
 async def test_a_status_that_cannot_be_stored_is_told_once() -> None:
     async with running_components() as cluster:
-        receiver = flux(cluster)
+        receiver = enable_notifications(cluster)
 
         async def failing(scope: Any, receive: Any, send: Any) -> None:
             await (Response(status_code=500) if scope["path"].endswith("/status") else cluster.api.app)(
@@ -102,18 +105,18 @@ async def test_a_status_that_cannot_be_stored_is_told_once() -> None:
         cluster.net.hosts[KUBE] = failing
         await cluster.user().apply(component("app"))
         await asyncio.sleep(1)
-        assert values(await scrape(cluster), "reconcile_total")[0] > 2
+        assert metric_values(await scrape(cluster), "reconcile_total")[0] > 2
         assert [body["reason"] for body in receiver.bodies] == ["Retrying"]
 
 
 @pytest.mark.parametrize(("delay", "last"), [(0.5, "Ready"), (4, "Processing")])
 async def test_a_replica_that_stops_sends_for_two_more_seconds(delay: float, last: str) -> None:
     async with running_components() as cluster:
-        user, receiver = cluster.user(), flux(cluster, delay=delay)
+        user, receiver = cluster.user(), enable_notifications(cluster, delay=delay)
         await user.deploy(config_map("a"))
         await user.until_ready()
         async with asyncio.timeout(2.1):
-            await asyncio.gather(*(close(cluster.soon()) for close in cluster.operator.closing))
+            await asyncio.gather(*(close(cluster.deadline()) for close in cluster.operator.closing))
         assert receiver.bodies[-1]["reason"] == last
 
 
@@ -126,7 +129,7 @@ async def test_the_patch_of_the_page_lets_an_alert_name_components() -> None:
         return {"type": "object", "x-kubernetes-preserve-unknown-fields": True, "properties": properties}
 
     sources = {"type": "array", "items": having(kind={"type": "string", "enum": ["Kustomization"]})}
-    crd = yaml.safe_load(definition("notification.toolkit.fluxcd.io", "Alert"))
+    crd = yaml.safe_load(crd_manifest("notification.toolkit.fluxcd.io", "Alert"))
     schema = {"openAPIV3Schema": having(spec=having(eventSources=sources))}
     crd["spec"]["versions"][0] |= {"name": "v1beta3", "schema": schema}
     async with running_user() as user:

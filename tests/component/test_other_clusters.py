@@ -13,9 +13,9 @@ from hooks.component.clusters.remotes import IDLE_SECONDS, MAX_KUBECONFIGS, Remo
 from hooks.component.model.names import CLUSTER
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.lean_client import LeanClient
-from tests.support.component.running import RunningCluster, running_components
+from hooks.fakes.loopback import Loopback
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import User, blueprint, component, config_map, secret
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 REMOTE = {"secretRef": {"name": "far"}}
@@ -29,12 +29,13 @@ def kubeconfig(host: str = "far.test", **user: Any) -> str:
     )
 
 
-def add_cluster(cluster: RunningCluster, host: str = "far.test", seed: int = 2) -> User:
+def add_cluster(cluster: ComponentSystem, host: str = "far.test", seed: int = 2) -> User:
     cluster.net.hosts[host] = KubernetesApi(cluster.clock, seeded_random(seed)).app
     return User(LeanClient(transport=cluster.net, base_url=f"http://{host}"), cluster.clock)
 
 
-async def test_cs_77_a_deletion_needs_only_the_secret_with_the_kubeconfig() -> None:
+@pytest.mark.component_scenario(77)
+async def test_a_deletion_needs_only_the_secret_with_the_kubeconfig() -> None:
     async with running_components() as cluster:
         user, far = cluster.user(), add_cluster(cluster)
         await user.apply(secret("far", value=kubeconfig()), secret("values", values="a: 1"))
@@ -42,7 +43,7 @@ async def test_cs_77_a_deletion_needs_only_the_secret_with_the_kubeconfig() -> N
         await user.until_ready()
         for kind, name in (("Secret", "far"), ("Secret", "values"), ("Component", "app")):
             await user.delete(kind, name)
-        await user.until_shown("DeletionPending/DeletionRetrying", "Secret default/far does not exist")
+        await user.until_status("DeletionPending/DeletionRetrying", "Secret default/far does not exist")
         assert await far.get("ConfigMap", "a")
         await user.apply(secret("far", **{"value.yml": kubeconfig()}))
         await user.until_gone("Component", "app", within=15)
@@ -58,11 +59,11 @@ async def test_a_cluster_that_goes_with_its_secret_is_gone_only_when_that_secret
         cluster.net.cut("far.test")
         await asyncio.sleep(20)
         await user.delete("Component", "app")
-        await user.until_shown("DeletionPending/DeletionRetrying", "is not available")
+        await user.until_status("DeletionPending/DeletionRetrying", "is not available")
         await user.patch("Secret", "far", {"data": {"value": None, "other": ""}})
-        await user.until_shown("DeletionPending/DeletionRetrying", "has no key value")
+        await user.until_status("DeletionPending/DeletionRetrying", "has no key value")
         await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "typo"}}}})
-        await user.until_shown("DeletionPending/DeletionRetrying", "Secret default/typo does not exist")
+        await user.until_status("DeletionPending/DeletionRetrying", "Secret default/typo does not exist")
         await user.patch("Component", "app", {"spec": {"kubeConfig": REMOTE}})
         await user.delete("Secret", "far")
         await user.until_gone("Component", "app", within=30)
@@ -75,14 +76,14 @@ async def test_only_a_new_secret_of_the_same_name_leads_to_the_successor_of_such
         await user.deploy(config_map("a"), kubeConfig=MORTAL, requeueInterval="10s")
         await user.until_ready()
         await user.patch("Component", "app", {"spec": {"kubeConfig": {"secretRef": {"name": "near"}}}})
-        await user.until_shown("Error", "the spec now points to cluster")
+        await user.until_status("Error", "the spec now points to cluster")
         await user.patch("Component", "app", {"spec": {"kubeConfig": REMOTE}})
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         await user.apply(secret("far", value=kubeconfig("near.test")))
-        await user.until_shown("Error", "the spec now points to cluster")
+        await user.until_status("Error", "the spec now points to cluster")
         await user.delete("Secret", "far")
         await user.apply(secret("far", value=kubeconfig("near.test")))
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         assert await near.get("ConfigMap", "a")
 
 
@@ -102,7 +103,7 @@ async def test_a_refused_kubeconfig(text: str, allowed: bool, message: str) -> N
         cluster.operator, user = cluster.start_hooks(remote_clusters=allowed), cluster.user()
         await user.apply(secret("far", value=text))
         await user.deploy(config_map("a"), kubeConfig=REMOTE)
-        await user.until_shown("Error", message)
+        await user.until_status("Error", message)
         assert await user.get("ConfigMap", "a") is None
         await user.remove()
 
@@ -146,7 +147,7 @@ async def test_a_move_to_another_cluster_must_be_confirmed() -> None:
         await user.until_ready(revision=2)
 
         await user.patch("Component", "app", {"spec": {"kubeConfig": None}})
-        await user.until_shown("Error", "are in cluster http://alias.test")
+        await user.until_status("Error", "are in cluster http://alias.test")
         assert await user.get("ConfigMap", "a") is None
         await user.patch("Component", "app", {"metadata": {"annotations": {CLUSTER: "local"}}})
         await user.until_live("ConfigMap", "a")

@@ -11,9 +11,9 @@ from tests.component.test_takeover import FILES, SHOWN, as_helm, record
 from tests.support.component.app import confirm, deployment, job
 from tests.support.component.plans import plan
 from tests.support.component.running import running_user
-from tests.support.component.runs import counted, expiring
-from tests.support.component.scenarios_protection import change, deploy, remove, uid
-from tests.support.component.scenarios_transitions import PVC, as_flux, marked, reapply
+from tests.support.component.runs import running_with_recorder, with_ttl
+from tests.support.component.scenarios_protection import change_manifests, deploy, remove, uid
+from tests.support.component.scenarios_transitions import PVC, apply_as_flux, reapply, with_metadata
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rendering import chart
 
@@ -22,7 +22,7 @@ FLUX, ARGO = "kustomize.toolkit.fluxcd.io", "argocd.argoproj.io"
 
 def with_mark(text: str, mark: str, part: str = "annotations") -> str:
     name, _, value = mark.partition(": ")
-    return marked(text, part, **{name: value})
+    return with_metadata(text, part, **{name: value})
 
 
 async def text_of(user: User, name: str) -> str:
@@ -42,9 +42,9 @@ async def test_protected_objects_outlast_the_pruning_and_the_deletion_as_their_m
         [with_mark(claim(f"{name}-{end}"), mark, part) for name, (mark, part, *_) in cases.items()] for end in "ab"
     )
     async with running_user() as user:
-        await as_flux(user, *pruned, *deleted)
+        await apply_as_flux(user, *pruned, *deleted)
         await deploy(user, "app", *pruned, *deleted)
-        await change(user, "app", *deleted)
+        await change_manifests(user, "app", *deleted)
         await remove(user, "app")
         for name, (_, _, *kept) in cases.items():
             assert [bool(await uid(user, PVC, f"{name}-{end}")) for end in "ab"] == kept, name
@@ -55,7 +55,7 @@ async def test_a_protection_that_kubectl_has_added_outlasts_updates(policy: str)
     async with running_user() as user:
         await deploy(user, "app", config_map("a"), updatePolicy=policy)
         await user.patch("ConfigMap", "a", {"metadata": {"labels": {f"{FLUX}/prune": "disabled"}}})
-        await change(user, "app", config_map("a", text="new"))
+        await change_manifests(user, "app", config_map("a", text="new"))
         await remove(user, "app")
         assert await text_of(user, "a") == "new"
 
@@ -64,10 +64,10 @@ async def test_objects_that_argo_deletes_only_after_a_confirmation_wait_for_ours
     first, second = (with_mark(config_map(name), f"{ARGO}/sync-options: Prune=confirm,Delete=confirm") for name in "ab")
     async with running_user() as user:
         await deploy(user, "app", first, second)
-        await confirm(user, await change(user, "app", second, text="ConfigMap/default/a@"))
+        await confirm(user, await change_manifests(user, "app", second, text="ConfigMap/default/a@"))
         await user.until_gone("ConfigMap", "a")
         await user.delete("Component", "app")
-        await confirm(user, await user.until_shown("Deleting/DeletionBlocked", "ConfigMap/default/b@"))
+        await confirm(user, await user.until_status("Deleting/DeletionBlocked", "ConfigMap/default/b@"))
         await user.until_gone("Component", "app")
         assert not await uid(user, "ConfigMap", "b")
 
@@ -90,7 +90,7 @@ async def test_objects_are_skipped_created_once_or_left_to_drift_as_their_marks_
             await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
         await reapply(user, "app")
         reapplied = {name: await text_of(user, name) for name in cases}
-        await change(user, "app", *version("two"))
+        await change_manifests(user, "app", *version("two"))
         for name, (_, *texts) in cases.items():
             assert [reapplied[name], await text_of(user, name)] == texts, name
         assert not any([await uid(user, "ConfigMap", f"skipped-{number}") for number in range(len(skipped))])
@@ -99,7 +99,7 @@ async def test_objects_are_skipped_created_once_or_left_to_drift_as_their_marks_
 async def test_an_object_that_flux_only_creates_is_adopted_with_its_live_content() -> None:
     manifest = with_mark(config_map("a", text="initial"), f"{FLUX}/ssa: IfNotPresent")
     async with running_user() as user:
-        await as_flux(user, manifest)
+        await apply_as_flux(user, manifest)
         await user.patch("ConfigMap", "a", {"data": {"text": "filled in"}})
         await deploy(user, "app", manifest)
         assert await text_of(user, "a") == "filled in"
@@ -114,7 +114,7 @@ async def test_a_live_object_can_be_paused_and_merge_keeps_the_fields_of_kubectl
         await deploy(user, "app", *version("one"))
         await user.patch("ConfigMap", "paused", {"metadata": {"annotations": {f"{FLUX}/reconcile": "disabled"}}})
         await user.patch("ConfigMap", "merged", {"data": {"added": "by hand"}})
-        await change(user, "app", *version("two"))
+        await change_manifests(user, "app", *version("two"))
         assert await text_of(user, "paused") == "one"
         assert (await user.live("ConfigMap", "merged"))["data"] == {"text": "two", "added": "by hand"}
         await user.patch("ConfigMap", "paused", {"metadata": {"annotations": {f"{FLUX}/reconcile": None}}})
@@ -126,7 +126,7 @@ async def test_a_live_object_can_be_paused_and_merge_keeps_the_fields_of_kubectl
 async def test_a_hook_of_argo_is_not_run_as_an_ordinary_object(event: str, equivalent: str) -> None:
     async with running_user() as user:
         await user.deploy(with_mark(job("clean-up"), f"{ARGO}/hook: {event}"))
-        await user.until_shown("Error", equivalent)
+        await user.until_status("Error", equivalent)
         assert not await uid(user, "Job", "clean-up")
 
 
@@ -142,9 +142,9 @@ async def test_a_reapply_resets_no_field_that_a_controller_has_filled_in(policy:
 
 
 async def test_a_takeover_keeps_the_replicas_of_an_autoscaler_and_runs_no_finished_job_again() -> None:
-    web, finished = deployment("web", ready_after="0s"), expiring(job("migrate"), 10)
+    web, finished = deployment("web", ready_after="0s"), with_ttl(job("migrate"), 10)
     files = FILES | chart(web=web, migrate=finished)
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await as_helm(user, web, SHOWN, record(1, "deployed", files))
         autoscaler = User(user.client, user.clock, manager="kube-controller-manager")
         await autoscaler.patch("Deployment", "web", {"spec": {"replicas": 3}})
@@ -152,7 +152,7 @@ async def test_a_takeover_keeps_the_replicas_of_an_autoscaler_and_runs_no_finish
         await user.until_ready()
         await reapply(user, "app")
         assert (await user.live("Deployment", "web"))["spec"]["replicas"] == 3
-        assert runs.taken() == []
+        assert runs.take_started() == []
 
 
 async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and_the_plan_shows_it() -> None:
@@ -163,29 +163,31 @@ async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and
         shown = await plan(user, *objects)
         assert shown.says('data.text: "21600000" → 2.16e+07')
         await user.apply(*objects)
-        message = await user.until_shown("Error/TakeoverBlocked")
+        message = await user.until_status("Error/TakeoverBlocked")
         assert shown.says(message.split()[-1].rstrip("`"))
         assert await text_of(user, "a") == "21600000"
 
 
 async def test_a_removed_field_and_a_new_object_are_differences_and_a_correction_needs_no_confirmation() -> None:
-    live = marked(config_map("a"), "labels", team="shop")  # as from `commonMetadata`
+    live = with_metadata(config_map("a"), "labels", team="shop")  # as from `commonMetadata`
     async with running_user() as user:
-        await as_flux(user, live)
+        await apply_as_flux(user, live)
         await user.deploy(config_map("a"), job("new"))
-        message = await user.until_shown("Error/TakeoverBlocked", "in metadata.labels.team; create Job default/new")
+        message = await user.until_status("Error/TakeoverBlocked", "in metadata.labels.team; create Job default/new")
         await user.patch("ConfigMap", "a", {"data": {"text": "edited meanwhile"}})
         await confirm(user, message)
-        await user.until_shown("Error/TakeoverBlocked", "data.text")
-        await user.provide(marked(config_map("a", text="edited meanwhile"), "labels", team="shop"))
-        await user.until_shown("Ready")
+        await user.until_status("Error/TakeoverBlocked", "data.text")
+        await user.set_manifests(with_metadata(config_map("a", text="edited meanwhile"), "labels", team="shop"))
+        await user.until_status("Ready")
 
 
 async def test_an_object_of_flux_is_also_checked_when_a_later_version_adds_it() -> None:
     async with running_user() as user:
-        await as_flux(user, config_map("b", text="of Flux"))
+        await apply_as_flux(user, config_map("b", text="of Flux"))
         await user.apply(config_map("c", text="of nobody"))
         await deploy(user, "app", config_map("a"))
-        await change(user, "app", config_map("a"), config_map("c"))
-        await change(user, "app", config_map("a"), config_map("b"), config_map("c"), state="Error/TakeoverBlocked")
+        await change_manifests(user, "app", config_map("a"), config_map("c"))
+        await change_manifests(
+            user, "app", config_map("a"), config_map("b"), config_map("c"), state="Error/TakeoverBlocked"
+        )
         assert [await text_of(user, name) for name in "bc"] == ["of Flux", "hello"]

@@ -7,7 +7,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from tests.support.component.running import BEHIND, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS, running_components
 from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_stale_group
 
 
@@ -22,9 +22,9 @@ async def test_an_outage_removes_nothing(name: str) -> None:
 
         @asynccontextmanager
         async def outage() -> AsyncIterator[None]:
-            cluster.net.hosts[BEHIND] = with_stale_group(cluster.api.app, GROUP, _never)
+            cluster.net.hosts[KUBE_FOR_HOOKS] = with_stale_group(cluster.api.app, GROUP, _never)
             await cluster.clock.sleep(60)  # the hooks keep the list of kinds for a while
             yield
-            cluster.net.hosts[BEHIND] = cluster.api.app
+            cluster.net.hosts[KUBE_FOR_HOOKS] = cluster.api.app
 
         await SCENARIOS[name](cluster.user(), outage)

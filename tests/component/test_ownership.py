@@ -9,45 +9,51 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
 from tests.support.component.running import running_user
 from tests.support.component.scenarios_ownership import (
-    cs_61_secret_as_text,
-    cs_64_missing_namespace,
-    cs_65_scopes,
-    cs_66_existing_object,
-    cs_67_object_of_another_component,
+    existing_object,
+    missing_namespace,
+    object_of_another_component,
+    scopes,
+    secret_as_text,
 )
 from tests.support.component.user import blueprint, component, config_map
 
 
-async def test_cs_61_secret_as_text() -> None:
+@pytest.mark.component_scenario(61)
+async def test_secret_as_text() -> None:
     """`stringData` causes no endless updates (R#314)."""
     async with running_user() as user:
-        await cs_61_secret_as_text(user)
+        await secret_as_text(user)
 
 
-async def test_cs_64_missing_namespace() -> None:
+@pytest.mark.component_scenario(64)
+async def test_missing_namespace() -> None:
     async with running_user() as user:
-        await cs_64_missing_namespace(user)
+        await missing_namespace(user)
 
 
-async def test_cs_65_scopes() -> None:
+@pytest.mark.component_scenario(65)
+async def test_scopes() -> None:
     async with running_user() as user:
-        await cs_65_scopes(user)
+        await scopes(user)
 
 
 @pytest.mark.quick
-async def test_cs_66_existing_object() -> None:
+@pytest.mark.component_scenario(66)
+async def test_existing_object() -> None:
     async with running_user() as user:
-        await cs_66_existing_object(user)
+        await existing_object(user)
 
 
 @pytest.mark.quick
-async def test_cs_67_object_of_another_component() -> None:
+@pytest.mark.component_scenario(67)
+async def test_object_of_another_component() -> None:
     async with running_user() as user:
-        await cs_67_object_of_another_component(user)
+        await object_of_another_component(user)
 
 
 @pytest.mark.quick
-async def test_cs_62_dropped_objects_go_last_and_follow_their_policy() -> None:
+@pytest.mark.component_scenario(62)
+async def test_dropped_objects_go_last_and_follow_their_policy() -> None:
     """Unneeded objects are deleted last, in waves, and as their policy says (R#174, R#221)."""
     async with running_user() as user:
         kept = config_map("kept", delete_policy="orphan-on-apply")
@@ -72,7 +78,8 @@ async def test_cs_62_dropped_objects_go_last_and_follow_their_policy() -> None:
         ]
 
 
-async def test_cs_63_duplicate_object() -> None:
+@pytest.mark.component_scenario(63)
+async def test_duplicate_object() -> None:
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("one")), component("app"))
         await user.until_state("Ready", "app")
@@ -84,7 +91,8 @@ async def test_cs_63_duplicate_object() -> None:
 
 
 @pytest.mark.quick
-async def test_cs_68_component_with_the_same_name_in_another_cluster() -> None:
+@pytest.mark.component_scenario(68)
+async def test_component_with_the_same_name_in_another_cluster() -> None:
     async with running_user() as user:
         other = owner_id("uid-of-the-other-cluster", "default", "app")
         labels, annotations = {OWNER_ID: other.label}, {OWNER_ID: other.text}

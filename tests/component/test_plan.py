@@ -14,9 +14,9 @@ from hooks.component.planning.ports import NoPlanError, PlannedKube
 from tests.component.test_changeover import observed
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.support.component.app import deployment, job
-from tests.support.component.plans import GROUP, a_life_is_predicted, plan
+from tests.support.component.plans import GROUP, check_plans_of_a_lifecycle, plan
 from tests.support.component.running import running_components, running_user
-from tests.support.component.user import User, blueprint, component, config_map, definition, instance, secret
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object, secret
 
 RANDOM = "apiVersion: v1\nkind: Secret\nmetadata: {name: made}\nstringData:\n  word: a{{ randAlpha 20 }}\n"
 
@@ -30,7 +30,7 @@ async def version_of(user: User) -> str:
 @pytest.mark.quick
 async def test_the_operator_does_what_the_plan_says() -> None:
     async with running_user() as user:
-        await a_life_is_predicted(user)
+        await check_plans_of_a_lifecycle(user)
 
 
 async def test_nothing_is_written_and_generated_values_stay() -> None:
@@ -84,13 +84,13 @@ async def test_an_object_of_another_component() -> None:
 
 
 async def test_dependencies() -> None:
-    base = blueprint("base", definition(GROUP)), component("base")
+    base = blueprint("base", crd_manifest(GROUP)), component("base")
     app = component("app", dependencies=[{"name": "base"}])
     async with running_user() as user:
         shown = await plan(user, blueprint("app", config_map("a")), app)
         assert (shown.code, shown.verbs) == (1, {"a": "create"})
         assert shown.says("Would not start yet: Dependency default/base is not found")
-        shown = await plan(user, blueprint("app", instance(GROUP, "w")), app, *base)
+        shown = await plan(user, blueprint("app", custom_object(GROUP, "w")), app, *base)
         assert (shown.code, list(shown.verbs)) == (0, [f"widgets.{GROUP}", "w"])
         assert (await plan(user, app, component("base", dependencies=[{"name": "app"}]))).says("form a cycle")
 
@@ -109,7 +109,7 @@ async def test_a_long_chain_is_searched_for_cycles_in_one_list(monkeypatch) -> N
 async def test_an_object_that_is_not_ready_matters_unless_it_changes() -> None:
     async with running_user() as user:
         await user.deploy(deployment("web"), config_map("late", apply_order=1))
-        await user.until_shown("Processing", "not ready")
+        await user.until_status("Processing", "not ready")
         shown = await plan(user, component("app"))
         assert (shown.code, shown.verbs) == (1, {"late": "create"})
         assert shown.says("Would wait for Deployment default/web")

@@ -9,8 +9,8 @@ import yaml
 
 from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
 from hooks.component.model.names import ROLLBACK
-from tests.support.checks import no_leftovers
-from tests.support.databases import drop, password_in_cloud, word
+from tests.support.checks import assert_no_leftovers
+from tests.support.databases import delete_in_console, password_in_cloud, valid_password
 from tests.support.platform import running_platform, value_of
 
 
@@ -20,11 +20,11 @@ async def test_a_new_password_arrives_and_stays_and_the_application_goes_before_
         await user.apply(MANIFESTS.read_text())
         await running.until_ready()
         assert await value_of(there, "database", "password") == await password_in_cloud(system)
-        assert await running.change_password(there, word()) <= PROPAGATION_TIMEOUT
+        assert await running.change_password(there, valid_password()) <= PROPAGATION_TIMEOUT
         again = {"component-operator.cs.sap.com/reconcile-at": "now"}
         await user.patch("Component", "shop", {"metadata": {"annotations": again}})
         await asyncio.sleep(PROPAGATION_TIMEOUT)
-        assert await password_in_cloud(system) == word()
+        assert await password_in_cloud(system) == valid_password()
         assert (await there.live("Deployment", "web"))["metadata"]["generation"] == 2, "new Pods, and only once"
 
         await there.patch("Deployment", "web", {"metadata": {"finalizers": ["example.com/slow"]}})
@@ -33,7 +33,7 @@ async def test_a_new_password_arrives_and_stays_and_the_application_goes_before_
         assert await system.calls(method="DELETE") == []
         await there.patch("Deployment", "web", {"metadata": {"finalizers": None}})
         await removal
-        await no_leftovers(system)
+        await assert_no_leftovers(system)
 
 
 @pytest.mark.parametrize("first", ["Project", "console"])
@@ -43,9 +43,9 @@ async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: st
         await user.apply(MANIFESTS.read_text())
         await running.until_ready()
         cluster.net.cut("kaas.test")
-        await (drop(system, "KaaS") if first == "console" else user.delete(first, "shop"))
+        await (delete_in_console(system, "KaaS") if first == "console" else user.delete(first, "shop"))
         assert await running.remove() < 900
-        await no_leftovers(system)
+        await assert_no_leftovers(system)
 
 
 async def test_the_application_moves_to_the_cluster_that_replaces_a_deleted_one() -> None:
@@ -92,4 +92,4 @@ async def test_wordpress_starts_with_the_login_of_its_database() -> None:
             "WORDPRESS_DB_PASSWORD": await password_in_cloud(system),
         }
         await running.remove("blog")
-        await no_leftovers(system)
+        await assert_no_leftovers(system)

@@ -16,8 +16,8 @@ from hooks.fakes.kubernetes import KubernetesApi
 from tests.advice.shell import run_line
 from tests.support.databases import password_in_cloud
 from tests.support.pages import TOP, steps
-from tests.support.platform import Platform, running_platform, value_of
-from tests.support.system import BEHIND, CLOUD
+from tests.support.platform import ManagedPlatform, running_platform, value_of
+from tests.support.system import CLOUD, DIRECT_CLOUD
 
 pytestmark = [pytest.mark.sweep, pytest.mark.usefixtures("_in_empty_folder")]
 
@@ -31,7 +31,7 @@ def _in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-async def follow(platform: Platform, page: str, *sections: str, without: str = "") -> None:
+async def follow(platform: ManagedPlatform, page: str, *sections: str, without: str = "") -> None:
     """Runs the commands of these sections in the Namespace `default`, except the words `without`."""
     for step in steps(page):
         if step.section.startswith(sections):
@@ -39,21 +39,21 @@ async def follow(platform: Platform, page: str, *sections: str, without: str = "
             await run_line(f"set -e\n{block}", platform.user.client)
 
 
-async def follow_links(platform: Platform, text: str, without: str = "") -> None:
+async def follow_links(platform: ManagedPlatform, text: str, without: str = "") -> None:
     for page, number in re.findall(r"\]\(([\w-]+\.md)#(\d)-", text):
         await follow(platform, f"docs/operate/{page}", f"{number}.", without=without)
 
 
-async def reapply(platform: Platform) -> None:
+async def reapply(platform: ManagedPlatform) -> None:
     await run_line("kubectl component reconcile shop", platform.user.client)
     await asyncio.sleep(PROPAGATION_TIMEOUT)
 
 
 @asynccontextmanager
-async def successor_of(old: Platform) -> AsyncIterator[Platform]:
+async def successor_of(old: ManagedPlatform) -> AsyncIterator[ManagedPlatform]:
     """Starts an empty cluster with both operators, which reach the cloud and the managed cluster of `old`."""
     async with running_platform(KubernetesApi(old.cluster.clock, seeded_random(99))) as new:
-        new.system.net.hosts |= dict.fromkeys((CLOUD, BEHIND), old.system.simulator.app)
+        new.system.net.hosts |= dict.fromkeys((CLOUD, DIRECT_CLOUD), old.system.simulator.app)
         new.cluster.net.hosts["kaas.test"] = old.cluster.net.hosts["kaas.test"]
         await new.user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "component-system"}})
         yield new
@@ -64,7 +64,7 @@ async def test_a_platform_continues_in_another_cluster(event: str) -> None:
     async with running_platform() as old:
         there = await old.new_cluster()
 
-        async def state(platform: Platform) -> tuple[object, ...]:
+        async def state(platform: ManagedPlatform) -> tuple[object, ...]:
             return (
                 [(await platform.cluster.status(name))["state"] for name in COMPONENTS],
                 {item["status"]["resourceID"] for item in await platform.system.objects()},

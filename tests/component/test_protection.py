@@ -7,8 +7,8 @@ import pytest
 from hooks.component.model.names import DELETE_POLICY, RESOURCE_POLICY
 from tests.support.component.app import job, manifest
 from tests.support.component.plans import plan
-from tests.support.component.running import BEHIND, running_components, running_user
-from tests.support.component.scenarios_protection import SCENARIOS, change, deploy, namespace, remove, uid
+from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
+from tests.support.component.scenarios_protection import SCENARIOS, change_manifests, deploy, namespace, remove, uid
 from tests.support.component.user import blueprint, component, config_map
 
 
@@ -35,12 +35,12 @@ async def test_an_annotation_that_keeps_a_live_object_outlasts_updates(policies:
             await user.patch("ConfigMap", "data", {"metadata": {"annotations": annotation}})
             edit = config_map("data", text=str(annotation), **policies)
             assert not (await plan(user, blueprint("app", edit, config_map("other")))).says(f"{DELETE_POLICY}: orphan")
-            await change(user, "app", edit, config_map("other"))
+            await change_manifests(user, "app", edit, config_map("other"))
         await user.clock.sleep(30)
         live = await user.live("ConfigMap", "data")
         assert {DELETE_POLICY, RESOURCE_POLICY} <= live["metadata"]["annotations"].keys()
         await user.clock.sleep(30)
-        await change(user, "app", config_map("other"))
+        await change_manifests(user, "app", config_map("other"))
         assert await user.live("ConfigMap", "data") == live
 
 
@@ -50,8 +50,8 @@ async def test_a_namespace_from_before_stays_when_the_manifests_drop_it_a_second
         await deploy(user, "app", config_map("data"))
         await user.apply(namespace("shop"))
         for _ in range(2):
-            await change(user, "app", config_map("data"), namespace("shop"))
-            await change(user, "app", config_map("data"))
+            await change_manifests(user, "app", config_map("data"), namespace("shop"))
+            await change_manifests(user, "app", config_map("data"))
             await user.clock.sleep(30)
             assert await uid(user, "Namespace", "shop")
 
@@ -61,9 +61,9 @@ async def test_only_its_own_annotation_recreates_a_claim() -> None:
     async with running_user() as user:
         await deploy(user, "app", claim("data"), updatePolicy="Recreate")
         before = await uid(user, "PersistentVolumeClaim", "data")
-        await change(user, "app", claim("data", "2Gi"))
+        await change_manifests(user, "app", claim("data", "2Gi"))
         assert await uid(user, "PersistentVolumeClaim", "data") == before
-        await change(user, "app", claim("data", "3Gi", update_policy="recreate"))
+        await change_manifests(user, "app", claim("data", "3Gi", update_policy="recreate"))
         assert await uid(user, "PersistentVolumeClaim", "data") != before
 
 
@@ -72,7 +72,7 @@ async def test_a_job_runs_again_and_is_purged_although_the_spec_says_orphan() ->
         others = [job("once", purge_order=0), config_map("data", purge_order=0)]
         await deploy(user, "app", job("hook", update_policy="recreate"), *others, deletePolicy="Orphan")
         before = await uid(user, "Job", "hook")
-        await change(user, "app", job("hook", "example.org/job:2", update_policy="recreate"), *others)
+        await change_manifests(user, "app", job("hook", "example.org/job:2", update_policy="recreate"), *others)
         assert await uid(user, "Job", "hook") not in (None, before)
         assert not await uid(user, "Job", "once")
         assert await uid(user, "ConfigMap", "data")
@@ -89,11 +89,11 @@ async def test_a_namespace_that_cannot_be_checked_blocks_the_deletion() -> None:
                 scope = scope | {"headers": [*scope["headers"], (b"impersonate-user", b"nobody")]}
             await app(scope, receive, send)
 
-        cluster.net.hosts[BEHIND] = refusing
+        cluster.net.hosts[KUBE_FOR_HOOKS] = refusing
         await user.delete("Component", "app")
-        assert "delete-policy=orphan" in await user.until_shown("Deleting", "cannot check what is in it")
+        assert "delete-policy=orphan" in await user.until_status("Deleting", "cannot check what is in it")
         assert await uid(user, "Namespace", "shop")
-        cluster.net.hosts[BEHIND] = app
+        cluster.net.hosts[KUBE_FOR_HOOKS] = app
         await user.until_gone("Namespace", "shop")
 
 
@@ -143,19 +143,21 @@ async def test_a_moved_object_stays_if_its_manifest_goes_before_it_is_given_up()
     async with running_user() as user:
         await deploy(user, "app", config_map("data"))
         waiting = job("slow", ready_after="never")
-        await change(user, "app", waiting, manifest("ConfigMap", "data", moved="true"), state="Processing", text="slow")
-        await change(user, "app", config_map("other"))
+        await change_manifests(
+            user, "app", waiting, manifest("ConfigMap", "data", moved="true"), state="Processing", text="slow"
+        )
+        await change_manifests(user, "app", config_map("other"))
         assert await uid(user, "ConfigMap", "data")
 
 
 async def test_consent_is_for_pruning_only_and_a_wrong_word_is_an_error() -> None:
     async with running_user() as user:
         await deploy(user, "app", claim("data"), claim("logs"), annotations={"prune": "confirm-data"})
-        await change(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
+        await change_manifests(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
         await user.patch(
             "Component", "app", {"metadata": {"annotations": {"component-operator.cs.sap.com/prune": "ask"}}}
         )
-        await user.until_shown("Error", "expected one of automatic, confirm-data")
+        await user.until_status("Error", "expected one of automatic, confirm-data")
         assert await uid(user, "PersistentVolumeClaim", "logs")
         await remove(user, "app")
         assert [await uid(user, "PersistentVolumeClaim", name) for name in ("data", "logs")] == [None, None]
@@ -165,7 +167,7 @@ async def test_the_policy_of_a_new_manifest_counts_before_the_object_has_it() ->
     async with running_user() as user:
         await deploy(user, "app", config_map("data"), updatePolicy="Recreate")
         before = await uid(user, "ConfigMap", "data")
-        await change(user, "app", config_map("data", delete_policy="orphan-on-delete"))
+        await change_manifests(user, "app", config_map("data", delete_policy="orphan-on-delete"))
         assert await uid(user, "ConfigMap", "data") == before
 
 
@@ -189,9 +191,9 @@ async def test_without_the_right_to_leases_there_is_a_warning_and_no_deletion() 
                 scope = scope | {"headers": [*scope["headers"], (b"impersonate-user", b"nobody")]}
             await app(scope, receive, send)
 
-        cluster.net.hosts[BEHIND] = refusing
+        cluster.net.hosts[KUBE_FOR_HOOKS] = refusing
         await deploy(user, "app", config_map("data"))
         await user.delete("Component", "app")
-        await user.until_shown("Error", "check for --cascade=orphan")
+        await user.until_status("Error", "check for --cascade=orphan")
         assert await uid(user, "ConfigMap", "data")
         assert "NoLease" in {event["reason"] for event in (await user.client.get("/api/v1/events")).json()["items"]}

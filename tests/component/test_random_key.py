@@ -57,11 +57,11 @@ async def test_a_lost_key_stops_the_component_until_it_is_restored(key: str | No
     async with running_user() as user:
         before = await deployed(user)
         saved = await set_key(user, key)
-        message = await user.until_shown("Error", text)
+        message = await user.until_status("Error", text)
         assert (await plan(user, component("app"))).says(message)
         await user.clock.sleep(60)
         assert await set_key(user, saved) == key
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         assert await password(user) == before
 
 
@@ -70,11 +70,11 @@ async def test_a_confirmation_is_for_one_new_key(key: str | None) -> None:
     async with running_user() as user:
         before = await deployed(user)
         await set_key(user, key)
-        await confirm(user, await user.until_shown("Error", f"{CONFIRM}=new-key:"))
-        await user.until_shown("Ready")
+        await confirm(user, await user.until_status("Error", f"{CONFIRM}=new-key:"))
+        await user.until_status("Ready")
         assert (second := await password(user)) != before
         await set_key(user, None)
-        await user.until_shown("Error", "is missing")
+        await user.until_status("Error", "is missing")
         assert await password(user) == second
 
 
@@ -83,7 +83,7 @@ async def test_a_short_key_is_refused() -> None:
         await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         await set_key(user, b64encode(b"k" * 31).decode())
         await user.deploy(PASSWORD)
-        await user.until_shown("Error", "needs 32 random bytes")
+        await user.until_status("Error", "needs 32 random bytes")
         assert await user.get("Secret", "db") is None
 
 
@@ -92,7 +92,7 @@ async def test_only_a_component_with_random_functions_has_a_fingerprint() -> Non
         await user.deploy(PASSWORD.replace("{{ randAlphaNum 20 }}", "fixed"))
         await user.until_ready()
         assert "keyFingerprint" not in await user.status()
-        await user.provide(PASSWORD)
+        await user.set_manifests(PASSWORD)
         await user.until_ready(2)
         assert "keyFingerprint" in await user.status()
 
@@ -112,9 +112,9 @@ async def test_a_key_that_was_lost_before_the_status_had_a_fingerprint() -> None
         before = await deployed(user)
         await forget_fingerprint(user)
         saved = await set_key(user, OTHER)
-        await user.until_shown("Error", "would overwrite those in Secret default/db")
+        await user.until_status("Error", "would overwrite those in Secret default/db")
         await set_key(user, saved)
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         assert await password(user) == before
 
 
@@ -124,10 +124,10 @@ async def test_a_new_component_does_not_overwrite_a_password_that_it_finds() -> 
         await user.apply(PASSWORD.replace("{{ randAlphaNum 20 }}", "old"), config_map("plain", text="old"))
         before = await password(user)
         await user.deploy(PASSWORD, config_map("plain"))
-        message = await user.until_shown("Error", "would overwrite those in Secret default/db. ")
+        message = await user.until_status("Error", "would overwrite those in Secret default/db. ")
         assert await password(user) == before
         await confirm(user, message)
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         assert await password(user) != before
 
 
@@ -172,9 +172,9 @@ async def test_a_component_that_is_restored_with_its_status(fingerprint: bool) -
         await user.delete("Component", "app")
         await user.until_gone("Component", "app")
         await user.apply(component("app", suspend=True))
-        await user.until_shown("Pending/Suspended")
+        await user.until_status("Pending/Suspended")
         await set_status(user, status | ({} if fingerprint else {"keyFingerprint": None}))
         for edit in range(2):
             await user.apply(component("app", values={"a": edit}))
-            await user.until_shown(*(("Ready",) if fingerprint else ("Error", "would overwrite")))
+            await user.until_status(*(("Ready",) if fingerprint else ("Error", "would overwrite")))
         assert await password(user) == before

@@ -13,7 +13,7 @@ from tests.support.component.app import manifest
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, manifests
 from tests.support.component.running import running_user
-from tests.support.component.user import blueprint, component, config_map, marks, secret
+from tests.support.component.user import blueprint, component, config_map, operator_annotations, secret
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 PVC = "PersistentVolumeClaim"
@@ -29,7 +29,9 @@ async def test_it_lists_what_it_deletes_and_needs_consent_for_data():
         claims = (manifest(PVC, name, spec=CLAIM) for name in ("cache", "orders"))
         files = manifests(config_map("a"), json.dumps(secret("db", password="made-up")), *claims)
         await deploy(user, files, "--secret-files")
-        await user.patch(PVC, "orders", {"metadata": {"annotations": marks({"delete_policy": "orphan"})}})
+        await user.patch(
+            PVC, "orders", {"metadata": {"annotations": operator_annotations({"delete_policy": "orphan"})}}
+        )
         await user.patch("Secret", "blueprint-files-app", {"metadata": {"ownerReferences": None}})
         everything = ("ConfigMap/a", f"{PVC}/cache", f"{PVC}/orders", "Component/app", "Blueprint/app")
         everything += ("Secret/blueprint-files-app",)

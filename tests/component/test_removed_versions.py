@@ -43,9 +43,9 @@ async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd() -> None:
         with pytest.raises(CommandError, match=r"would fail: .*install its CRD again"):
             await Commands(user)("component rollback app")
         await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
-        assert "apiVersion" not in await user.until_shown("Error", "install its CRD again")
+        assert "apiVersion" not in await user.until_status("Error", "install its CRD again")
         await gadgets.install()
-        await user.until_shown("Pending/RolledBack", within=700)
+        await user.until_status("Pending/RolledBack", within=700)
 
 
 def test_a_group_whose_discovery_is_down_has_lost_no_version() -> None:

@@ -20,15 +20,15 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item
 from tests.support.component.app import GATES, deployment, gate, manifest
 from tests.support.component.cluster import KUBE
-from tests.support.component.running import BEHIND, RunningCluster, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
 from tests.support.component.scenarios_watching import depending
-from tests.support.component.user import config_map, definition
+from tests.support.component.user import config_map, crd_manifest
 from tests.unit.component.engine.manifests import read
 
 ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
 
 
-def counted(cluster: RunningCluster) -> Counter[str]:
+def counted(cluster: ComponentSystem) -> Counter[str]:
     """Returns the requests since the last call, such as `GET configmaps`, and `LIST` for a whole collection."""
     paths = ((method, path.partition("/namespaces/default/")[2].split("/")) for method, path in cluster.requests)
     found = Counter(f"{'LIST' if (method, len(parts)) == ('GET', 1) else method} {parts[0]}" for method, parts in paths)
@@ -75,7 +75,7 @@ async def test_a_wait_for_a_workload_is_not_polled() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("a"), deployment("web"))
-        await user.until_shown("Processing", "is not ready")
+        await user.until_status("Processing", "is not ready")
         await asyncio.sleep(1)
         counted(cluster)
         await asyncio.sleep(25)
@@ -87,9 +87,9 @@ async def test_a_wait_for_a_workload_is_not_polled() -> None:
 async def test_a_wait_for_a_workload_and_for_an_unwatched_object_is_polled() -> None:
     async with running_components() as cluster:
         user = cluster.user()
-        await user.install(definition(GATES, "Gate"))
+        await user.install_crd(crd_manifest(GATES, "Gate"))
         await user.deploy(gate("slow"), deployment("web"))
-        await user.until_shown("Processing", "is not ready")
+        await user.until_status("Processing", "is not ready")
         counted(cluster)
         await asyncio.sleep(5)
         assert counted(cluster)["GET components"] >= 5
@@ -99,27 +99,27 @@ async def test_a_wait_for_a_workload_and_for_the_end_of_a_deletion_is_polled() -
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("a"), deployment("web"))
-        await user.until_shown("Processing", "is not ready")
+        await user.until_status("Processing", "is not ready")
         await user.patch("ConfigMap", "a", {"metadata": {"finalizers": ["example.org/hold"]}})
         await user.delete("ConfigMap", "a")
-        await user.until_shown("Processing", "is being deleted")
+        await user.until_status("Processing", "is being deleted")
         await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
         await user.until(lambda: user.get("ConfigMap", "a"), within=1.5)
 
 
 async def test_a_definition_is_read_whole_only_when_it_has_changed() -> None:
     async with running_components() as cluster:
-        user, app, whole = cluster.user(), cluster.net.hosts[BEHIND], []
+        user, app, whole = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS], []
 
         async def noting(scope, receive, send) -> None:
             if scope["path"].endswith("definitions") and b"PartialObject" not in dict(scope["headers"])[b"accept"]:
                 whole.append(scope["path"])
             await app(scope, receive, send)
 
-        await user.deploy(definition("a.example"), requeueInterval="10s")
+        await user.deploy(crd_manifest("a.example"), requeueInterval="10s")
         await user.until_ready()
         await asyncio.sleep(15)
-        cluster.net.hosts[BEHIND] = noting
+        cluster.net.hosts[KUBE_FOR_HOOKS] = noting
         await asyncio.sleep(35)
         assert (whole, (await user.status())["state"]) == ([], "Ready")
         await user.patch("CustomResourceDefinition", "widgets.a.example", {"metadata": {"labels": {"a": "b"}}})
@@ -132,7 +132,7 @@ async def test_a_definition_is_read_whole_only_when_it_has_changed() -> None:
 )
 async def test_a_few_objects_are_read_without_a_search_of_their_namespace(count: int, named: list[bool]) -> None:
     async with running_components() as cluster:
-        user, app, seen = cluster.user(), cluster.net.hosts[BEHIND], []
+        user, app, seen = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS], []
 
         async def noting(scope, receive, send) -> None:
             if scope["path"].endswith("/configmaps"):
@@ -141,7 +141,7 @@ async def test_a_few_objects_are_read_without_a_search_of_their_namespace(count:
 
         await user.deploy(*(config_map(f"c{number}") for number in range(count)), requeueInterval="10s")
         await user.until_ready()
-        cluster.net.hosts[BEHIND] = noting
+        cluster.net.hosts[KUBE_FOR_HOOKS] = noting
         await asyncio.sleep(15)
         assert seen == named
 
@@ -223,7 +223,7 @@ async def test_a_blocked_deletion_sees_a_new_depender_at_once() -> None:
         await user.until_state("DeletionPending", "db", "default/web", within=DELETION_LISTING_TTL / 3)
 
 
-async def finalizers(cluster: RunningCluster) -> list[str]:
+async def finalizers(cluster: ComponentSystem) -> list[str]:
     return (await cluster.user().live("Component", "db"))["metadata"]["finalizers"]
 
 
@@ -232,11 +232,11 @@ async def test_a_replica_that_has_missed_the_creation_still_finds_the_object() -
         user = cluster.user()
         await user.deploy(config_map("a"))
         await user.until_ready()
-        item = mark_unneeded(Item.model_validate(await user.item("a")), cluster.clock.now())
+        item = mark_unneeded(Item.model_validate(await user.inventory_entry("a")), cluster.clock.now())
         label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
-        served = await cluster.objects.resources(cluster.soon())
+        served = await cluster.objects.resources(cluster.deadline())
         live = await read_live_objects(
-            [item], {}, OwnerId("", label), served, cluster.objects, cluster.soon(), absent={item.key}
+            [item], {}, OwnerId("", label), served, cluster.objects, cluster.deadline(), absent={item.key}
         )
         assert item.key in live
 
@@ -283,13 +283,13 @@ async def test_an_object_that_has_lost_its_label_gets_no_create() -> None:
         user = cluster.user()
         await user.deploy(config_map("a"))
         await user.until_ready()
-        item = Item.model_validate(await user.item("a") | {"phase": "ScheduledForApplication"})
+        item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
         served, wanted = (
-            await cluster.objects.resources(cluster.soon()),
+            await cluster.objects.resources(cluster.deadline()),
             {item.key: read(yaml.safe_load(config_map("a")))[0]},
         )
         assert item.key in await read_live_objects(
-            [item], wanted, OwnerId("", "x"), served, cluster.objects, cluster.soon()
+            [item], wanted, OwnerId("", "x"), served, cluster.objects, cluster.deadline()
         )
 
 

@@ -22,13 +22,13 @@ from tests.component.test_delete_hooks import secrets
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.component.test_secrets import refuse
 from tests.component.test_setbacks import Refusing
+from tests.support.cloud_commands import entry_point
 from tests.support.component.app import AppUser, confirm, deployment, manifest
 from tests.support.component.plans import plan
-from tests.support.component.running import BEHIND, running_components, running_user
-from tests.support.component.runs import Runs, annotate, counted, hook_job
-from tests.support.component.scenarios_secrets import nothing_shows
-from tests.support.component.user import blueprint, component, config_map, definition, secret
-from tests.support.daily import entry_point
+from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
+from tests.support.component.runs import RunRecorder, hook_job, running_with_recorder, touch_component
+from tests.support.component.scenarios_secrets import assert_secrets_are_hidden
+from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
 from tests.support.rendering import chart
 from tests.support.types import Object
 
@@ -63,7 +63,7 @@ async def ask(user: AppUser, value: str | None) -> None:
 
 
 async def rolled_back(user: AppUser, to: int = 1, state: str = "Error") -> str:
-    return await user.until_shown(
+    return await user.until_status(
         f"{state}/RolledBack", f"Rolled back to revision {to}{',' if state == 'Pending' else '.'}", within=LONG
     )
 
@@ -78,15 +78,15 @@ async def with_versions(user: AppUser, count: int, **spec: object) -> None:
 async def test_an_upgrade_that_times_out_is_undone_until_the_next_change() -> None:
     async with running_user() as user:
         await with_versions(user, 1)
-        await user.provide(*version("2", takes="never"))
+        await user.set_manifests(*version("2", takes="never"))
         message = await rolled_back(user)
         assert (message.startswith("The upgrade failed: "), "reconcile" in message) == (True, False)
         assert "Not finished within 20s. Deployment default/web is not ready" in message
         assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
         await user.delete("ConfigMap", "only-1")
         await user.until_live("ConfigMap", "only-1", within=700)
-        await user.until_shown("Error/RolledBack", within=1)
-        await user.provide(*version("3"))
+        await user.until_status("Error/RolledBack", within=1)
+        await user.set_manifests(*version("3"))
         await user.until_ready(3)
         assert (await text_of(user), await kept(user)) == ("3", [1, 3])
         await user.remove()
@@ -109,7 +109,7 @@ async def test_only_a_real_change_or_an_annotation_tries_again() -> None:
             await user.patch("Component", "app", {"spec": {"suspend": suspend}})
         await rolled_back(user)
         assert (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"] == written
-        await annotate(user)
+        await touch_component(user)
         await user.until_live("ConfigMap", "only-2")
         await rolled_back(user)
 
@@ -125,22 +125,22 @@ async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_
             end=hook_job(f"end-{text}", "pre-delete"),
         )
 
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files("1"), rollback={"history": 3, "retries": 2})
         await user.until_ready()
         await user.deploy_files(files("2"), rollback={"history": 3, "retries": 2})
         assert "the post-upgrade hook Job default/check failed" in (await rolled_back(user)).replace("The", "the")
-        assert (runs.taken(), await text_of(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
+        assert (runs.take_started(), await text_of(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
         await user.remove()
-        assert runs.taken() == ["end-1"]
+        assert runs.take_started() == ["end-1"]
 
 
 async def test_a_refusal_that_ends_soon_is_no_failure() -> None:
     async with running_user() as user:
         await user.deploy(config_map("a"), rollback={"history": 3}, missingNamespacesPolicy="DoNotCreate")
         await user.until_ready()
-        await user.provide(config_map("a"), config_map("b", "later"))
-        await user.until_shown("Error", "Namespace later does not exist")
+        await user.set_manifests(config_map("a"), config_map("b", "later"))
+        await user.until_status("Error", "Namespace later does not exist")
         await asyncio.sleep(10)
         await user.apply(manifest("Namespace", "later"))
         await user.until_ready(2)
@@ -150,9 +150,11 @@ async def test_an_outage_of_the_operator_is_no_failure() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await with_versions(user, 1, timeout="60s")
-        await user.provide(deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
-        await user.until_shown("Processing", "Deployment default/new is not ready")
-        outage = Refusing(cluster, BEHIND, "GET", "/components/app", 503)
+        await user.set_manifests(
+            deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1)
+        )
+        await user.until_status("Processing", "Deployment default/new is not ready")
+        outage = Refusing(cluster, KUBE_FOR_HOOKS, "GET", "/components/app", 503)
         await asyncio.sleep(600)
         assert await user.get("Deployment", "next") is None
         outage.on = False
@@ -162,9 +164,9 @@ async def test_an_outage_of_the_operator_is_no_failure() -> None:
 async def test_a_broken_version_after_an_unfinished_one_leads_back_too() -> None:
     async with running_user() as user:
         await with_versions(user, 1, timeout="1h")
-        await user.provide(*version("2", takes="never"))
+        await user.set_manifests(*version("2", takes="never"))
         await user.until_live("ConfigMap", "only-2")
-        await user.provide("{{ fail 'x' ")
+        await user.set_manifests("{{ fail 'x' ")
         assert "The current version cannot be applied" in await rolled_back(user)
         assert await text_of(user) == "1"
 
@@ -174,22 +176,22 @@ async def test_nothing_goes_back_unasked(spec: Object) -> None:
     async with running_user() as user:
         await user.deploy(*version("1"), timeout="20s", **spec)
         await user.until_ready()
-        await user.provide(*version("2", takes="never"))
+        await user.set_manifests(*version("2", takes="never"))
         await asyncio.sleep(LONG)
-        await user.until_shown("Error/Timeout", within=0)
+        await user.until_status("Error/Timeout", within=0)
         assert (await text_of(user), len(await stored(user))) == ("2", len(spec))
 
 
 async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before() -> None:
     async with running_user() as user:
         await user.apply(claim("theirs"))
-        await user.provide(*version("1"), claim("grown"))
+        await user.set_manifests(*version("1"), claim("grown"))
         await user.apply(
             component("app", **BACK) | {"metadata": {"name": "app", "annotations": {PRUNE: "confirm-data"}}}
         )
         await user.until_ready()
         added = claim("theirs"), claim("new"), claim("grown", "2Gi"), config_map("kept", delete_policy="orphan")
-        await user.provide(*version("2", takes="never"), *added)
+        await user.set_manifests(*version("2", takes="never"), *added)
         message = await rolled_back(user)
         assert "PersistentVolumeClaim/default/new@" in message
         assert "theirs" not in message
@@ -204,7 +206,7 @@ async def test_a_rollback_obeys_the_guards_and_leaves_what_was_there_before() ->
 
 @pytest.mark.parametrize("path", ["crds/a.yaml", "templates/a.yaml"])
 async def test_a_definition_stays_new(path: str) -> None:
-    old = definition("things.example")
+    old = crd_manifest("things.example")
     new = old.replace("    singular:", "    shortNames: [wd]\n    singular:")
     async with running_user() as user:
         await user.deploy_files(chart(web=deployment("web", ready_after="1s")) | {path: old}, **BACK)
@@ -221,17 +223,17 @@ async def test_a_request_goes_back_without_the_source_and_holds_until_it_is_with
         await asyncio.sleep(1)
         assert (await kept(user), len(await stored(user))) == ([2, 3], 2)
         await ask(user, "1")
-        await user.until_shown("Error", "status.history: the stored revisions are 2, 3")
+        await user.until_status("Error", "status.history: the stored revisions are 2, 3")
         await user.patch("Component", "app", {"spec": {"valuesFrom": [{"name": "gone"}]}})
         await ask(user, "2@now")
         assert "Secret default/gone does not exist" in await rolled_back(user, 2, "Pending")
         assert (await text_of(user), await user.get("ConfigMap", "only-3")) == ("2", None)
         await user.apply(secret("gone", values="{}"))
-        await annotate(user)
+        await touch_component(user)
         await asyncio.sleep(60)
         await rolled_back(user, 2, "Pending")
         await ask(user, None)
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         assert await text_of(user) == "3"
 
 
@@ -240,16 +242,16 @@ async def test_a_failed_upgrade_goes_back_to_what_was_in_use_and_an_old_request_
         await with_versions(user, 2)
         await ask(user, "1")
         await rolled_back(user, 1, "Pending")
-        await user.provide(*version("3", takes="never"))
+        await user.set_manifests(*version("3", takes="never"))
         await rolled_back(user, 1)
-        await user.provide(*version("4"))
-        await user.until_shown("Ready")
+        await user.set_manifests(*version("4"))
+        await user.until_status("Ready")
         assert await text_of(user) == "4"
 
 
 @pytest.mark.parametrize("source", ["app", "gone"])
 async def test_each_request_runs_the_hooks_also_without_a_source(source: str) -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(chart(hook=hook_job("hook", "pre-rollback")), **BACK)
         await user.until_ready()
         await user.patch("Component", "app", {"spec": {"sourceRef": {"blueprint": {"name": source}}}})
@@ -257,12 +259,12 @@ async def test_each_request_runs_the_hooks_also_without_a_source(source: str) ->
             await ask(user, f"1@{token}")
             await asyncio.sleep(30)
             await rolled_back(user, 1, "Pending")
-            assert runs.taken() == ["hook"]
+            assert runs.take_started() == ["hook"]
 
 
 async def test_a_request_on_a_new_component_is_a_leftover() -> None:
     async with running_user() as user:
-        await user.provide(*version("1"))
+        await user.set_manifests(*version("1"))
         await user.apply(component("app", **BACK) | {"metadata": {"name": "app", "annotations": {ROLLBACK: "1"}}})
         await user.until_ready()
         await asyncio.sleep(700)
@@ -281,10 +283,10 @@ async def test_a_changed_secret_is_never_applied_and_is_written_again() -> None:
         [one] = await stored(user)
         assert len(one["data"]["manifests"]) > 100
         await spoil()
-        await user.provide(*version("2", takes="never"))
-        await user.until_shown("Error/Timeout", "of revision 1 is missing or changed", within=LONG)
+        await user.set_manifests(*version("2", takes="never"))
+        await user.until_status("Error/Timeout", "of revision 1 is missing or changed", within=LONG)
         await ask(user, "1")
-        await user.until_shown("Error", "restore it. To cancel the rollback")
+        await user.until_status("Error", "restore it. To cancel the rollback")
 
 
 async def test_what_a_lookup_changes_within_a_revision_is_stored() -> None:
@@ -304,10 +306,10 @@ async def test_no_rollback_goes_past_a_revision_that_is_too_large(monkeypatch: p
     monkeypatch.setattr(revisions, "MAX_PACKED_BYTES", 2000)
     async with running_user() as user:
         await with_versions(user, 1)
-        await user.provide(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))
-        await user.until_shown("Ready", "This revision cannot be stored for a rollback: its manifests take")
-        await user.provide(*version("3", takes="never"))
-        await user.until_shown("Error/Timeout", "was not stored: its manifests take", within=LONG)
+        await user.set_manifests(config_map("large", text=b64encode(shake_128(b"noise").digest(2000)).decode()))
+        await user.until_status("Ready", "This revision cannot be stored for a rollback: its manifests take")
+        await user.set_manifests(*version("3", takes="never"))
+        await user.until_status("Error/Timeout", "was not stored: its manifests take", within=LONG)
 
 
 async def test_the_secrets_go_when_no_history_is_wanted_and_with_an_orphaning_deletion() -> None:
@@ -339,7 +341,7 @@ async def test_the_old_objects_and_passwords_return_although_the_hooks_die_after
         }
 
     async with running_components() as cluster:
-        user, runs, app, seen = cluster.user(), Runs(cluster), cluster.api.app, []
+        user, runs, app, seen = cluster.user(), RunRecorder(cluster), cluster.api.app, []
 
         async def deadly(scope, receive, send) -> None:
             await app(scope, receive, send)
@@ -348,7 +350,7 @@ async def test_the_old_objects_and_passwords_return_although_the_hooks_die_after
                 seen.append(write)
                 await cluster.restart_hooks()
 
-        cluster.net.hosts[BEHIND] = deadly
+        cluster.net.hosts[KUBE_FOR_HOOKS] = deadly
         await user.deploy_files(files("1", "1s", 8), **BACK)
         await user.until_ready(within=LONG)
         password = (await user.live("Secret", "db"))["data"]
@@ -357,7 +359,7 @@ async def test_the_old_objects_and_passwords_return_although_the_hooks_die_after
         await rolled_back(user)
         assert (await text_of(user), await user.get("ConfigMap", "only-2")) == ("1", None)
         assert ((await user.live("Secret", "db"))["data"], len(await stored(user))) == (password, 1)
-        assert (runs.taken(), len(seen) > 8) == (["up", "down"] * is_chart, True)
+        assert (runs.take_started(), len(seen) > 8) == (["up", "down"] * is_chart, True)
 
 
 async def command(user: AppUser, line: str) -> int:
@@ -399,7 +401,7 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(capsys: 
 async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do() -> None:
     async with running_user() as user:
         await with_versions(user, 2, timeout="1h")
-        await user.provide(*version("3", takes="never"))
+        await user.set_manifests(*version("3", takes="never"))
         await user.until_live("ConfigMap", "only-3")
         with pytest.raises(CommandError, match="not finished within 1 s"):
             await command(user, "rollback app --timeout 1s")
@@ -409,7 +411,7 @@ async def test_the_command_ends_an_upgrade_that_hangs_and_says_what_it_cannot_do
             await command(user, "rollback app")
         await user.deploy(config_map("a"))
         await user.patch("Component", "app", {"spec": {"suspend": False}})
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         with pytest.raises(CommandError, match=r"keeps no history.*deploy the previous files.*spec"):
             await command(user, "history app")
 
@@ -418,8 +420,8 @@ async def test_the_command_goes_back_to_what_was_in_use_and_not_to_what_was_give
     async with running_user() as user:
         await with_versions(user, 2)
         await command(user, "rollback app")
-        await user.provide(*version("3"))
-        await user.until_shown("Ready")
+        await user.set_manifests(*version("3"))
+        await user.until_status("Ready")
         assert (await command(user, "rollback app"), await text_of(user)) == (0, "1")
 
 
@@ -429,9 +431,9 @@ async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_end
         gone = config_map("gone", moved="true")
         await user.deploy(*version("1"), gone, **BACK)
         await user.until_ready()
-        await user.provide(*version("2"), gone, config_map("theirs"))
+        await user.set_manifests(*version("2"), gone, config_map("theirs"))
         await asyncio.sleep(100)
-        await user.until_shown("Error/Error", "theirs", within=0)
+        await user.until_status("Error/Error", "theirs", within=0)
         await user.delete("Component", "other")
         await user.until_ready(2, within=LONG)
 
@@ -439,7 +441,7 @@ async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_end
 async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt() -> None:
     async with running_user() as user:
         await with_versions(user, 1)
-        await user.provide(*version("2", takes="never"))
+        await user.set_manifests(*version("2", takes="never"))
         await rolled_back(user)
         written = (await user.live("ConfigMap", "a"))["metadata"]["resourceVersion"]
         for suspend in (True, False):
@@ -455,14 +457,14 @@ async def test_a_rollback_hook_that_fails_says_how_to_go_on() -> None:
     def files(text: str, takes: str) -> Object:
         return chart(all="---\n".join(version(text, takes)), hook=hook_job("down", "pre-rollback", takes="failed"))
 
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files("1", "1s"), **BACK)
         await user.until_ready()
         await user.deploy_files(files("2", "never"), **BACK)
-        await user.until_shown("Error", "To roll back without hooks", within=LONG)
+        await user.until_status("Error", "To roll back without hooks", within=LONG)
         await user.patch("Component", "app", {"spec": {"skipHooks": True}})
         await rolled_back(user, 1)
-        assert (await text_of(user), runs.taken()) == ("1", ["down"])
+        assert (await text_of(user), runs.take_started()) == ("1", ["down"])
         assert (await plan(user, blueprint("app") | {"spec": {"files": files("2", "never")}})).says("Rolled back to")
         assert (await plan(user, blueprint("app") | {"spec": {"files": files("3", "1s")}})).verbs["only-3"] == "create"
 
@@ -477,20 +479,22 @@ async def test_a_refusal_shows_no_password_of_the_old_revision(rendered: bool) -
         await user.apply(secret("given", word="other" if rendered else old))
         await user.deploy(config_map("a", text="1"), first, postBuild={"substituteFrom": [{"name": "given"}]}, **BACK)
         await user.until_ready()
-        await user.provide(config_map("a", text="2"))
+        await user.set_manifests(config_map("a", text="2"))
         await user.apply(secret("given", word="word-two"))
         await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "2")
         await asyncio.sleep(30)
         refuse(cluster, "PATCH", f"no {old} here")
         await ask(user, "1")
-        await user.until_shown("Error", "no (hidden) here")
-        await nothing_shows(user, old)
+        await user.until_status("Error", "no (hidden) here")
+        await assert_secrets_are_hidden(user, old)
 
 
 async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again() -> None:
     async with running_components() as cluster:
         user = cluster.user()
-        writing, deleting = (Refusing(cluster, BEHIND, verb, "/default/secrets", 403) for verb in ("POST", "DELETE"))
+        writing, deleting = (
+            Refusing(cluster, KUBE_FOR_HOOKS, verb, "/default/secrets", 403) for verb in ("POST", "DELETE")
+        )
         await with_versions(user, 1, rollback={"history": 1})
         with pytest.raises(CommandError, match="revision 1 was not stored"):
             await command(user, "rollback app --to-revision 1")
@@ -500,7 +504,7 @@ async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again() -> No
         await asyncio.sleep(30)
         [entry], [one] = (await user.status())["history"], await stored(user)
         assert (entry["readyAt"], one["metadata"]["ownerReferences"][0]["name"]) == (before["readyAt"], "app")
-        await user.provide(*version("2"))
+        await user.set_manifests(*version("2"))
         await user.until_ready(2)
         await asyncio.sleep(30)
         assert await kept(user) == [1, 2]
@@ -524,16 +528,16 @@ async def test_neither_a_first_installation_nor_a_later_outage_nor_an_upgrade_wi
     async with running_user() as user:
         await user.deploy(*version("1", takes="never"), rollback={"history": 3, "retries": 1}, timeout="5s")
         await asyncio.sleep(60)
-        assert "rollback" not in await user.until_shown("Error/Timeout", within=0)
+        assert "rollback" not in await user.until_status("Error/Timeout", within=0)
         await user.deploy(*version("2"), timeout="5s")
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         await user.deploy(*version("3", takes="never"), **BACK)
-        await user.until_shown("Error/Timeout", "deploy or commit the previous files", within=LONG)
+        await user.until_status("Error/Timeout", "deploy or commit the previous files", within=LONG)
         await user.run_deployment("web")
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         await user.set_status("Deployment", "web", availableReplicas=0)
         await asyncio.sleep(800)
-        await user.until_shown("Error/Timeout", within=0)
+        await user.until_status("Error/Timeout", within=0)
         assert (await user.status())["operation"]["type"] == "Upgrade"
 
 
@@ -541,10 +545,10 @@ async def test_an_upgrade_whose_rights_are_corrected_gets_its_time() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await with_versions(user, 1, timeout="1h")
-        await user.provide(*version("2", takes="400s"))
+        await user.set_manifests(*version("2", takes="400s"))
         await user.until_live("ConfigMap", "only-2")
-        forbidden = Refusing(cluster, BEHIND, "GET", "/deployments", 403)
-        await user.until_shown("Error", "403")
+        forbidden = Refusing(cluster, KUBE_FOR_HOOKS, "GET", "/deployments", 403)
+        await user.until_status("Error", "403")
         await asyncio.sleep(60)
         forbidden.on = False
         await user.until_ready(2, within=600)
@@ -555,14 +559,14 @@ async def test_an_upgrade_in_which_only_a_hook_has_run_is_undone() -> None:
         up, down = hook_job("up", "pre-upgrade", takes=takes), hook_job("down", "pre-rollback")
         return chart(a=config_map("a"), up=up, down=down)
 
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.deploy_files(files("1s"), rollback={"history": 3}, timeout="5s")
         await user.until_ready()
         await user.deploy_files(files("failed"), rollback={"history": 3}, timeout="5s")
-        await user.until_shown("Error/RolledBack", within=25)  # a short timeout shortens the patience
-        assert runs.taken() == ["up", "down"]
+        await user.until_status("Error/RolledBack", within=25)  # a short timeout shortens the patience
+        assert runs.take_started() == ["up", "down"]
         await user.patch("Component", "app", {"spec": {"skipHooks": True}})
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
 
 
 async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace() -> None:
@@ -588,7 +592,7 @@ async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_e
         await asyncio.sleep(60)
         assert ("default/gone" in await rolled_back(user, 1, "Pending"), await kept(user)) == (True, [1])
         await user.apply(secret("gone", values="{}"))
-        await user.until_shown("Ready", within=30)
+        await user.until_status("Ready", within=30)
         assert (await text_of(user), await stored(user)) == ("2", [])
 
 
@@ -603,9 +607,9 @@ async def test_a_request_gives_up_a_version_that_has_not_begun_and_an_edit_ends_
         await user.until_live("Job", "down")
         await user.patch("Component", "app", {"metadata": {"annotations": {"other": "x"}}})
         await asyncio.sleep(5)
-        await user.until_shown("Processing/RollingBack", within=0)
+        await user.until_status("Processing/RollingBack", within=0)
         await user.patch("Component", "app", {"spec": {"skipHooks": True, "timeout": "5s"}})
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
 
 
 async def test_the_command_refuses_what_the_operator_would_not_do() -> None:
@@ -639,7 +643,7 @@ async def test_an_old_revision_goes_at_once_unless_a_rollback_begins_with_it() -
             refusals.append(scope["path"])
             return JSONResponse({"kind": "Status"}, 500)(scope, receive, send)
 
-        cluster.net.hosts[BEHIND] = refusing_once
+        cluster.net.hosts[KUBE_FOR_HOOKS] = refusing_once
         change = {"metadata": {"annotations": {ROLLBACK: "2"}}, "spec": {"rollback": {"history": 1}}}
         await user.patch("Component", "app", change)
         await rolled_back(user, 2, "Pending")
@@ -655,7 +659,7 @@ async def test_what_a_lookup_has_left_unready_is_not_stored() -> None:
         await user.until_ready()
         before = (await user.status())["history"]
         await user.apply(config_map("given", text="never"))
-        await user.until_shown("Error/Timeout")
+        await user.until_status("Error/Timeout")
         assert (await user.status())["history"] == before
 
 
@@ -663,12 +667,12 @@ async def test_a_request_gives_up_what_a_dependency_holds_back() -> None:
     async with running_user() as user:
         await user.deploy(*version("1", takes="5s"), rollback={"history": 3, "automatic": False}, timeout="20s")
         await user.until_ready()
-        await user.provide(*version("2", takes="never"))
-        await user.until_shown("Error/Timeout")
+        await user.set_manifests(*version("2", takes="never"))
+        await user.until_status("Error/Timeout")
         await user.patch("Component", "app", {"spec": {"dependencies": [{"name": "absent"}]}})
-        await user.provide(*version("3"))
-        await user.until_shown("Pending", "default/absent is not found")
+        await user.set_manifests(*version("3"))
+        await user.until_status("Pending", "default/absent is not found")
         await ask(user, "1")
-        await user.until_shown("Processing/RollingBack", "Deployment default/web is not ready")
+        await user.until_status("Processing/RollingBack", "Deployment default/web is not ready")
         await rolled_back(user, 1, "Pending")
         assert await text_of(user) == "1"

@@ -71,7 +71,7 @@ async def test_the_rollback_of_a_parent_has_the_same_guards_in_its_children(wrap
         await user.until_state("Ready", "db", "PersistentVolumeClaim/default/old@")
         assert PARENT_ROLLBACK not in (await user.live("Component", "db"))["metadata"]["labels"]
 
-        await user.provide(*wrap(*VERSIONS[2]))
+        await user.set_manifests(*wrap(*VERSIONS[2]))
         await until_applied(user, 2)
         assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (3, "3Gi")
         assert await user.get(PVC, "new") is None
@@ -88,7 +88,7 @@ async def test_a_change_that_reaches_a_child_in_parts_prunes_nothing_that_the_ro
         assert any(entry["operation"] == "Apply" and PARENT_ROLLBACK in str(entry) for entry in entries), (
             "the write that restores the spec must itself have the label"
         )
-        await user.provide(*in_spec(*VERSIONS[2]))
+        await user.set_manifests(*in_spec(*VERSIONS[2]))
         await until_applied(user, 2)
         await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
 
@@ -101,7 +101,7 @@ async def test_data_that_only_a_rollback_has_brought_back_waits_for_confirmation
         await ask(user, "1")
         await rolled_back(user, state="Pending")
         await ask(user, None)
-        message = await user.until_shown("Ready", "PersistentVolumeClaim/default/files@")
+        message = await user.until_status("Ready", "PersistentVolumeClaim/default/files@")
         assert await user.get("ConfigMap", "old") is None
         await confirm(user, message)
         await user.until_gone(PVC, "files")

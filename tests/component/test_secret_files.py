@@ -51,7 +51,7 @@ async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_reque
         await asyncio.sleep(130)  # until the operator has deleted the unused versions
         assert "made-up" not in await readable(user)
         await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
-        await user.until_shown("Pending/RolledBack")
+        await user.until_status("Pending/RolledBack")
         assert await password(user) == "first-made-up"
         assert await deploy(user, source("third-made-up"), "--no-secret-files") == 0
         assert (await password(user), await user.get("Secret", FILES)) == ("third-made-up", None)
@@ -64,18 +64,18 @@ async def test_without_the_right_secret_nothing_is_pruned():
         await user.patch("Component", "app", {"spec": {"digest": None, "requeueInterval": "5s"}})
         kept = await user.live("Secret", FILES)
         await user.patch("Secret", FILES, {"data": {"files": "e30="}})
-        await user.until_shown("Pending", "does not match spec.secretFilesDigest")
+        await user.until_status("Pending", "does not match spec.secretFilesDigest")
         await user.delete("Secret", FILES)
-        await user.until_shown("Pending", f"Secret default/{FILES} with files of Blueprint default/app does not exist")
+        await user.until_status("Pending", f"Secret default/{FILES} with files of Blueprint default/app does not exist")
         await user.apply(secret(FILES) | {"data": kept["data"]})
-        await user.until_shown("Error", "does not have the type")
+        await user.until_status("Error", "does not have the type")
         assert await deploy(user, source("another"), "--secret-files") == 1, "it replaces no foreign Secret"
         # An older CRD drops the field, and an older operator does not read it.
         assert "not a valid path" in decode_files(
             BlueprintSpec(files=(await user.live("Blueprint", "app"))["spec"]["files"])
         )
         await user.patch("Blueprint", "app", {"spec": {"secretFilesDigest": None}})
-        await user.until_shown("Error", "needs an operator that knows spec.secretFilesDigest")
+        await user.until_status("Error", "needs an operator that knows spec.secretFilesDigest")
         assert await password(user) == "made-up"
 
 

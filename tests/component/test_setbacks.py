@@ -13,20 +13,20 @@ from starlette.responses import JSONResponse
 
 from hooks.component.model.names import ROLLBACK
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
-from tests.support.artifacts import Artifacts, pack
+from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component.app import AppUser
 from tests.support.component.commands import Commands
 from tests.support.component.monitoring import events
-from tests.support.component.running import BEHIND, RunningCluster, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
 from tests.support.component.user import component, config_map, secret
-from tests.support.rendering import showing
+from tests.support.rendering import config_map_template
 
 
 class Refusing:
     """Answers some requests to a host with an error while it is `on`, and notes their times."""
 
     def __init__(
-        self, cluster: RunningCluster, host: str, method: str, path: str, status: int = 429, wait: str = ""
+        self, cluster: ComponentSystem, host: str, method: str, path: str, status: int = 429, wait: str = ""
     ) -> None:
         self.on, self.times = True, list[float]()
         app, headers = cluster.net.hosts[host], {"Retry-After": wait or "22"} if wait or status == 429 else {}
@@ -43,10 +43,10 @@ class Refusing:
 @pytest.mark.parametrize(
     ("host", "method", "path"),
     [
-        pytest.param(BEHIND, "PATCH", "/configmaps", marks=pytest.mark.quick),
-        (BEHIND, "GET", "/configmaps"),
-        (BEHIND, "GET", "/components/app"),
-        (BEHIND, "DELETE", "/configmaps"),
+        pytest.param(KUBE_FOR_HOOKS, "PATCH", "/configmaps", marks=pytest.mark.quick),
+        (KUBE_FOR_HOOKS, "GET", "/configmaps"),
+        (KUBE_FOR_HOOKS, "GET", "/components/app"),
+        (KUBE_FOR_HOOKS, "DELETE", "/configmaps"),
         ("far.test", "PATCH", "/configmaps"),
         ("far.test", "GET", "/configmaps"),
         ("far.test", "GET", "/kube-system"),
@@ -59,10 +59,10 @@ async def test_a_429_is_waited_for_and_is_no_error(host: str, method: str, path:
         await user.apply(secret("far", value=kubeconfig()))
         server = Refusing(cluster, host, method, path)
         if path == "/secrets":
-            lookup = showing('lookupWithKubeConfig "v1" "Secret" "default" "a" .far')
+            lookup = config_map_template('lookupWithKubeConfig "v1" "Secret" "default" "a" .far')
             await user.deploy(lookup, values={"far": kubeconfig()})
         else:
-            await user.deploy(config_map("a"), **({} if host == BEHIND else {"kubeConfig": REMOTE}))
+            await user.deploy(config_map("a"), **({} if host == KUBE_FOR_HOOKS else {"kubeConfig": REMOTE}))
         if method == "DELETE":
             await user.until_ready()
             await user.delete("Component", "app")
@@ -76,7 +76,7 @@ async def test_a_429_is_waited_for_and_is_no_error(host: str, method: str, path:
         await (
             user.until_gone("Component", "app", within=30)
             if method == "DELETE"
-            else user.until_shown("Ready", within=30)
+            else user.until_status("Ready", within=30)
         )
         told = [*await events(user, "Component"), *await events(user, "ConfigMap")]
         assert [item["message"] for item in told if item["type"] == "Warning"] == []
@@ -85,7 +85,7 @@ async def test_a_429_is_waited_for_and_is_no_error(host: str, method: str, path:
 @pytest.mark.parametrize("method", ["HEAD", "GET"])
 async def test_a_429_of_a_source_is_waited_for(method: str) -> None:
     async with running_components() as cluster:
-        user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack({"a.yaml": config_map("a")}), etag="1")
+        user, url = cluster.user(), ArtifactServer(cluster.net).put("/a", pack({"a.yaml": config_map("a")}), etag="1")
         server = Refusing(cluster, "artifacts.test", method, "/a")
         await user.apply(component("app", sourceRef={"httpRepository": {"url": url}}))
         await asyncio.sleep(70)
@@ -109,13 +109,13 @@ async def until_text(user: AppUser, text: str) -> None:
 )
 async def test_the_wait_of_a_source_is_shown_and_holds_no_edit_rollback_or_deletion(method: str, status: int) -> None:
     async with running_components() as cluster:
-        user, artifacts = cluster.user(), Artifacts(cluster.net)
+        user, artifacts = cluster.user(), ArtifactServer(cluster.net)
         url = artifacts.put("/a", pack(GREETING), etag="1")
         await from_url(user, url, rollback={"history": 3})
         await user.until_ready()
         artifacts.put("/a", pack(GREETING), etag="2")
         server = Refusing(cluster, "artifacts.test", method, "/a", status, wait="3600")
-        message = await user.until_shown("Ready", f"answered {status} and asked the operator to wait", within=35)
+        message = await user.until_status("Ready", f"answered {status} and asked the operator to wait", within=35)
         until = (await user.status())["sourceWait"]["until"]
         assert 3590 < (datetime.fromisoformat(until) - cluster.clock.now()).total_seconds() <= 3601
         assert f"the next attempt is at {until}" in message
@@ -132,53 +132,53 @@ async def test_the_wait_of_a_source_is_shown_and_holds_no_edit_rollback_or_delet
 
 async def test_the_wait_of_a_source_holds_neither_another_url_nor_another_namespace() -> None:
     async with running_components() as cluster:
-        user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack(GREETING), etag="1")
+        user, url = cluster.user(), ArtifactServer(cluster.net).put("/a", pack(GREETING), etag="1")
         server = Refusing(cluster, "artifacts.test", "HEAD", "/a", wait="3600")
         await from_url(user, url)
-        await user.until_shown("Pending/Retrying", "the next attempt is at", within=5)
+        await user.until_status("Pending/Retrying", "the next attempt is at", within=5)
         server.on = False
         neighbour = component("app", sourceRef={"httpRepository": {"url": url}})
         neighbour["metadata"]["namespace"] = "blue"
         await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "blue"}}, neighbour)
         await user.until(lambda: user.get("ConfigMap", "a", "blue"), within=10)
-        await user.until_shown("Pending/Retrying", within=0)
+        await user.until_status("Pending/Retrying", within=0)
         await from_url(user, f"{url}?token=another")
-        await user.until_shown("Ready", within=10)
+        await user.until_status("Ready", within=10)
         assert "sourceWait" not in await user.status()
 
 
 async def test_another_replica_honours_the_wait_of_a_source_and_reports_the_same_time() -> None:
     async with running_components() as cluster:
-        user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack(GREETING), etag="1")
+        user, url = cluster.user(), ArtifactServer(cluster.net).put("/a", pack(GREETING), etag="1")
         date = format_datetime(cluster.clock.now() + timedelta(seconds=100), usegmt=True)
         server = Refusing(cluster, "artifacts.test", "HEAD", "/a", wait=date)
         await from_url(user, url)
-        await user.until_shown("Pending/Retrying", within=5)
+        await user.until_status("Pending/Retrying", within=5)
         before, server.on = await user.status(), False
         await user.restart_hooks()
         await asyncio.sleep(90)
         assert await user.status() == before
-        await user.until_shown("Ready", within=15)
+        await user.until_status("Ready", within=15)
 
 
 async def test_the_wait_of_a_source_does_not_delay_the_end_of_the_mode_observe() -> None:
     async with running_components(mode="observe") as cluster:
-        user, url = cluster.user(), Artifacts(cluster.net).put("/a", pack(GREETING), etag="1")
+        user, url = cluster.user(), ArtifactServer(cluster.net).put("/a", pack(GREETING), etag="1")
         server = Refusing(cluster, "artifacts.test", "HEAD", "/a", wait="3600")
         await from_url(user, url)
         await asyncio.sleep(400)
         assert len(server.times) == 1
         server.on = False
         await user.restart_hooks()
-        await user.until_shown("Ready", within=30)
+        await user.until_status("Ready", within=30)
 
 
-@pytest.mark.parametrize(("host", "method"), [(BEHIND, "GET"), ("far.test", "PATCH")])
+@pytest.mark.parametrize(("host", "method"), [(KUBE_FOR_HOOKS, "GET"), ("far.test", "PATCH")])
 async def test_a_long_wait_of_a_cluster_is_shown_at_once_and_holds_no_edit_or_deletion(host: str, method: str) -> None:
     async with running_components() as cluster:
         user, _ = cluster.user(), add_cluster(cluster)
         await user.apply(secret("far", value=kubeconfig()))
-        spec = {} if host == BEHIND else {"kubeConfig": REMOTE}
+        spec = {} if host == KUBE_FOR_HOOKS else {"kubeConfig": REMOTE}
         server = Refusing(cluster, host, method, "/configmaps", wait="3600")
 
         async def throttle(name: str) -> None:
@@ -186,16 +186,16 @@ async def test_a_long_wait_of_a_cluster_is_shown_at_once_and_holds_no_edit_or_de
                 return "The operator tries again at 20" in await user.message()
 
             server.on = True
-            await user.provide(config_map(name))
+            await user.set_manifests(config_map(name))
             await user.until(shown, within=5)
             server.on = False
 
         await user.apply(component("app", **spec))
         await throttle("a")
         await user.patch("Component", "app", {"spec": {"values": {"n": 2}}})
-        await user.until_shown("Ready", within=5)
+        await user.until_status("Ready", within=5)
         await throttle("b")
-        await user.until_shown("Ready", within=70)  # the wait is limited to a minute
+        await user.until_status("Ready", within=70)  # the wait is limited to a minute
         await throttle("c")
         await user.delete("Component", "app")
         await user.until_gone("Component", "app", within=30)
@@ -207,16 +207,16 @@ async def test_a_temporary_failure_appears_when_it_lasts() -> None:
         user = cluster.user()
         await user.deploy(config_map("a"), requeueInterval="5s")
         await user.until_ready()
-        server = Refusing(cluster, BEHIND, "GET", "/configmaps", 503)
+        server = Refusing(cluster, KUBE_FOR_HOOKS, "GET", "/configmaps", 503)
         for _ in range(2):
             server.on = True
             await asyncio.sleep(25)
             assert (await user.status())["state"] == "Ready"
-            await user.until_shown("Pending/Retrying", "answered 503: not now", within=30)
+            await user.until_status("Pending/Retrying", "answered 503: not now", within=30)
             server.on = False
-            await user.until_shown("Ready", within=15)
+            await user.until_status("Ready", within=15)
         server.on = True
         await user.delete("Component", "app")
-        await user.until_shown("DeletionPending/DeletionRetrying", "answered 503: not now")
+        await user.until_status("DeletionPending/DeletionRetrying", "answered 503: not now")
         server.on = False
         await user.until_gone("Component", "app", within=20)

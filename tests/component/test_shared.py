@@ -9,44 +9,52 @@ from tests.support.component import scenarios_server as component_scenarios_serv
 from tests.support.component.running import running_user
 
 
-async def test_cs_05_a_dependent_has_the_marks_of_its_owner() -> None:
+@pytest.mark.component_scenario(5)
+async def test_a_dependent_has_the_marks_of_its_owner() -> None:
     async with running_user() as user:
         await scenarios.one_config_map(user)
 
 
 @pytest.mark.quick
-async def test_cs_07_hooks_killed_between_record_and_object() -> None:
+@pytest.mark.component_scenario(7)
+async def test_hooks_killed_between_record_and_object() -> None:
     async with running_user() as user:
         await scenarios.killed_between_record_and_object(user)
 
 
-async def test_cs_46_an_instance_is_created_after_its_definition() -> None:
+@pytest.mark.component_scenario(46)
+async def test_an_instance_is_created_after_its_definition() -> None:
     async with running_user() as user:
         await scenarios.definition_and_instance(user)
 
 
-async def test_cs_47_an_api_service_is_applied_late() -> None:
+@pytest.mark.component_scenario(47)
+async def test_an_api_service_is_applied_late() -> None:
     async with running_user() as user:
         await scenarios.api_service_and_instance(user)
 
 
 @pytest.mark.quick
-async def test_cs_53_drift_is_reverted() -> None:
+@pytest.mark.component_scenario(53)
+async def test_drift_is_reverted() -> None:
     async with running_user() as user:
         await scenarios.drift_is_reverted(user)
 
 
-async def test_cs_54_ssa_merge_keeps_fields_of_kubectl() -> None:
+@pytest.mark.component_scenario(54)
+async def test_ssa_merge_keeps_fields_of_kubectl() -> None:
     async with running_user() as user:
         await scenarios.merge_keeps_fields_of_kubectl(user)
 
 
-async def test_cs_55_replace_removes_foreign_fields() -> None:
+@pytest.mark.component_scenario(55)
+async def test_replace_removes_foreign_fields() -> None:
     async with running_user() as user:
         await scenarios.replace_removes_foreign_fields(user)
 
 
-async def test_cs_56_recreate_makes_a_new_object() -> None:
+@pytest.mark.component_scenario(56)
+async def test_recreate_makes_a_new_object() -> None:
     async with running_user() as user:
         await scenarios.recreate_makes_a_new_object(user)
 

@@ -10,11 +10,11 @@ from hooks.component.model.names import OWNER_ID, SHARED_WITH_PREFIX
 from tests.support.component.app import GROUP, AppUser, deployment, widget
 from tests.support.component.running import running_user
 from tests.support.component.scenarios_protection import uid
-from tests.support.component.user import blueprint, component, definition
+from tests.support.component.user import blueprint, component, crd_manifest
 from tests.support.rendering import chart
 
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
-FILES = chart(own=widget("{{ .Release.Name }}")) | {"crds/widgets.yaml": definition(GROUP)}
+FILES = chart(own=widget("{{ .Release.Name }}")) | {"crds/widgets.yaml": crd_manifest(GROUP)}
 
 
 async def install(user: AppUser, names: str, **spec: object) -> None:
@@ -48,7 +48,7 @@ async def test_the_next_owner_updates_the_definition() -> None:
     async with running_user() as user:
         await install(user, "ab")
         await remove(user, "a")
-        changed = FILES | {"crds/widgets.yaml": definition(GROUP).replace("singular: widget", "singular: thing")}
+        changed = FILES | {"crds/widgets.yaml": crd_manifest(GROUP).replace("singular: widget", "singular: thing")}
         await user.apply(blueprint("app") | {"spec": {"files": changed}})
         await user.until_live(*CRD, lambda live: live["spec"]["names"]["singular"] == "thing")
         marks = (await user.live(*CRD))["metadata"]["annotations"]
@@ -59,7 +59,7 @@ async def test_the_next_owner_updates_the_definition() -> None:
 async def test_subcharts_can_bring_the_same_definition() -> None:
     inner = {
         "charts/a/Chart.yaml": "{apiVersion: v2, name: a, version: 1.0.0}",
-        "charts/a/crds/a.yaml": definition(GROUP),
+        "charts/a/crds/a.yaml": crd_manifest(GROUP),
     }
     async with running_user() as user:
         await user.deploy_files(FILES | inner)
@@ -68,7 +68,7 @@ async def test_subcharts_can_bring_the_same_definition() -> None:
 
 @pytest.mark.quick
 async def test_skipped_definitions_are_not_applied_and_stay() -> None:
-    files = chart(web=deployment("web", ready_after="0s")) | {"crds/widgets.yaml": definition(GROUP)}
+    files = chart(web=deployment("web", ready_after="0s")) | {"crds/widgets.yaml": crd_manifest(GROUP)}
     async with running_user() as user:
         for revision, skip in enumerate((True, False, True), 1):
             await user.deploy_files(files, skipCrds=skip)
@@ -82,5 +82,5 @@ async def test_skipped_definitions_are_not_applied_and_stay() -> None:
 async def test_the_status_names_an_instance_that_is_held_back() -> None:
     async with running_user() as user:
         await user.deploy_files(FILES | chart(web=deployment("web")))
-        message = await user.until_shown("Processing", "because this Component defines the kind: Widget default/app")
+        message = await user.until_status("Processing", "because this Component defines the kind: Widget default/app")
         assert "annotate that object with component-operator.cs.sap.com/apply-order=1" in message

@@ -11,12 +11,12 @@ from tests.component.test_transitions import HISTORY, roll_back
 from tests.support.component.app import GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
-from tests.support.component.running import BEHIND, running_components, running_user
-from tests.support.component.scenarios_protection import change, deploy, uid
-from tests.support.component.scenarios_transitions import delete_with, marked, reapply
+from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
+from tests.support.component.scenarios_protection import change_manifests, deploy, uid
+from tests.support.component.scenarios_transitions import delete_with, reapply, with_metadata
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database, scale, size_of
-from tests.support.component.user import component, definition
-from tests.support.rights import binding, role, rule
+from tests.support.component.user import component, crd_manifest
+from tests.support.rbac import binding, role, rule
 from tests.support.types import Object
 
 PATH = "/apis/apps/v1/namespaces/default/statefulsets/db"
@@ -43,14 +43,14 @@ async def leave(user: AppUser, claims: object = (), pods: object = (), size: str
     pod = {"containers": [{"name": "main", "image": "db"}]}
     for text in (
         *(manifest(PVC, f"data-db-{ordinal}", spec=claim_spec(size)) for ordinal in claims),
-        *(marked(manifest("Pod", f"db-{ordinal}", spec=pod), "labels", app="db") for ordinal in pods),
+        *(with_metadata(manifest("Pod", f"db-{ordinal}", spec=pod), "labels", app="db") for ordinal in pods),
     ):
         await user.apply(text)
 
 
 async def suspend(user: AppUser) -> None:
     await user.patch("Component", "app", {"spec": {"suspend": True}})
-    await user.until_shown("Pending/Suspended")
+    await user.until_status("Pending/Suspended")
 
 
 async def replace_unseen(user: AppUser) -> None:
@@ -63,7 +63,7 @@ async def replace_unseen(user: AppUser) -> None:
 async def forget_record(user: AppUser, **fields: Object) -> None:
     """Makes the inventory look as if the previous release had written it."""
     path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
-    item = {name: value for name, value in (await user.item("db")).items() if name != "statefulSet"}
+    item = {name: value for name, value in (await user.inventory_entry("db")).items() if name != "statefulSet"}
     assert (await user.client.patch(path, json={"status": {"inventory": [item | fields]}}, headers=MERGE)).is_success
 
 
@@ -97,7 +97,7 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(case: str) ->
         await deploy(user, "app", before)
         await suspend(user)
         await leave(user, claims, pods)
-        await user.provide(after)
+        await user.set_manifests(after)
         if case == "no record":
             await forget_record(user)
         if case == "replaced by an older operator":
@@ -109,7 +109,7 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(case: str) ->
             await user.deploy(after, suspend=True)
         await replace_unseen(user)
         assert await ordinals(user) == expected
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         await reapply(user, "app")
         assert await ordinals(user) == (range(1) if case == "replaced by an older operator" else expected)
 
@@ -142,7 +142,7 @@ async def test_nothing_is_created_while_a_listing_fails() -> None:
             await (JSONResponse({"kind": "Status", "code": 503}, 503) if fails else cluster.api.app)(scope, *channels)
 
         await suspend(user)
-        cluster.net.hosts[BEHIND] = serve
+        cluster.net.hosts[KUBE_FOR_HOOKS] = serve
         await replace_unseen(user)
         assert await ordinals(user) == range(3)
 
@@ -151,9 +151,9 @@ async def test_kept_replicas_are_no_drift() -> None:
     async with running_user() as user:
         await deploy(user, "app", database(**SCALED), annotations={"drift": "correct"})
         await scale(user, "statefulsets", "db", 3)
-        before = (await user.item("db"))["lastAppliedAt"]
+        before = (await user.inventory_entry("db"))["lastAppliedAt"]
         await user.clock.sleep(700)
-        assert (await user.item("db"))["lastAppliedAt"] == before
+        assert (await user.inventory_entry("db"))["lastAppliedAt"] == before
 
 
 async def test_an_autoscaler_outside_the_manifests_keeps_the_recorded_replicas_of_a_replacement() -> None:
@@ -179,11 +179,11 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
         assert await when_scaled() == "Delete"
         await suspend(user)
         await replace_unseen(user)
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         assert (await ordinals(user), await when_scaled()) == (range(3), "Retain")
         assert (await user.client.patch(f"{PATH}/status", json={"status": {"replicas": 4}}, headers=MERGE)).is_success
         await user.patch("Component", "app", {"metadata": {"annotations": {RECONCILE_AT: "again"}}})
-        await user.until_shown("Processing", "keeps whenScaled: Retain")
+        await user.until_status("Processing", "keeps whenScaled: Retain")
         assert await when_scaled() == "Retain"
 
 
@@ -193,45 +193,45 @@ async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(policy: 
         await deploy(user, "app", db(2), updatePolicy=policy)
         await user.client.patch(f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE)
         await leave(user, (0, 1, 2, 7))
-        await change(user, "app", database(minReadySeconds=1, **SCALED))
+        await change_manifests(user, "app", database(minReadySeconds=1, **SCALED))
         assert await ordinals(user) == range(3)
 
 
 async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down() -> None:
     async with running_user() as user:
         await deploy(user, "app", db(2), **HISTORY)
-        await change(user, "app", db(3), autoscaler("db", "StatefulSet"))
+        await change_manifests(user, "app", db(3), autoscaler("db", "StatefulSet"))
         await scale(user, "statefulsets", "db", 5)
-        await change(user, "app", db(3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
-        await change(user, "app", db(3, minReadySeconds=2), text="keeps its 5 replicas")
-        await change(user, "app", db(4), text="keeps its 5 replicas")
+        await change_manifests(user, "app", db(3, minReadySeconds=1), autoscaler("db", "StatefulSet"))
+        await change_manifests(user, "app", db(3, minReadySeconds=2), text="keeps its 5 replicas")
+        await change_manifests(user, "app", db(4), text="keeps its 5 replicas")
         await roll_back(user, 4)
-        await change(user, "app", db(3, minReadySeconds=3), text="keeps its 5 replicas")
-        await change(user, "app", db(2))
+        await change_manifests(user, "app", db(3, minReadySeconds=3), text="keeps its 5 replicas")
+        await change_manifests(user, "app", db(2))
         assert await ordinals(user) == range(2)
         await roll_back(user, (await user.status())["history"][-2]["revision"])
-        await change(user, "app", db(2, minReadySeconds=4), text="keeps its 3 replicas")
+        await change_manifests(user, "app", db(2, minReadySeconds=4), text="keeps its 3 replicas")
 
 
 async def test_a_rollback_keeps_the_first_ordinal() -> None:
     async with running_user() as user:
         await deploy(user, "app", db(2, start=2), **HISTORY)
-        await change(user, "app", db(2))
+        await change_manifests(user, "app", db(2))
         assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
         assert "keeps 0 in spec.ordinals.start" in await roll_back(user)
         assert await ordinals(user) == range(2)
         await user.patch("StatefulSet", "db", {"spec": {"ordinals": {"start": 1}}})
-        await change(user, "app", db(2, minReadySeconds=1), text="keeps 1 in spec.ordinals.start")
+        await change_manifests(user, "app", db(2, minReadySeconds=1), text="keeps 1 in spec.ordinals.start")
 
 
 @pytest.mark.quick
 async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size() -> None:
     async with running_user() as user:
         await deploy(user, "app", db(2), **HISTORY)
-        await change(user, "app", db(4))
+        await change_manifests(user, "app", db(4))
         await leave(user, range(4))
         await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}})
-        await user.provide(db(4, "2Gi"))
+        await user.set_manifests(db(4, "2Gi"))
         await user.until_live("StatefulSet", "db", lambda live: "deletionTimestamp" in live["metadata"])
         await user.restart_hooks(mode="observe")
         await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}})
@@ -239,7 +239,7 @@ async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size() ->
         assert "create   StatefulSet default/db: it keeps its 4 replicas and the size 2Gi of data" in printed
         await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: "1"}}})
         await user.restart_hooks()
-        await user.until_shown("Pending/RolledBack", "keeps its 4 replicas")
+        await user.until_status("Pending/RolledBack", "keeps its 4 replicas")
         spec = await spec_of(user)
         assert (spec["replicas"], size_of(spec["volumeClaimTemplates"][0])) == (4, "2Gi")
 
@@ -249,29 +249,31 @@ async def test_a_new_stateful_set_keeps_its_size_while_it_has_claims(claims: ran
     async with running_user() as user:
         await deploy(user, "app", db(1, "2Gi"))
         await leave(user, claims, size="2Gi")
-        await change(user, "app", db(1), state="Error", text="cannot shrink")
+        await change_manifests(user, "app", db(1), state="Error", text="cannot shrink")
         await suspend(user)
         assert (await user.client.request("DELETE", PATH, json={"propagationPolicy": "Orphan"})).is_success
         shown = await plan(user, component("app", suspend=False))
         assert (shown.says("keeps its 3 replicas"), shown.says("keeps the size 2Gi")) == (bool(claims),) * 2
         await user.patch("Component", "app", {"spec": {"suspend": False}})
-        await user.until_shown("Ready")
+        await user.until_status("Ready")
         assert size_of((await spec_of(user))["volumeClaimTemplates"][0]) == ("2Gi" if claims else "1Gi")
 
 
 @pytest.mark.quick
 async def test_what_a_rollback_has_kept_does_not_fail_at_the_next_reapply() -> None:
     def manifests(size: str, *versions: str) -> list[str]:
-        crd = yaml.safe_load(definition(GROUP))
+        crd = yaml.safe_load(crd_manifest(GROUP))
         first = crd["spec"]["versions"][0]
         crd["spec"]["versions"] = [first | {"name": name, "storage": name == versions[-1]} for name in versions]
         return [db(1, size), manifest(PVC, "logs", spec=claim_spec(size)), yaml.safe_dump(crd)]
 
     async with running_user() as user:
         await deploy(user, "app", *manifests("1Gi", "v1"), **HISTORY)
-        await change(user, "app", *manifests("2048Mi", "v1", "v2"))
+        await change_manifests(user, "app", *manifests("2048Mi", "v1", "v2"))
         await roll_back(user)
-        await change(user, "app", *manifests("1Gi", "v1"), manifest("Secret", "new"), text="keeps the size 2Gi of data")
+        await change_manifests(
+            user, "app", *manifests("1Gi", "v1"), manifest("Secret", "new"), text="keeps the size 2Gi of data"
+        )
         before = await uid(user, "StatefulSet", "db")
         await reapply(user, "app")
         assert (size_of(await user.live(PVC, "logs")), await uid(user, "StatefulSet", "db")) == ("2Gi", before)

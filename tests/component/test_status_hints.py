@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
+
 from hooks.component.model import names
 from tests.support.component.app import GROUP, AppUser, widget
+from tests.support.component.recording import COMPONENTS
 from tests.support.component.running import running_components, running_user
-from tests.support.component.user import definition
+from tests.support.component.user import crd_manifest
 from tests.support.types import Object
-from tests.support.watched import COMPONENTS
 
 
 def _condition(kind: str, status: str = "True", **more: object) -> Object:
@@ -22,18 +24,20 @@ async def _stays_unready(user: AppUser, why: str) -> None:
     assert await user.message() == f"Widget default/one is not ready: {why}"
 
 
-async def test_cs_49_the_condition_ready_is_expected() -> None:
+@pytest.mark.component_scenario(49)
+async def test_the_condition_ready_is_expected() -> None:
     async with running_user() as user:
-        await user.deploy(definition(GROUP), widget("one", status_hint="has-ready-condition"))
+        await user.deploy(crd_manifest(GROUP), widget("one", status_hint="has-ready-condition"))
         await user.until_live("Widget", "one")
         await _stays_unready(user, "condition Ready is Unknown")
         await user.set_status("Widget", "one", conditions=[_condition("Ready")])
         await user.until_ready()
 
 
-async def test_cs_49_more_conditions_are_expected() -> None:
+@pytest.mark.component_scenario(49)
+async def test_more_conditions_are_expected() -> None:
     async with running_user() as user:
-        await user.deploy(definition(GROUP), widget("one", status_hint="conditions=Synced;Healthy"))
+        await user.deploy(crd_manifest(GROUP), widget("one", status_hint="conditions=Synced;Healthy"))
         await user.until_live("Widget", "one")
         await user.set_status("Widget", "one", conditions=[_condition("Synced")])
         await _stays_unready(user, "condition Healthy is not True")
@@ -41,25 +45,27 @@ async def test_cs_49_more_conditions_are_expected() -> None:
         await user.until_ready()
 
 
-async def test_cs_49_an_unknown_hint() -> None:
+@pytest.mark.component_scenario(49)
+async def test_an_unknown_hint() -> None:
     async with running_user() as user:
-        await user.deploy(definition(GROUP), widget("one", status_hint="is-nice"))
-        await user.until_shown("Error/Error")
+        await user.deploy(crd_manifest(GROUP), widget("one", status_hint="is-nice"))
+        await user.until_status("Error/Error")
         assert (await user.message()).startswith("Widget one: ")
         assert names.STATUS_HINT in await user.message()
         assert "is-nice" in await user.message()
-        await user.provide(definition(GROUP), widget("one"))
+        await user.set_manifests(crd_manifest(GROUP), widget("one"))
         await user.until_ready(revision=2)
 
 
-async def test_cs_50_the_status_is_older_than_the_spec() -> None:
+@pytest.mark.component_scenario(50)
+async def test_the_status_is_older_than_the_spec() -> None:
     async with running_user() as user:
-        await user.deploy(definition(GROUP), widget("one", status_hint="has-observed-generation"))
+        await user.deploy(crd_manifest(GROUP), widget("one", status_hint="has-observed-generation"))
         await user.until_live("Widget", "one")
         await _stays_unready(user, "its controller has not yet seen the latest change")
         await user.set_status("Widget", "one", observedGeneration=1)
         await user.until_ready()
-        await user.provide(definition(GROUP), widget("one", size=2))
+        await user.set_manifests(crd_manifest(GROUP), widget("one", size=2))
         await user.until_live("Widget", "one", lambda live: live["metadata"]["generation"] == 2)
         await _stays_unready(user, "its controller has not yet seen the latest change")
         await user.set_status("Widget", "one", observedGeneration=2)
@@ -70,7 +76,7 @@ async def test_an_object_with_news_all_the_time() -> None:
     """Each pass reads all objects, so the operator does not look each time that a message changes."""
     async with running_components() as cluster:
         user = cluster.user()
-        await user.deploy(definition(GROUP), widget("one", status_hint="has-ready-condition"))
+        await user.deploy(crd_manifest(GROUP), widget("one", status_hint="has-ready-condition"))
         await user.until_live("Widget", "one")
         cluster.requests.clear()
         for number in range(100):

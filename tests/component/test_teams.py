@@ -21,15 +21,15 @@ from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, WOKEN
 from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
-from tests.support.artifacts import Artifacts, Flux
+from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component.app import deployment
-from tests.support.component.running import BEHIND, RunningCluster, running_components, with_flux
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components, with_flux
 from tests.support.component.runs import hook_job
-from tests.support.component.scenarios_sources import deployed, until_applied, version
+from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import blueprint, component, config_map
+from tests.support.rbac import bare_object, binding, username
 from tests.support.rendering import chart
-from tests.support.rights import binding, named, username
 from tests.support.types import Object
 
 SEPARATED = {"cross_namespace_dependencies": False, "cross_namespace_sources": False}
@@ -40,9 +40,9 @@ REST = 70
 
 
 @asynccontextmanager
-async def two_teams(**settings) -> AsyncIterator[RunningCluster]:
+async def two_teams(**settings) -> AsyncIterator[ComponentSystem]:
     async with running_components(**settings) as cluster:
-        await cluster.user().apply(named("Namespace", "team-a"))
+        await cluster.user().apply(bare_object("Namespace", "team-a"))
         yield cluster
 
 
@@ -50,11 +50,11 @@ def of_team_a(obj: Object, **metadata) -> Object:
     return obj | {"metadata": obj["metadata"] | {"namespace": "team-a", **metadata}}
 
 
-async def labels(cluster: RunningCluster, name: str, namespace: str = "default") -> Object:
+async def labels(cluster: ComponentSystem, name: str, namespace: str = "default") -> Object:
     return (await cluster.user().live("Component", name, namespace))["metadata"].get("labels") or {}
 
 
-async def claiming(cluster: RunningCluster, manifest: str, owner: str) -> Object:
+async def claiming(cluster: ComponentSystem, manifest: str, owner: str) -> Object:
     """Returns an object of team A with the owner label and annotation of a Component of team B."""
     cluster_id = (await cluster.user().live("Namespace", "kube-system"))["metadata"]["uid"]
     claimed = owner_id(cluster_id, "default", owner)
@@ -73,7 +73,7 @@ async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anythin
         await user.until_ready()
         assert HAS_DEPENDERS not in await labels(cluster, "app")
         await user.apply(*depending("own", "app"))
-        await user.provide(config_map("b"))
+        await user.set_manifests(config_map("b"))
         await user.until_ready(revision=2)
         await user.delete("Component", "own")
         await user.remove()
@@ -83,12 +83,12 @@ async def test_a_refused_reference_neither_learns_nor_changes_nor_blocks_anythin
 
 async def test_a_refused_user_of_a_flux_source_is_not_woken() -> None:
     async with two_teams(controllers=with_flux, **SEPARATED) as cluster:
-        flux = await Flux(cluster.user(), Artifacts(cluster.net)).install()
-        await deployed(flux, "app")
+        flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
+        await deploy_from_git(flux, "app")
         ref = {"fluxGitRepository": {"name": "app", "namespace": "default"}}
         await flux.user.apply(of_team_a(component("listener", sourceRef=ref)))
         await asyncio.sleep(REST)
-        await flux.publish("app", version("app", "v2"), "v2")
+        await flux.publish("app", config_map_archive("app", "v2"), "v2")
         await until_applied(flux, "app", "v2", revision=2)
         assert await labels(cluster, "listener", "team-a") == {}
 
@@ -108,7 +108,7 @@ async def test_a_forged_label_does_not_wake_a_deletion_of_another_team() -> None
         await user.apply(*depending("app"), *depending("own", "app"))
         await user.until_state("Ready", "own")
         await user.delete("Component", "app")
-        await user.until_shown("DeletionPending")
+        await user.until_status("DeletionPending")
         await user.apply(of_team_a(component("listener"), labels={DEPENDS_ON_APP: "unknown"}))
         await asyncio.sleep(REST)
         assert WOKEN not in await labels(cluster, "app")
@@ -118,7 +118,7 @@ async def test_a_forged_label_does_not_wake_a_deletion_of_another_team() -> None
 async def test_a_user_that_cannot_be_labelled_stalls_no_pass_of_the_blueprint(hangs: bool) -> None:
     """A Component at the API server's size limit has no room for the label."""
     async with two_teams() as cluster:
-        user, app = cluster.user(), cluster.net.hosts[BEHIND]
+        user, app = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS]
 
         async def refusing(scope, receive, send) -> None:
             if scope["method"] != "PATCH" or not scope["path"].endswith("/components/listener"):
@@ -129,14 +129,14 @@ async def test_a_user_that_cannot_be_labelled_stalls_no_pass_of_the_blueprint(ha
         await user.deploy(config_map("a"))
         await user.apply(of_team_a(component("listener", suspend=True, sourceRef=THEIR_BLUEPRINT)))
         await asyncio.sleep(REST)
-        cluster.net.hosts[BEHIND] = refusing
-        await user.provide(config_map("b"))
+        cluster.net.hosts[KUBE_FOR_HOOKS] = refusing
+        await user.set_manifests(config_map("b"))
         await user.until_live("ConfigMap", "b", within=1)
         await user.until_live("Blueprint", "app", lambda live: live["status"]["observedGeneration"] == 2, within=5)
         await asyncio.sleep(10)
         assert len(await cluster.list(BLUEPRINT_VERSION)) == 1
         assert "team-a/listener" in {json.loads(line).get("target") for line in cluster.log.getvalue().splitlines()}
-        before, cluster.net.hosts[BEHIND] = await labels(cluster, "listener", "team-a"), app
+        before, cluster.net.hosts[KUBE_FOR_HOOKS] = await labels(cluster, "listener", "team-a"), app
         await asyncio.sleep(10)
         assert await labels(cluster, "listener", "team-a") != before
 
@@ -163,9 +163,9 @@ async def test_a_conflict_tells_of_a_missing_owner_only_if_a_dependency_could(se
         assert ("no longer exists" in ready["message"]) == (not settings)
 
 
-def use_own_account(cluster: RunningCluster) -> list[str]:
+def use_own_account(cluster: ComponentSystem) -> list[str]:
     """Lets the API server authorize the webhooks as their ServiceAccount. Returns the list that gets each 403."""
-    app, refused = cluster.net.hosts[BEHIND], list[str]()
+    app, refused = cluster.net.hosts[KUBE_FOR_HOOKS], list[str]()
 
     async def authorizing(scope, receive, send) -> None:
         async def noting(message) -> None:
@@ -176,14 +176,14 @@ def use_own_account(cluster: RunningCluster) -> list[str]:
         headers = {b"impersonate-user": username(ACCOUNT, NAMESPACE).encode()} | dict(scope["headers"])
         await app(scope | {"headers": list(headers.items())}, receive, noting)
 
-    cluster.net.hosts[BEHIND] = authorizing
+    cluster.net.hosts[KUBE_FOR_HOOKS] = authorizing
     return refused
 
 
 async def test_the_restricted_role_allows_the_whole_life_of_a_component() -> None:
     async with running_components(default_service_account="deployer", **SEPARATED) as cluster:
         user = cluster.user()
-        await user.apply(named("Namespace", NAMESPACE), *operator_rbac(operator_names(), ["default"]))
+        await user.apply(bare_object("Namespace", NAMESPACE), *operator_rbac(operator_names(), ["default"]))
         await user.apply(binding("deployer", "default", "edit"))
         refused, spec = use_own_account(cluster), {"rollback": {"history": 2}, "dependencies": [{"name": "db"}]}
         files = {"web": deployment("web", ready_after="0s"), "bye": hook_job("bye", "pre-delete")}
@@ -216,14 +216,18 @@ async def test_the_restricted_role_allows_the_whole_life_of_a_component() -> Non
     ],
 )
 async def test_the_status_of_an_own_flux_source_does_not_lead_to_the_artifact_of_another_team(path: str) -> None:
-    own, theirs, data = "/gitrepository/default/app", "/gitrepository/team-a/app/v1.tar.gz", version("theirs")
+    own, theirs, data = (
+        "/gitrepository/default/app",
+        "/gitrepository/team-a/app/v1.tar.gz",
+        config_map_archive("theirs"),
+    )
     async with two_teams(**SEPARATED) as cluster:
-        user, artifacts = cluster.user(), Artifacts(cluster.net)
-        flux = await Flux(user, artifacts).install()
+        user, artifacts = cluster.user(), ArtifactServer(cluster.net)
+        flux = await FakeSourceController(user, artifacts).install()
         await flux.publish("app", data, namespace="team-a")
         ref = await flux.publish("app", data)
         artifacts.answers[f"{own}/redirect.tar.gz"] = RedirectResponse(artifacts.url + theirs)
         await flux.set_status("app", artifact={"url": artifacts.url + path.format(own=own, theirs=theirs)})
         await user.apply(component("app", sourceRef=ref))
-        await user.until_shown("Error/Error", "cross-namespace-sources")
+        await user.until_status("Error/Error", "cross-namespace-sources")
         assert not [path for path in artifacts.downloads if "team-a" in path]

@@ -10,13 +10,13 @@ from itertools import pairwise
 import pytest
 
 from tests.support.component.app import GATES, deployment, gate
-from tests.support.component.running import RunningCluster, running_components, running_user
-from tests.support.component.user import config_map, definition, secret
+from tests.support.component.running import ComponentSystem, running_components, running_user
+from tests.support.component.user import config_map, crd_manifest, secret
 
 VALUES = [{"name": "values"}]
 
 
-def gaps(cluster: RunningCluster) -> list[float]:
+def gaps(cluster: ComponentSystem) -> list[float]:
     """Returns the seconds between the passes of the Component."""
     lines = map(json.loads, cluster.log.getvalue().splitlines())
     times = [datetime.fromisoformat(line["timestamp"]) for line in lines if line.get("kind") == "Component"]
@@ -35,7 +35,8 @@ def gaps(cluster: RunningCluster) -> list[float]:
         ({"valuesFrom": VALUES, "retryInterval": "45s"}, 10),
     ],
 )
-async def test_co_57_the_intervals(spec: dict, seconds: float) -> None:
+@pytest.mark.promise("CO-57")
+async def test_the_intervals(spec: dict, seconds: float) -> None:
     async with running_components() as cluster:
         await cluster.user().deploy(config_map("a"), **spec)
         await asyncio.sleep(2.3 * seconds)
@@ -46,7 +47,7 @@ async def test_polls_become_slower_also_with_a_new_replica() -> None:
     """R#287, R#136 and R#254: few polls, and no restart without a change."""
     async with running_components() as cluster:
         user = cluster.user()
-        await user.install(definition(GATES, "Gate"))
+        await user.install_crd(crd_manifest(GATES, "Gate"))
         await user.deploy(gate("slow"))
         await asyncio.sleep(50)
         await user.restart_hooks()
@@ -58,50 +59,53 @@ async def test_polls_become_slower_also_with_a_new_replica() -> None:
         assert (await user.status())["revision"] == 1
 
 
-async def test_cs_82_the_timeout_starts_with_the_first_objects() -> None:
+@pytest.mark.component_scenario(82)
+async def test_the_timeout_starts_with_the_first_objects() -> None:
     """R#260 and R#272: waiting for a Secret does not count."""
     async with running_user() as user:
         await user.deploy(deployment("web"), valuesFrom=VALUES, timeout="5m")
         await asyncio.sleep(540)
-        await user.until_shown("Pending/Retrying", within=0)
+        await user.until_status("Pending/Retrying", within=0)
         await user.apply(secret("values", values="a: 1"))
-        await user.until_shown("Processing/Processing", "not ready")
+        await user.until_status("Processing/Processing", "not ready")
         await asyncio.sleep(298)
         await user.restart_hooks()
-        await user.until_shown("Processing", within=0)
-        await user.until_shown("Error/Timeout", "Deployment default/web", within=2.2)
+        await user.until_status("Processing", within=0)
+        await user.until_status("Error/Timeout", "Deployment default/web", within=2.2)
         await user.delete("Secret", "values")
-        await user.until_shown("Pending/Timeout")
+        await user.until_status("Pending/Timeout")
         await user.apply(secret("values", values="a: 1"))
         await user.run_deployment("web")
         await user.until_ready(within=1)
 
 
-async def test_cs_83_each_change_resets_the_timeout() -> None:
+@pytest.mark.component_scenario(83)
+async def test_each_change_resets_the_timeout() -> None:
     async with running_user() as user:
         await user.apply(secret("values", values="a: 1"))
         await user.deploy(deployment("web"), valuesFrom=VALUES, timeout="10s")
         for change in (
-            lambda: user.provide(deployment("web"), config_map("a")),
+            lambda: user.set_manifests(deployment("web"), config_map("a")),
             lambda: user.apply(secret("values", values="a: 2")),
             lambda: user.patch("Component", "app", {"spec": {"values": {"b": 1}}}),
             lambda: user.patch("Component", "app", {"metadata": {"annotations": {"note": "x"}}}),
         ):
-            await user.until_shown("Error/Timeout", within=11)
+            await user.until_status("Error/Timeout", within=11)
             await change()
-            await user.until_shown("Processing/Processing", within=11)
+            await user.until_status("Processing/Processing", within=11)
             await asyncio.sleep(8)
-            await user.until_shown("Processing", within=0)
+            await user.until_status("Processing", within=0)
 
 
 @pytest.mark.parametrize("end", ["ready", "timeout"])
-async def test_cs_84_a_sticky_component_skips_versions(end: str) -> None:
+@pytest.mark.component_scenario(84)
+async def test_a_sticky_component_skips_versions(end: str) -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(deployment("web"), sticky=True, timeout="20s")
         for name in ("second", "third"):
             await asyncio.sleep(5)
-            await user.provide(deployment("web"), config_map(name))
+            await user.set_manifests(deployment("web"), config_map(name))
         await asyncio.sleep(5)
         assert await user.get("ConfigMap", "third") is None
         if end == "ready":

@@ -11,19 +11,19 @@ from tests.component.test_hooks_as_waves import lasting, lay_out, recorded
 from tests.component.test_rollback import claim
 from tests.support.component.app import GROUP, AppUser, confirm, widget
 from tests.support.component.running import running_user
-from tests.support.component.runs import annotate, counted, helm, hook_job
-from tests.support.component.scenarios_protection import change, deploy, uid
+from tests.support.component.runs import hook_job, running_with_recorder, touch_component, with_helm_annotations
+from tests.support.component.scenarios_protection import change_manifests, deploy, uid
 from tests.support.component.scenarios_transitions import (
     PVC,
     SCENARIOS,
+    create_owned_claim,
     delete_with,
     lose_lease,
-    marked,
-    own_claim,
     reapply,
     stateful_set,
+    with_metadata,
 )
-from tests.support.component.user import config_map, definition, marks
+from tests.support.component.user import config_map, crd_manifest, operator_annotations
 from tests.support.rendering import chart
 
 HISTORY = {"rollback": {"history": 3}, "timeout": "20s"}
@@ -35,7 +35,7 @@ def unless_found(kind: str, name: str, text: str) -> str:
 
 async def roll_back(user: AppUser, revision: int = 1) -> str:
     await user.patch("Component", "app", {"metadata": {"annotations": {ROLLBACK: str(revision)}}})
-    return await user.until_shown("Pending/RolledBack")
+    return await user.until_status("Pending/RolledBack")
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
@@ -48,14 +48,14 @@ async def test_scenario(name: str) -> None:
 async def test_the_annotation_of_an_owner_does_not_recreate_the_claims_below_it() -> None:
     """The custom object owns a StatefulSet, which owns the PVC."""
     async with running_user() as user:
-        await user.install(definition(GROUP))
+        await user.install_crd(crd_manifest(GROUP))
         await deploy(user, "app", widget("db", update_policy="recreate"))
         owner = await user.live("Widget", "db")
         await user.apply(stateful_set("db"))
         reference = {"apiVersion": owner["apiVersion"], "kind": "Widget", "name": "db", "uid": owner["metadata"]["uid"]}
         await user.patch("StatefulSet", "db", {"metadata": {"ownerReferences": [reference]}})
-        await own_claim(user, "data", await user.live("StatefulSet", "db"))
-        await change(user, "app", widget("db", size=2, update_policy="recreate"))
+        await create_owned_claim(user, "data", await user.live("StatefulSet", "db"))
+        await change_manifests(user, "app", widget("db", size=2, update_policy="recreate"))
         assert (await user.live("Widget", "db"))["spec"] == {"size": 2}
         assert await uid(user, PVC, "data")
 
@@ -65,8 +65,8 @@ async def test_confirm_data_also_counts_for_a_recreation_and_for_an_owner() -> N
         first = claim("data", update_policy="recreate")
         await deploy(user, "app", first, config_map("owner"), annotations={"prune": "confirm-data"})
         before = await uid(user, PVC, "data")
-        await own_claim(user, "owned", await user.live("ConfigMap", "owner"))
-        message = await change(user, "app", marked(first, "labels", tier="gold"))
+        await create_owned_claim(user, "owned", await user.live("ConfigMap", "owner"))
+        message = await change_manifests(user, "app", with_metadata(first, "labels", tier="gold"))
         assert "ConfigMap default/owner owns PersistentVolumeClaim default/owned" in message
         assert await uid(user, PVC, "data") == before
         await confirm(user, message)
@@ -76,9 +76,11 @@ async def test_confirm_data_also_counts_for_a_recreation_and_for_an_owner() -> N
 async def test_an_owner_is_not_pruned_with_a_claim_that_is_kept_or_still_in_the_source() -> None:
     async with running_user() as user:
         await deploy(user, "app", stateful_set("a"), stateful_set("b"), claim("wanted"))
-        await own_claim(user, "kept", await user.live("StatefulSet", "a"), marks({"delete_policy": "orphan"}))
-        await own_claim(user, "wanted", await user.live("StatefulSet", "b"))
-        await change(
+        await create_owned_claim(
+            user, "kept", await user.live("StatefulSet", "a"), operator_annotations({"delete_policy": "orphan"})
+        )
+        await create_owned_claim(user, "wanted", await user.live("StatefulSet", "b"))
+        await change_manifests(
             user, "app", claim("wanted"), text="StatefulSet default/b owns PersistentVolumeClaim default/wanted"
         )
         assert all([await uid(user, PVC, name) for name in ("kept", "wanted")])
@@ -118,7 +120,7 @@ async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(
         await user.deploy_files(files | chart(c=config_map("c", text="an upgrade is no consent")))
         await user.until_ready(2)
         assert await uid(user, PVC, "data")
-        await confirm(user, await user.until_shown("Ready", "although no values or files changed"))
+        await confirm(user, await user.until_status("Ready", "although no values or files changed"))
         await user.until_gone(PVC, "data")
 
 
@@ -127,7 +129,7 @@ async def test_a_rollback_deletes_no_newer_data_without_consent() -> None:
     async with running_user() as user:
         await deploy(user, "app", stateful_set("db", replicas=1, whenScaled="Delete"), **HISTORY)
         newer = claim("uploads"), stateful_set("cache"), stateful_set("queue", whenDeleted="Delete")
-        await change(user, "app", stateful_set("db", replicas=3, whenScaled="Delete"), *newer)
+        await change_manifests(user, "app", stateful_set("db", replicas=3, whenScaled="Delete"), *newer)
         message = await roll_back(user)
         assert not await uid(user, "StatefulSet", "cache")
         assert await uid(user, "StatefulSet", "queue")
@@ -147,11 +149,11 @@ async def test_only_an_edit_of_its_own_number_scales_down_a_stateful_set_whose_c
 
     async with running_user() as user:
         await deploy(user, "app", database(2))
-        await change(user, "app", database(1))
+        await change_manifests(user, "app", database(1))
         assert await replicas() == 1
         await user.patch("StatefulSet", "db", {"spec": {"replicas": 4}})
         await reapply(user, "app")
-        await change(user, "app", database(1, "db:2"), text="keeps its 4 replicas")
+        await change_manifests(user, "app", database(1, "db:2"), text="keeps its 4 replicas")
         assert await replicas() == 4
 
 
@@ -165,19 +167,22 @@ async def test_data_is_pruned_only_after_the_upgrade_has_succeeded() -> None:
         await user.until_ready()
         before = await uid(user, PVC, "one")
         await user.deploy_files(version("two", "failed"), **HISTORY)
-        await user.until_shown("Error/RolledBack", within=300)
+        await user.until_status("Error/RolledBack", within=300)
         assert await uid(user, PVC, "one") == before
         await user.deploy_files(version("two", "1s"), **HISTORY)
         await user.until_gone(PVC, "one")
 
 
 async def test_a_hook_that_owns_a_claim_is_updated_and_not_replaced() -> None:
-    files = chart(db=helm(widget("db"), hook="pre-install,pre-upgrade"), a=config_map("a", text="{{ .Values.n }}"))
+    files = chart(
+        db=with_helm_annotations(widget("db"), hook="pre-install,pre-upgrade"),
+        a=config_map("a", text="{{ .Values.n }}"),
+    )
     async with running_user() as user:
-        await user.install(definition(GROUP))
+        await user.install_crd(crd_manifest(GROUP))
         await user.deploy_files(files, values={"n": 1})
         await user.until_ready()
-        await own_claim(user, "data", await user.live("Widget", "db"))
+        await create_owned_claim(user, "data", await user.live("Widget", "db"))
         await user.deploy_files(files, values={"n": 2})
         await user.until_ready(2)
         assert await uid(user, PVC, "data")
@@ -186,7 +191,7 @@ async def test_a_hook_that_owns_a_claim_is_updated_and_not_replaced() -> None:
 async def test_a_rollback_leaves_out_what_has_moved_to_another_component() -> None:
     async with running_user() as user:
         await deploy(user, "app", claim("data"), config_map("a", text="one"), **HISTORY)
-        await change(user, "app", claim("data", moved="true"), config_map("a", text="two"))
+        await change_manifests(user, "app", claim("data", moved="true"), config_map("a", text="two"))
         await deploy(user, "taker", claim("data"))
         before = (await user.live(PVC, "data"))["metadata"]["labels"][OWNER_ID]
         await roll_back(user)
@@ -204,7 +209,7 @@ async def test_a_deletion_without_any_proof_waits_for_a_confirmation_that_names_
         await delete_with(user, "app", "Orphan")
         await asyncio.sleep(1)
         await user.restart_hooks()
-        message = await user.until_shown("Deleting/DeletionBlocked", "delete PersistentVolumeClaim default/data")
+        message = await user.until_status("Deleting/DeletionBlocked", "delete PersistentVolumeClaim default/data")
         assert await uid(user, "ConfigMap", "settings")
         assert f"{CONFIRM}=delete:" in message
         await confirm(user, message)
@@ -216,7 +221,7 @@ async def test_a_lost_lease_is_created_again_in_the_next_pass() -> None:
     async with running_user() as user:
         await deploy(user, "app", config_map("a"))
         await lose_lease(user, "app")
-        await annotate(user)
+        await touch_component(user)
         await user.until_live("Lease", f"component-{await uid(user, 'Component', 'app')}")
 
 
@@ -231,12 +236,12 @@ async def test_no_hook_runs_for_an_operation_that_an_older_operator_has_left_beh
     app["status"]["operation"] = left | {"revision": 1, "digest": "older values", "processingDigest": "older version"}
     if suspended:
         app["status"]["state"] = "Pending"
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         lay_out(runs, objects)
         before = await lasting(user, ("Secret", "key"))
         await asyncio.sleep(60)
         await user.until_ready(app["status"]["revision"])
-        assert runs.taken() == []
+        assert runs.take_started() == []
         assert await lasting(user, ("Secret", "key")) == before
 
 

@@ -13,13 +13,13 @@ import yaml
 from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
 from tests.component.test_environment import both
+from tests.support.cloud_commands import annotate
 from tests.support.component.app import job, manifest
 from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both
 from tests.support.component.commands import Commands
-from tests.support.component.runs import Runs, counted, expiring, hook_job
+from tests.support.component.runs import RunRecorder, hook_job, running_with_recorder, with_ttl
 from tests.support.component.upgrades import PVC, claim_spec
 from tests.support.component.user import User, blueprint, component, config_map
-from tests.support.daily import annotate
 from tests.support.manifests import project, vpc
 
 GENERATED = """
@@ -33,7 +33,7 @@ stringData:
 """
 TEMPLATES = (
     GENERATED,
-    expiring(job("migrate"), 1),
+    with_ttl(job("migrate"), 1),
     hook_job("setup", "pre-install,pre-upgrade,pre-rollback"),
     hook_job("cleanup", "pre-delete"),
 )
@@ -51,9 +51,9 @@ def chart(*templates: str) -> dict:
 
 
 @asynccontextmanager
-async def installed() -> AsyncIterator[tuple[User, Runs, Commands]]:
+async def installed() -> AsyncIterator[tuple[User, RunRecorder, Commands]]:
     """The Component `app`, whose deletion the Component `user` blocks."""
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.apply(chart(*TEMPLATES), component("app", rollback={"history": 3}))
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
         await user.until_state("Ready", "user")
@@ -61,30 +61,30 @@ async def installed() -> AsyncIterator[tuple[User, Runs, Commands]]:
         yield user, runs, Commands(user)
 
 
-async def delete(user: User, runs: Runs) -> dict:
+async def delete(user: User, runs: RunRecorder) -> dict:
     """Returns the Secret with the generated values."""
-    runs.taken()
+    runs.take_started()
     await user.delete("Component", "app")
     await user.until_state("DeletionPending", "app", "kubectl component undelete app -n default")
     return await user.live("Secret", "generated")
 
 
-async def assert_unchanged(user: User, runs: Runs, secret: dict, state: str = "Ready") -> None:
+async def assert_unchanged(user: User, runs: RunRecorder, secret: dict, state: str = "Ready") -> None:
     await asyncio.sleep(15)
     await user.until_state(state, "app")
     live = await user.live("Component", "app")
     assert UNDELETE not in live["metadata"].get("annotations", {})
-    assert (await user.live("Secret", "generated"), runs.taken()) == (secret, [])
+    assert (await user.live("Secret", "generated"), runs.take_started()) == (secret, [])
     for entry in live["status"]["history"]:
         (owner,) = (await user.live("Secret", entry["secret"]))["metadata"]["ownerReferences"]
         assert owner["uid"] == live["metadata"]["uid"]
 
 
-async def assert_deletable(user: User, runs: Runs) -> None:
+async def assert_deletable(user: User, runs: RunRecorder) -> None:
     await user.delete("Component", "user")
     await user.delete("Component", "app")
     await user.until_gone("Component", "app")
-    assert runs.taken() == ["cleanup"]
+    assert runs.take_started() == ["cleanup"]
     assert (await user.client.get("/api/v1/namespaces/default/secrets")).json()["items"] == []
 
 
@@ -140,7 +140,7 @@ async def test_a_component_that_a_tool_creates_first_gets_the_status() -> None:
 
 
 async def test_a_deletion_that_an_older_operator_began_is_cancelled_too() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.apply(chart(GENERATED, TEMPLATES[2], config_map("a")), component("app"))
         await user.until_state("Ready", "app")
         await user.patch("ConfigMap", "a", SLOW)
@@ -153,11 +153,11 @@ async def test_a_deletion_that_an_older_operator_began_is_cancelled_too() -> Non
         await Commands(user)("component undelete app")
         await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
         await user.until_state("Ready", "app")
-        assert ((await user.live("Secret", "generated"))["data"], runs.taken()) == (secret["data"], ["setup"])
+        assert ((await user.live("Secret", "generated"))["data"], runs.take_started()) == (secret["data"], ["setup"])
 
 
 async def test_it_names_what_is_lost_and_creates_it_again() -> None:
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         volumes = [manifest(PVC, name, spec=claim_spec()) for name in ("gone", "used")]
         source = chart(GENERATED, *volumes)
         await user.apply(source, component("app"))
@@ -179,17 +179,17 @@ async def test_it_names_what_is_lost_and_creates_it_again() -> None:
 
 
 async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await user.apply(chart(config_map("a"), hook_job("cleanup", "pre-delete", takes="30s")), component("app"))
         await user.until_state("Ready", "app")
         await user.delete("Component", "app")
         await user.until_state("Deleting", "app", "has not finished")
         assert RESULT_FINALIZER in (await user.live("Job", "cleanup"))["metadata"]["finalizers"]
         assert "Job default/cleanup" in await Commands(user)("component undelete app")
-        assert runs.killed == runs.taken() == ["cleanup"]
+        assert runs.killed == runs.take_started() == ["cleanup"]
         await user.delete("Component", "app")
         await user.until_gone("Component", "app")
-        assert runs.taken() == ["cleanup"]
+        assert runs.take_started() == ["cleanup"]
 
 
 async def test_it_refuses_before_its_first_write() -> None:

@@ -7,19 +7,20 @@ import asyncio
 import pytest
 
 from hooks.component.model.names import DIGEST
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import config_map
 
 OFTEN = {"requeueInterval": "30s", "reapplyInterval": "1m"}
 
 
-def _writes(cluster: RunningCluster, name: str) -> int:
+def _writes(cluster: ComponentSystem, name: str) -> int:
     """Returns how often the operator has written a ConfigMap since `requests` was last cleared."""
     url = f"/api/v1/namespaces/default/configmaps/{name}"
     return sum(path == url for method, path in cluster.requests if method != "GET")
 
 
-async def test_cs_57_an_object_without_digest_is_applied_again() -> None:
+@pytest.mark.component_scenario(57)
+async def test_an_object_without_digest_is_applied_again() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello"), requeueInterval="30s")
@@ -31,7 +32,8 @@ async def test_cs_57_an_object_without_digest_is_applied_again() -> None:
         assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "hello"}
 
 
-async def test_cs_58_the_reapply_interval_of_one_object() -> None:
+@pytest.mark.component_scenario(58)
+async def test_the_reapply_interval_of_one_object() -> None:
     """A Component and each object can have their own reapply interval (R#289)."""
     async with running_components() as cluster:
         user = cluster.user()
@@ -50,14 +52,15 @@ async def test_cs_58_the_reapply_interval_of_one_object() -> None:
         assert _writes(cluster, "seldom") == 1
 
 
-async def test_cs_59_an_object_is_written_once() -> None:
+@pytest.mark.component_scenario(59)
+async def test_an_object_is_written_once() -> None:
     """An object with the policy `once` is never applied again (R#300)."""
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello", text="1", reconcile_policy="once"), **OFTEN)
         await user.until_ready()
         cluster.requests.clear()
-        await user.provide(config_map("hello", text="2", reconcile_policy="once"))
+        await user.set_manifests(config_map("hello", text="2", reconcile_policy="once"))
         await user.until_ready(revision=2)
         await asyncio.sleep(200)
         assert _writes(cluster, "hello") == 0
@@ -66,21 +69,23 @@ async def test_cs_59_an_object_is_written_once() -> None:
         assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "2"}
 
 
-async def test_cs_59_the_change_to_once_is_the_last_one() -> None:
+@pytest.mark.component_scenario(59)
+async def test_the_change_to_once_is_the_last_one() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello", text="1"), **OFTEN)
         await user.until_ready()
         cluster.requests.clear()
         for revision in (2, 3):
-            await user.provide(config_map("hello", text=str(revision), reconcile_policy="once"))
+            await user.set_manifests(config_map("hello", text=str(revision), reconcile_policy="once"))
             await user.until_ready(revision=revision)
         await asyncio.sleep(200)
         assert _writes(cluster, "hello") == 1
         assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "2"}
 
 
-async def test_cs_60_an_object_follows_the_component() -> None:
+@pytest.mark.component_scenario(60)
+async def test_an_object_follows_the_component() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("follows", reconcile_policy="on-object-or-component-change"), config_map("other"))
@@ -98,9 +103,9 @@ async def test_recreate_waits_for_finalizers() -> None:
         await user.deploy(config_map("hello", update_policy="recreate"))
         await user.until_ready()
         await user.patch("ConfigMap", "hello", {"metadata": {"finalizers": ["example.org/keep"]}})
-        await user.provide(config_map("hello", text="new", update_policy="recreate"))
+        await user.set_manifests(config_map("hello", text="new", update_policy="recreate"))
         told = "ConfigMap default/hello is being deleted and waits for its finalizers example.org/keep"
-        await user.until_shown("Processing/Processing", told)
+        await user.until_status("Processing/Processing", told)
         await user.patch("ConfigMap", "hello", {"metadata": {"finalizers": None}})
         await user.until_ready(revision=2)
         assert (await user.live("ConfigMap", "hello"))["data"] == {"text": "new"}

@@ -11,28 +11,28 @@ from tests.component.test_transitions import HISTORY, roll_back
 from tests.support.component.app import GROUP, AppUser, job, manifest, widget
 from tests.support.component.plans import plan
 from tests.support.component.running import running_user
-from tests.support.component.runs import annotate, counted, hook_job
-from tests.support.component.scenarios_protection import change, deploy, uid
-from tests.support.component.scenarios_transitions import own_claim, reapply
+from tests.support.component.runs import hook_job, running_with_recorder, touch_component
+from tests.support.component.scenarios_protection import change_manifests, deploy, uid
+from tests.support.component.scenarios_transitions import create_owned_claim, reapply
 from tests.support.component.upgrades import (
     PVC,
     autoscaler,
     claim_spec,
     database,
-    mounting,
+    pod_mounting,
+    pod_using,
     scale,
     size_of,
     storage_class,
-    using,
     workload,
 )
-from tests.support.component.user import blueprint, component, config_map, definition, secret
+from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
 from tests.support.rendering import chart
 from tests.support.types import Object
 
 RANDOM = "{{ randAlphaNum 8 | lower }}"
 PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {password: '{{ randAlphaNum 16 }}'}}"
-ROLLING = chart(web=workload("web", notes={"rollme": RANDOM}), key=PASSWORD, job=job(f"migrate-{RANDOM}"))
+ROLLING = chart(web=workload("web", pod_annotations={"rollme": RANDOM}), key=PASSWORD, job=job(f"migrate-{RANDOM}"))
 RESTARTS = {"annotations": {"restart-policy": "on-config-change"}}
 RECREATE = {"strategy": {"type": "Recreate"}}
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
@@ -55,31 +55,33 @@ async def as_begun_by_an_older_operator(user: AppUser) -> None:
 
 @pytest.mark.quick
 async def test_random_triggers_change_with_each_upgrade_and_passwords_do_not() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         templates, passwords = [], []
         for number in (1, 2, 3):
             await user.deploy_files(ROLLING, values={"n": number}, **HISTORY)
             await user.until_ready(number)
             templates.append(str(await template(user)))
             passwords.append(str((await user.live("Secret", "key"))["data"]))
-        assert (len(set(templates)), len(set(passwords)), len(set(runs.taken()))) == (3, 1, 3)
+        assert (len(set(templates)), len(set(passwords)), len(set(runs.take_started()))) == (3, 1, 3)
 
         await user.restart_hooks()
-        await annotate(user)
+        await touch_component(user)
         await user.until_ready(4)
-        assert (str(await template(user)), runs.taken()) == (templates[-1], [])
+        assert (str(await template(user)), runs.take_started()) == (templates[-1], [])
         await roll_back(user, 2)
         assert str(await template(user)) == templates[1]
 
 
 async def test_an_upgrade_that_an_older_operator_began_keeps_its_random_values() -> None:
-    files = chart(web=workload("web", notes={"rollme": RANDOM}), hook=hook_job("slow", "pre-upgrade", takes="20s"))
+    files = chart(
+        web=workload("web", pod_annotations={"rollme": RANDOM}), hook=hook_job("slow", "pre-upgrade", takes="20s")
+    )
     async with running_user() as user:
         await user.deploy_files(files, values={"n": 1})
         await user.until_ready()
         before = await template(user)
         await user.deploy_files(files, values={"n": 2})
-        await user.until_shown("Processing", "Job default/slow has not finished")
+        await user.until_status("Processing", "Job default/slow has not finished")
         await as_begun_by_an_older_operator(user)
         await user.restart_hooks()
         await user.until_ready(2)
@@ -88,19 +90,19 @@ async def test_an_upgrade_that_an_older_operator_began_keeps_its_random_values()
 
 @pytest.mark.quick
 async def test_a_workload_restarts_once_when_its_config_changes() -> None:
-    web = workload("web", using(config_map="conf", secret="connection"))
+    web = workload("web", pod_using(config_map="conf", secret="connection"))
     async with running_user() as user:
         await user.apply(secret("connection", password="one"))
         await deploy(user, "app", config_map("conf"), config_map("other"), web)
         first = await template(user)
         await user.patch("Component", "app", {"metadata": {"annotations": {RESTART_POLICY: "on-config-change"}}})
         await user.until_live("Deployment", "web", lambda live: CONFIG_DIGESTS in live["metadata"]["annotations"])
-        await change(user, "app", config_map("conf"), config_map("other", text="new"), web)
+        await change_manifests(user, "app", config_map("conf"), config_map("other", text="new"), web)
         assert await template(user) == first
 
         generation = (await user.live("Deployment", "web"))["metadata"]["generation"]
-        web = workload("web", using(config_map="conf", secret="connection", image="2"))
-        await change(user, "app", config_map("conf", text="new"), web)
+        web = workload("web", pod_using(config_map="conf", secret="connection", image="2"))
+        await change_manifests(user, "app", config_map("conf", text="new"), web)
         assert (await user.live("Deployment", "web"))["metadata"]["generation"] == generation + 1
 
         second = await template(user)
@@ -116,12 +118,14 @@ async def test_a_workload_restarts_once_when_its_config_changes() -> None:
 
 
 async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload() -> None:
-    web, exempt = (workload(name, using(config_map="conf", secret="late", optional=True)) for name in ("web", "exempt"))
+    web, exempt = (
+        workload(name, pod_using(config_map="conf", secret="late", optional=True)) for name in ("web", "exempt")
+    )
     exempt = exempt.replace("annotations: {}\n  name:", f"annotations: {{{RESTART_POLICY}: never}}\n  name:")
     async with running_user() as user:
         await deploy(user, "app", config_map("conf"), web, exempt, **RESTARTS, **HISTORY)
         seen = [await template(user)]
-        await change(user, "app", config_map("conf", text="new"), web, exempt)
+        await change_manifests(user, "app", config_map("conf", text="new"), web, exempt)
         seen.append(await template(user))
         await roll_back(user)
         seen.append(await template(user))
@@ -135,17 +139,19 @@ async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(
 async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_last() -> None:
     async with running_user() as user:
         await deploy(user, "app", workload("web", spec={"replicas": 4}))
-        await change(user, "app", workload("web"), autoscaler("web"))
+        await change_manifests(user, "app", workload("web"), autoscaler("web"))
         assert (await spec_of(user))["replicas"] == 4
         await scale(user, "deployments", "web", 6)
-        await change(user, "app", workload("web", using(image="2"), spec={"replicas": 2}), autoscaler("web"))
+        await change_manifests(
+            user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}), autoscaler("web")
+        )
         await reapply(user, "app")
         assert (await spec_of(user))["replicas"] == 6
-        await change(user, "app", workload("web", spec={"replicas": 0}), autoscaler("web"))
+        await change_manifests(user, "app", workload("web", spec={"replicas": 0}), autoscaler("web"))
         assert (await spec_of(user))["replicas"] == 0
-        await change(user, "app", workload("web", spec={"replicas": 2}), autoscaler("web"))
+        await change_manifests(user, "app", workload("web", spec={"replicas": 2}), autoscaler("web"))
         await scale(user, "deployments", "web", 6)
-        await change(user, "app", workload("web", spec={"replicas": 3}))
+        await change_manifests(user, "app", workload("web", spec={"replicas": 3}))
         assert (await spec_of(user))["replicas"] == 3
 
 
@@ -154,11 +160,11 @@ async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists()
         await deploy(user, "app", workload("web", spec={"replicas": 2}), **HISTORY)
         await user.apply(autoscaler("web"))
         await scale(user, "deployments", "web", 6)
-        await change(user, "app", workload("web", using(image="2"), spec={"replicas": 2}))
+        await change_manifests(user, "app", workload("web", pod_using(image="2"), spec={"replicas": 2}))
         await roll_back(user)
         assert (await spec_of(user))["replicas"] == 6
         await user.delete("HorizontalPodAutoscaler", "web")
-        await change(user, "app", workload("web", using(image="3"), spec={"replicas": 2}))
+        await change_manifests(user, "app", workload("web", pod_using(image="3"), spec={"replicas": 2}))
         assert (await spec_of(user))["replicas"] == 2
 
 
@@ -170,7 +176,7 @@ async def with_scaled_database(user: AppUser, **spec: object) -> None:
     restart = {"spec": {"template": {"metadata": {"annotations": {"restartedAt": "noon"}}}}}
     await user.client.patch(path, json=restart, headers={"Content-Type": "application/merge-patch+json"})
     for name in ("data-db-0", "data-db-1", "data-db-7", "data-db-other"):
-        await own_claim(user, name, await user.live("StatefulSet", "db"))
+        await create_owned_claim(user, name, await user.live("StatefulSet", "db"))
 
 
 async def sizes(user: AppUser) -> list[str]:
@@ -187,8 +193,8 @@ async def test_volumes_grow_and_a_rollback_keeps_their_size() -> None:
         assert shown.says("keeps its Pods and PersistentVolumeClaims")
         assert await sizes(user) == ["1Gi"] * 4
 
-        await change(user, "app", database("2Gi", **DELETES_CLAIMS), config_map("conf"))
-        await change(user, "app", database("2Gi", minReadySeconds=5, **DELETES_CLAIMS), config_map("other"))
+        await change_manifests(user, "app", database("2Gi", **DELETES_CLAIMS), config_map("conf"))
+        await change_manifests(user, "app", database("2Gi", minReadySeconds=5, **DELETES_CLAIMS), config_map("other"))
         await roll_back(user)
         after = await spec_of(user, "db", "StatefulSet")
         assert await sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
@@ -197,7 +203,7 @@ async def test_volumes_grow_and_a_rollback_keeps_their_size() -> None:
 
 
 async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request() -> None:
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         await with_scaled_database(user)
         kills = []
 
@@ -206,13 +212,13 @@ async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request() ->
                 kills.append(asyncio.ensure_future(user.restart_hooks()))
 
         runs.cluster.api._store.observers.append(kill)
-        await change(user, "app", database("2Gi", **DELETES_CLAIMS))
+        await change_manifests(user, "app", database("2Gi", **DELETES_CLAIMS))
         await asyncio.gather(*kills)
         await reapply(user, "app")
         after = await spec_of(user, "db", "StatefulSet")
         assert (after["replicas"], after["template"]["metadata"]["annotations"]) == (2, {"restartedAt": "noon"})
         assert await sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
-        assert "carried" not in await user.item("db")
+        assert "carried" not in await user.inventory_entry("db")
 
 
 @pytest.mark.parametrize(
@@ -228,9 +234,9 @@ async def test_volumes_that_cannot_grow_are_left_alone(manifest: str, text: str)
         ignored = [{"paths": ["/spec/minReadySeconds"]}]
         await deploy(user, "app", database(minReadySeconds=1), config_map("conf"), ignoreFields=ignored)
         before = await user.live("StatefulSet", "db")
-        await own_claim(user, "data-db-0", before)
+        await create_owned_claim(user, "data-db-0", before)
         manifest = manifest if "minReady" in manifest else manifest + "  minReadySeconds: 1\n"
-        await change(user, "app", manifest, config_map("conf", text="new"), state="Error", text=text)
+        await change_manifests(user, "app", manifest, config_map("conf", text="new"), state="Error", text=text)
         assert await user.live("StatefulSet", "db") == before
         assert size_of(await user.live(PVC, "data-db-0")) == "1Gi"
         if "changed" not in text:
@@ -241,16 +247,16 @@ async def test_volumes_that_cannot_grow_are_left_alone(manifest: str, text: str)
     "new",
     [
         pytest.param({"spec": RECREATE}, marks=pytest.mark.quick, id="no surge"),
-        pytest.param({"pod": mounting("data")}, id="volume"),
+        pytest.param({"pod": pod_mounting("data")}, id="volume"),
         pytest.param({"pod": {"hostNetwork": True}}, id="host port"),
     ],
 )
 async def test_a_renamed_workload_does_not_wait_for_its_predecessor(new: Object) -> None:
     async with running_user() as user:
         await deploy(user, "app", workload("old"), config_map("old"))
-        await user.provide(workload("new", ready_after="never", **new))
+        await user.set_manifests(workload("new", ready_after="never", **new))
         await user.until_gone("Deployment", "old")
-        await user.until_shown("Processing", "Deployment default/new is not ready")
+        await user.until_status("Processing", "Deployment default/new is not ready")
         assert await uid(user, "ConfigMap", "old")
 
 
@@ -258,8 +264,8 @@ async def test_a_renamed_workload_does_not_wait_for_its_predecessor(new: Object)
 async def test_the_predecessor_serves_while_the_new_pods_can_start_beside_it() -> None:
     async with running_user() as user:
         await deploy(user, "app", workload("old"))
-        await user.provide(workload("new", ready_after="never"))
-        await user.until_shown("Error/Timeout", "Still running until then: Deployment default/old", within=700)
+        await user.set_manifests(workload("new", ready_after="never"))
+        await user.until_status("Error/Timeout", "Still running until then: Deployment default/old", within=700)
         quota = {"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate"}
         await user.set_status("Deployment", "new", conditions=[quota])
         await user.until_gone("Deployment", "old")
@@ -275,16 +281,16 @@ async def test_nothing_is_pruned_early_that_may_still_be_needed(case: str) -> No
         "older operator": [workload("db")],
     }[case]
     async with running_user() as user:
-        await user.install(definition(GROUP))
+        await user.install_crd(crd_manifest(GROUP))
         await deploy(user, "app", *old)
         if case == "finalizer":
             await user.patch("Widget", "served", {"metadata": {"finalizers": ["example.org/db"]}})
-        await user.provide(workload("new", ready_after="never"))
-        await user.until_shown("Processing", "Deployment default/new is not ready")
+        await user.set_manifests(workload("new", ready_after="never"))
+        await user.until_status("Processing", "Deployment default/new is not ready")
         if case == "older operator":
             await as_begun_by_an_older_operator(user)
         await user.set_status("Deployment", "new", conditions=[{"type": "ReplicaFailure", "status": "True"}])
-        await user.until_shown("Error/Timeout", within=700)
+        await user.until_status("Error/Timeout", within=700)
         assert await uid(user, "StatefulSet" if case == "data" else "Deployment", "db")
 
 
@@ -293,8 +299,8 @@ async def test_a_claim_that_waits_for_its_first_pod_does_not_hold_its_wave(mode:
     claim = manifest(PVC, "data", spec=claim_spec(storage_class="disks"), apply_order=-1, ready_after="never")
     async with running_user() as user:
         await user.apply(storage_class("disks", volumeBindingMode=mode))
-        await user.deploy(claim, workload("web", mounting("data")), timeout="30s")
-        await user.until_shown(state)
+        await user.deploy(claim, workload("web", pod_mounting("data")), timeout="30s")
+        await user.until_status(state)
         assert bool(await uid(user, "Deployment", "web")) == (state == "Ready")
 
 
@@ -312,16 +318,16 @@ async def test_only_a_pause_in_the_manifest_counts_as_ready() -> None:
         await user.deploy(workload("web", ready_after="never"), timeout="30s")
         await user.until_live("Deployment", "web")
         await user.patch("Deployment", "web", {"spec": {"paused": True}})
-        await user.until_shown("Error/Timeout")
-        await change(user, "app", workload("web", spec={"paused": True}, ready_after="never"))
+        await user.until_status("Error/Timeout")
+        await change_manifests(user, "app", workload("web", spec={"paused": True}, ready_after="never"))
 
 
 async def test_an_observed_generation_of_digits_is_a_number() -> None:
     async with running_user() as user:
-        await user.install(definition(GROUP))
+        await user.install_crd(crd_manifest(GROUP))
         await user.deploy(widget("rollout", status_hint="has-observed-generation"))
         await user.until_live("Widget", "rollout")
         await user.set_status("Widget", "rollout", observedGeneration="0")
-        await user.until_shown("Processing", "has not yet seen the latest change")
+        await user.until_status("Processing", "has not yet seen the latest change")
         await user.set_status("Widget", "rollout", observedGeneration="1")
         await user.until_ready()

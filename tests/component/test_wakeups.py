@@ -11,57 +11,64 @@ from starlette.responses import JSONResponse
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DIGEST, HAS_DEPENDERS, OWNER_ID, STORED_FOR, WATCHES_DELETION, WOKEN
 from hooks.manifests import all_controllers, composite_controllers
-from tests.support.artifacts import Artifacts, Flux
+from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component import scenarios_watching as scenarios
 from tests.support.component.app import deployment
-from tests.support.component.running import BEHIND, HOOKS, RunningCluster, running_components, running_user, with_flux
+from tests.support.component.running import (
+    HOOKS,
+    KUBE_FOR_HOOKS,
+    ComponentSystem,
+    running_components,
+    running_user,
+    with_flux,
+)
 from tests.support.component.runs import hook_job
-from tests.support.component.scenarios_sources import deployed, until_applied, version
+from tests.support.component.scenarios_sources import config_map_archive, deploy_from_git, until_applied
 from tests.support.component.scenarios_watching import depending
-from tests.support.component.user import blueprint, component, config_map, marks
+from tests.support.component.user import blueprint, component, config_map, operator_annotations
 from tests.support.rendering import chart
 
 REST = 40
 """Seconds after which no poll of a finished rollout is left."""
 
 
-def passes(cluster: RunningCluster) -> int:
+def passes(cluster: ComponentSystem) -> int:
     return cluster.metacontroller.calls["components", "sync"]
 
 
-async def with_ready_workload(cluster: RunningCluster, **spec) -> None:
+async def with_ready_workload(cluster: ComponentSystem, **spec) -> None:
     user = cluster.user()
     await user.deploy(deployment("web"), **spec)
-    await user.until_shown("Processing", "is not ready")
+    await user.until_status("Processing", "is not ready")
     await user.run_deployment("web")
     await user.until_ready(within=0.5)
     await asyncio.sleep(REST)
 
 
-def refuse(cluster: RunningCluster, status: int, refused, message: str = "refused") -> None:
+def refuse(cluster: ComponentSystem, status: int, refused, message: str = "refused") -> None:
     """Lets the API server refuse those requests of the webhooks for whose ASGI scope `refused` is true."""
-    app = cluster.net.hosts[BEHIND]
+    app = cluster.net.hosts[KUBE_FOR_HOOKS]
 
     async def refusing(scope, receive, send) -> None:
         answer = JSONResponse({"kind": "Status", "message": message}, status)
         await (answer if refused(scope) else app)(scope, receive, send)
 
-    cluster.net.hosts[BEHIND] = refusing
+    cluster.net.hosts[KUBE_FOR_HOOKS] = refusing
 
 
-def empty_searches(cluster: RunningCluster):
+def empty_searches(cluster: ComponentSystem):
     """Lets the API server's cache show no Component. Returns the function that ends this."""
-    app = cluster.net.hosts[BEHIND]
+    app = cluster.net.hosts[KUBE_FOR_HOOKS]
 
     async def lagging(scope, receive, send) -> None:
         is_search = scope["path"].endswith("/components") and b"resourceVersionMatch" in scope["query_string"]
         await (JSONResponse({"items": []}) if is_search else app)(scope, receive, send)
 
-    cluster.net.hosts[BEHIND] = lagging
-    return lambda: cluster.net.hosts.update({BEHIND: app})
+    cluster.net.hosts[KUBE_FOR_HOOKS] = lagging
+    return lambda: cluster.net.hosts.update({KUBE_FOR_HOOKS: app})
 
 
-async def watch_leases(cluster: RunningCluster) -> list[dict]:
+async def watch_leases(cluster: ComponentSystem) -> list[dict]:
     answer = await cluster.client.get("/apis/coordination.k8s.io/v1/leases", params={"labelSelector": WATCHES_DELETION})
     return answer.json()["items"]
 
@@ -73,7 +80,7 @@ async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
         await with_ready_workload(cluster)
         user = cluster.user()
         await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
-        await user.until_shown("Processing", "is not ready", within=0.2)
+        await user.until_status("Processing", "is not ready", within=0.2)
         await asyncio.sleep(1)
         await user.run_deployment("web")
         await user.until_ready(revision=1, within=0.2)
@@ -94,9 +101,9 @@ async def test_a_deleted_workload_is_noticed_in_any_namespace() -> None:
 
 async def test_no_related_rule_is_needed() -> None:
     async with running_components(controllers=with_flux) as cluster:
-        user, flux = cluster.user(), await Flux(cluster.user(), Artifacts(cluster.net)).install()
+        user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await user.apply(*depending("db"), *depending("web", "db"))
-        await deployed(flux, "app")
+        await deploy_from_git(flux, "app")
         controller = with_flux(cluster.names)[0]
         for name in ("web", "app"):
             body = {"controller": controller, "parent": await user.live("Component", name)}
@@ -123,7 +130,7 @@ async def test_a_health_check_expression_sees_every_change() -> None:
         }
         await with_ready_workload(cluster, healthCheckExprs=[rule])
         await cluster.user().set_status("Deployment", "web", collisionCount=1)
-        await cluster.user().until_shown("Processing", "is not ready", within=0.2)
+        await cluster.user().until_status("Processing", "is not ready", within=0.2)
 
 
 async def test_drift_of_a_ready_workload_is_corrected_at_once() -> None:
@@ -132,7 +139,7 @@ async def test_drift_of_a_ready_workload_is_corrected_at_once() -> None:
         await user.deploy(deployment("web", drift="correct", ready_after=0, team="a"))
         await user.until_ready()
         await asyncio.sleep(REST)
-        (name,) = marks({"team": "a"})
+        (name,) = operator_annotations({"team": "a"})
         await user.patch("Deployment", "web", {"metadata": {"annotations": {name: "b"}}})
         await user.until_live("Deployment", "web", lambda live: live["metadata"]["annotations"][name] == "a", within=1)
 
@@ -165,13 +172,13 @@ async def test_a_wake_up_that_fails_is_repeated() -> None:
         end = now() + 1
         refuse(cluster, 500, lambda scope: scope["method"] == "PATCH" and now() < end)
         await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
-        await user.until_shown("Processing", "is not ready", within=5)
+        await user.until_status("Processing", "is not ready", within=5)
 
 
 async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again() -> None:
     """Metacontroller merges the two changes of a workload that is ready for a moment."""
     async with running_components() as cluster:
-        user, app = cluster.user(), cluster.net.hosts[BEHIND]
+        user, app = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS]
         await with_ready_workload(cluster)
         answers = [JSONResponse({"items": [await user.live("Deployment", "web")]})]
         await user.set_status("Deployment", "web", availableReplicas=0, readyReplicas=0)
@@ -180,17 +187,17 @@ async def test_a_workload_that_only_a_pass_has_seen_ready_is_checked_again() -> 
         async def ready_once(scope, receive, send) -> None:
             await (answers.pop() if answers and scope["path"].endswith("/deployments") else app)(scope, receive, send)
 
-        cluster.net.hosts[BEHIND] = ready_once
+        cluster.net.hosts[KUBE_FOR_HOOKS] = ready_once
         await user.set_status("Deployment", "web", collisionCount=1)
         await user.until_ready()
-        await user.until_shown("Processing", "is not ready", within=11)
+        await user.until_status("Processing", "is not ready", within=11)
 
 
 async def test_nothing_is_written_at_rest_although_metacontroller_reports_all_objects_again() -> None:
     async with running_components(controllers=with_flux) as cluster:
-        user, flux = cluster.user(), await Flux(cluster.user(), Artifacts(cluster.net)).install()
+        user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await with_ready_workload(cluster)
-        await deployed(flux, "from-git")
+        await deploy_from_git(flux, "from-git")
         await user.apply(*depending("web", "app", "from-git"))
         await user.until_state("Ready", "web")
         await asyncio.sleep(REST)
@@ -205,9 +212,9 @@ async def test_templates_do_not_see_the_labels() -> None:
     async with running_components() as cluster:
         user, copy = cluster.user(), config_map("copy", text="{{ component.Labels | default dict | len }}")
         await user.apply(*depending("db"))
-        await user.provide(deployment("web"), copy)
+        await user.set_manifests(deployment("web"), copy)
         await user.apply(component("app", dependencies=[{"name": "db"}]))
-        await user.until_shown("Processing", "Deployment default/web")
+        await user.until_status("Processing", "Deployment default/web")
         await asyncio.sleep(1)
         await user.run_deployment("web")
         await user.until_ready()
@@ -276,12 +283,12 @@ async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_el
 
 async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> None:
     async with running_components(controllers=with_flux) as cluster:
-        flux = await Flux(cluster.user(), Artifacts(cluster.net)).install()
-        await deployed(flux, "app")
+        flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
+        await deploy_from_git(flux, "app")
         await asyncio.sleep(REST)
         before = passes(cluster)
         await asyncio.sleep(100)
-        await flux.publish("app", version("app", "v2"), "v2")
+        await flux.publish("app", config_map_archive("app", "v2"), "v2")
         await asyncio.sleep(0.5)
         assert (await flux.user.live("ConfigMap", "app"))["data"]["text"] == "v2"
         await until_applied(flux, "app", "v2", revision=2)
@@ -297,18 +304,18 @@ async def test_a_component_that_ignores_a_new_version_is_woken_only_once() -> No
         await user.patch("Component", "app", {"spec": {"suspend": True}})
         await asyncio.sleep(REST)
         cluster.requests.clear()
-        await user.provide(config_map("a", text="new"))
+        await user.set_manifests(config_map("a", text="new"))
         await asyncio.sleep(1900)
         assert [method for method, path in cluster.requests if path.endswith("/components/app")].count("PATCH") == 1
 
 
 async def test_a_user_of_a_source_that_the_first_search_misses_is_found_later() -> None:
     async with running_components(controllers=with_flux) as cluster:
-        flux = await Flux(cluster.user(), Artifacts(cluster.net)).install()
-        await deployed(flux, "app")
+        flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
+        await deploy_from_git(flux, "app")
         await asyncio.sleep(REST)
         catch_up = empty_searches(cluster)
-        await flux.publish("app", version("app", "v2"), "v2")
+        await flux.publish("app", config_map_archive("app", "v2"), "v2")
         await asyncio.sleep(10)
         catch_up()
         await flux.user.until_live("ConfigMap", "app", lambda live: live["data"]["text"] == "v2", within=50)
@@ -319,25 +326,25 @@ async def test_a_blueprint_that_is_back_with_the_same_generation_wakes_its_waiti
         await user.deploy(config_map("a"))
         await user.until_ready()
         await user.delete("Blueprint", "app")
-        await user.until_shown("Pending")
+        await user.until_status("Pending")
         await user.patch("Blueprint", "app", {"metadata": {"finalizers": None}})
         await asyncio.sleep(1)
-        await user.provide(config_map("a", text="new"))
+        await user.set_manifests(config_map("a", text="new"))
         await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "new", within=0.5)
 
 
 async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed() -> None:
     async with running_components() as cluster:
-        user, app, held = cluster.user(), cluster.net.hosts[BEHIND], []
+        user, app, held = cluster.user(), cluster.net.hosts[KUBE_FOR_HOOKS], []
 
         async def creating_after_the_read(scope, receive, send) -> None:
             if scope["path"].endswith("/components") and not held:  # a new Component looks for dependers
                 held.append(True)
-                await user.provide(config_map("a"))
+                await user.set_manifests(config_map("a"))
                 await asyncio.sleep(1)
             await app(scope, receive, send)
 
-        cluster.net.hosts[BEHIND] = creating_after_the_read
+        cluster.net.hosts[KUBE_FOR_HOOKS] = creating_after_the_read
         await user.apply(component("app"))
         await user.until_ready(within=2)
 
@@ -385,7 +392,7 @@ async def test_the_leases_of_an_older_release_are_labelled_and_kept() -> None:
 async def test_a_workload_that_leaves_the_inventory_loses_its_lease() -> None:
     async with running_components() as cluster:
         await with_ready_workload(cluster, deletePolicy="Orphan")
-        await cluster.user().provide(config_map("a"))
+        await cluster.user().set_manifests(config_map("a"))
         await cluster.user().until_ready(revision=2)
         assert await cluster.user().get("Deployment", "web")
         assert await watch_leases(cluster) == []
@@ -426,14 +433,14 @@ async def test_a_workload_of_a_component_in_another_cluster_is_left_alone() -> N
 )
 async def test_a_refused_lease_is_reported_and_tried_again(refusal: str, cause: str) -> None:
     async with running_components() as cluster:
-        app = cluster.net.hosts[BEHIND]
+        app = cluster.net.hosts[KUBE_FOR_HOOKS]
         refuse(cluster, 403, lambda scope: scope["method"] == "POST" and scope["path"].endswith("/leases"), refusal)
         await with_ready_workload(cluster)
         events = (await cluster.client.get("/api/v1/namespaces/default/events")).json()["items"]
         messages = [event["message"] for event in events if event["reason"] == "NoLease"]
         assert [cause in message for message in messages] == [True, True]
         assert "Deployment default/web" in "".join(messages)
-        cluster.net.hosts[BEHIND] = app
+        cluster.net.hosts[KUBE_FOR_HOOKS] = app
         await cluster.until(lambda: watch_leases(cluster), within=REST)
 
 
@@ -475,9 +482,16 @@ async def test_copied_labels_wake_nobody() -> None:
         await with_ready_workload(cluster)
         user, before = cluster.user(), passes(cluster)
         live = await user.live("Deployment", "web")
-        marks = {part: {OWNER_ID: live["metadata"][part][OWNER_ID]} for part in ("labels", "annotations")}
+        operator_annotations = {
+            part: {OWNER_ID: live["metadata"][part][OWNER_ID]} for part in ("labels", "annotations")
+        }
         await user.apply(
-            {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "copy"} | marks, "spec": live["spec"]}
+            {
+                "apiVersion": "apps/v1",
+                "kind": "Deployment",
+                "metadata": {"name": "copy"} | operator_annotations,
+                "spec": live["spec"],
+            }
         )
         for name, text in (("elsewhere", "default/app/Deployment/web"), ("invalid", "../../Deployment/web")):
             meta = {"name": name, "namespace": "kube-system", "labels": {WATCHES_DELETION: "true"}}

@@ -67,7 +67,7 @@ async def test_what_is_not_corrected() -> None:
         await asyncio.sleep(20)
         assert [await user.live("ConfigMap", name) for name in ("once", *names)] == before
         await user.patch("Component", "app", {"metadata": {"annotations": {DRIFT: "yes"}}})
-        await user.until_shown("Error", "expected one of reapply, correct")
+        await user.until_status("Error", "expected one of reapply, correct")
 
 
 async def test_watched_secrets_include_those_that_the_spec_names() -> None:

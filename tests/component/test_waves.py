@@ -9,13 +9,14 @@ import yaml
 
 from hooks.component.model import names
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
+from tests.support.component.recording import recording_components
 from tests.support.component.running import running_components
-from tests.support.component.user import config_map, definition
-from tests.support.watched import watched
+from tests.support.component.user import config_map, crd_manifest
 
 
 @pytest.mark.quick
-async def test_cs_42_a_wave_starts_when_the_one_before_is_ready() -> None:
+@pytest.mark.component_scenario(42)
+async def test_a_wave_starts_when_the_one_before_is_ready() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         waves = {"first": -10, "second": 0, "third": 10}
@@ -32,46 +33,50 @@ async def test_cs_42_a_wave_starts_when_the_one_before_is_ready() -> None:
         await user.until_ready()
 
 
-async def test_cs_43_a_wave_that_never_becomes_ready() -> None:
+@pytest.mark.component_scenario(43)
+async def test_a_wave_that_never_becomes_ready() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(deployment("web"), config_map("later", apply_order=1), timeout="1m")
-        await user.until_shown("Processing/Processing")
+        await user.until_status("Processing/Processing")
         await asyncio.sleep(55)
-        await user.until_shown("Processing/Processing", within=0)
-        await user.until_shown("Error/Timeout", within=20)
+        await user.until_status("Processing/Processing", within=0)
+        await user.until_status("Error/Timeout", within=20)
         unready = "Deployment default/web is not ready: 0 of 1 replicas are available"
         assert (
             await user.message()
             == f"Not finished within 1m0s. {unready}. Held back until wave 0 is ready: ConfigMap default/later"
         )
         assert await user.get("ConfigMap", "later") is None
-        await user.provide(deployment("web", ready_after="0s"), config_map("later", apply_order=1))
+        await user.set_manifests(deployment("web", ready_after="0s"), config_map("later", apply_order=1))
         await user.until_ready(revision=2, within=5)
         assert await user.get("ConfigMap", "later")
 
 
-async def test_cs_43_readiness_is_seen_soon_after_the_timeout() -> None:
+@pytest.mark.component_scenario(43)
+async def test_readiness_is_seen_soon_after_the_timeout() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(deployment("web"), timeout="1m")
-        await user.until_shown("Error/Timeout", within=80)
+        await user.until_status("Error/Timeout", within=80)
         await asyncio.sleep(150)
         await user.run_deployment("web")
         await user.until_ready(within=11)
 
 
-async def test_cs_44_a_failed_job_stops_its_wave() -> None:
+@pytest.mark.component_scenario(44)
+async def test_a_failed_job_stops_its_wave() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(job("migrate", ready_after="failed"), config_map("later", apply_order=1), timeout="1m")
-        await user.until_shown("Processing/Processing")
-        await user.until_shown("Error/Timeout", within=80)
+        await user.until_status("Processing/Processing")
+        await user.until_status("Error/Timeout", within=80)
         assert "Job default/migrate" in await user.message()
         assert await user.get("ConfigMap", "later") is None
 
 
-async def test_cs_45_a_job_is_ready_when_it_is_complete() -> None:
+@pytest.mark.component_scenario(45)
+async def test_a_job_is_ready_when_it_is_complete() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(job("migrate", ready_after="20s"), config_map("later", apply_order=1))
@@ -82,22 +87,23 @@ async def test_cs_45_a_job_is_ready_when_it_is_complete() -> None:
 
 
 WRONG_ORDER = {
-    "instance": ((definition(GROUP, apply_order=1), widget("one")), "Widget default/one"),
+    "instance": ((crd_manifest(GROUP, apply_order=1), widget("one")), "Widget default/one"),
     "namespace": (
         (manifest("Namespace", "default"), config_map("hello", apply_order=-1)),
         "ConfigMap default/hello",
     ),
-    "deletion": ((definition(GROUP), widget("one", delete_order=1)), "Widget default/one"),
+    "deletion": ((crd_manifest(GROUP), widget("one", delete_order=1)), "Widget default/one"),
 }
 
 
 @pytest.mark.parametrize("case", WRONG_ORDER)
-async def test_cs_48_an_order_upside_down(case: str) -> None:
+@pytest.mark.component_scenario(48)
+async def test_an_order_upside_down(case: str) -> None:
     manifests, named = WRONG_ORDER[case]
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("innocent"), *manifests)
-        await user.until_shown("Error/Error")
+        await user.until_status("Error/Error")
         message = await user.message()
         assert message.startswith(f"{named} cannot exist without ")
         assert "-order=" in message, "it says which order would be right"
@@ -106,21 +112,23 @@ async def test_cs_48_an_order_upside_down(case: str) -> None:
 
 
 @pytest.mark.parametrize("order", ["40000", "abc"])
-async def test_cs_52_an_invalid_order(order: str) -> None:
+@pytest.mark.component_scenario(52)
+async def test_an_invalid_order(order: str) -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello", apply_order=order), config_map("innocent"))
-        await user.until_shown("Error/Error")
+        await user.until_status("Error/Error")
         message = await user.message()
         assert message.startswith("ConfigMap hello: ")
         assert names.APPLY_ORDER in message
         assert order in message
         assert await user.get("ConfigMap", "innocent") is None
-        await user.provide(config_map("hello", apply_order=4), config_map("innocent"))
+        await user.set_manifests(config_map("hello", apply_order=4), config_map("innocent"))
         await user.until_ready(revision=2, within=5)
 
 
-async def test_cs_51_a_job_is_purged_at_the_end_of_its_wave() -> None:
+@pytest.mark.component_scenario(51)
+async def test_a_job_is_purged_at_the_end_of_its_wave() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         later = deployment("later", apply_order=1)
@@ -133,12 +141,12 @@ async def test_cs_51_a_job_is_purged_at_the_end_of_its_wave() -> None:
         assert await user.get("Job", "migrate") is None, "it is gone before the next wave"
         await user.run_deployment("later")
         await user.until_ready()
-        item = await user.item("migrate")
+        item = await user.inventory_entry("migrate")
         assert (item["phase"], item.get("status")) == ("Completed", None)
 
         await asyncio.sleep(200)  # longer than the reapply interval
         assert await user.get("Job", "migrate") is None
-        await user.provide(job("migrate", ready_after="5s", image="example.org/job:2", purge_order=0), later)
+        await user.set_manifests(job("migrate", ready_after="5s", image="example.org/job:2", purge_order=0), later)
         await user.until_live("Job", "migrate")
         assert (await user.live("Job", "migrate"))["metadata"]["uid"] != first["metadata"]["uid"]
         await user.until_ready(revision=2)
@@ -146,12 +154,13 @@ async def test_cs_51_a_job_is_purged_at_the_end_of_its_wave() -> None:
 
 
 @pytest.mark.parametrize("kind", ["Namespace", "CustomResourceDefinition"])
-async def test_cs_51_no_purge_order_for_kinds_that_contain_others(kind: str) -> None:
+@pytest.mark.component_scenario(51)
+async def test_no_purge_order_for_kinds_that_contain_others(kind: str) -> None:
     manifests = {"Namespace": manifest("Namespace", "team", purge_order=0)}
     async with running_components() as cluster:
         user = cluster.user()
-        await user.deploy(manifests.get(kind) or definition(GROUP, purge_order=0))
-        await user.until_shown("Error/Error")
+        await user.deploy(manifests.get(kind) or crd_manifest(GROUP, purge_order=0))
+        await user.until_status("Error/Error")
         assert (await user.message()).startswith(f"{kind} ")
         assert names.PURGE_ORDER in await user.message()
 
@@ -162,7 +171,7 @@ async def test_manifests_change_in_the_middle_of_a_wave() -> None:
         user = cluster.user()
         await user.deploy(deployment("stuck"), config_map("hello"), config_map("later", apply_order=1))
         await user.until_live("Deployment", "stuck")
-        await user.provide(config_map("hello"), deployment("better", apply_order=1))
+        await user.set_manifests(config_map("hello"), deployment("better", apply_order=1))
         await user.until_live("Deployment", "better")
         assert await user.get("Deployment", "stuck"), "it stays until all other objects are ready"
         assert await user.get("ConfigMap", "later") is None
@@ -202,16 +211,16 @@ async def test_a_suspended_component_does_not_run_into_its_timeout() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(deployment("web"), timeout="1m")
-        await user.until_shown("Processing/Processing")
+        await user.until_status("Processing/Processing")
         await user.patch("Component", "app", {"spec": {"suspend": True}})
-        await user.until_shown("Pending/Suspended")
+        await user.until_status("Pending/Suspended")
         await asyncio.sleep(120)
-        await user.until_shown("Pending/Suspended", within=0)
+        await user.until_status("Pending/Suspended", within=0)
 
 
 async def test_passes_that_end_before_all_objects_are_written() -> None:
     """The API server is so slow that a pass has no time for all objects. The next one continues where it stopped."""
-    async with running_components() as cluster, watched(cluster.client) as seen:
+    async with running_components() as cluster, recording_components(cluster.client) as seen:
         user = cluster.user()
         cluster.net.latency = 1.5
         await user.deploy(*(config_map(f"c{number}") for number in range(300)))

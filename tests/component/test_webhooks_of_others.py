@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from hooks.component.model.names import DIGEST
-from tests.support.component.running import BEHIND, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS, running_components
 from tests.support.component.user import config_map
 
 App = Callable[..., Awaitable[None]]
@@ -34,12 +34,12 @@ def _without_digest(app: App) -> App:
 async def test_a_webhook_removes_the_digest() -> None:
     async with running_components() as cluster:
         user = cluster.user()
-        cluster.net.hosts[BEHIND] = _without_digest(cluster.api.app)
+        cluster.net.hosts[KUBE_FOR_HOOKS] = _without_digest(cluster.api.app)
         await user.deploy(config_map("hello"))
-        await user.until_shown("Error/Error", "ConfigMap default/hello is modified again after each write")
+        await user.until_status("Error/Error", "ConfigMap default/hello is modified again after each write")
         await asyncio.sleep(600)
         cluster.requests.clear()
         await asyncio.sleep(600)
         assert 0 < len(cluster.requests) < 60, "the operator tries less and less often"
-        cluster.net.hosts[BEHIND] = cluster.api.app
+        cluster.net.hosts[KUBE_FOR_HOOKS] = cluster.api.app
         await user.until_ready(within=320)

@@ -13,8 +13,7 @@ from typing import Any, NamedTuple
 from hooks.common.advice.details import read_message
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 PLACEHOLDERS = (

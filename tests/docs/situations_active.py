@@ -11,9 +11,9 @@ from tests.behaviour.delete.test_still_needed import first_has_it
 from tests.docs.situation import Play, Situation, Subject
 from tests.docs.situations_creating import ACCOUNT, BAD, BUSY, NEVER, SOON, UNREADY
 from tests.support import kinds
-from tests.support.console import move, set_to
-from tests.support.edits import spares
-from tests.support.empty_tenant import EMPTY_TENANT, active_with_contents
+from tests.support.console import change_attachments, set_in_cloud
+from tests.support.edits import spare_objects
+from tests.support.empty_tenant import EMPTY_TENANT, create_with_contents
 from tests.support.manifests import ref
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
@@ -32,11 +32,11 @@ def edited(then: Object | None = None, kind: str = "VPC") -> Play:
     """Tags are edited, and the cloud answers so; without an answer it takes the change and never finishes it."""
 
     async def play(system: System) -> str:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         if then is None:
-            await system.quirks(neverSettle=kind)
+            await system.set_quirks(neverSettle=kind)
         else:
-            await system.faults({"match": {"method": "PUT", "path": f"/{resource}$"}, "then": then})
+            await system.inject_faults({"match": {"method": "PUT", "path": f"/{resource}$"}, "then": then})
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
         return kind
 
@@ -44,7 +44,7 @@ def edited(then: Object | None = None, kind: str = "VPC") -> Play:
 
 
 async def wrong_tag(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await system.patch("VPC", "shop", {"spec": {"tags": ["web"]}})
     return "VPC"
 
@@ -58,7 +58,7 @@ async def replaced(system: System) -> str:
 
 async def lost_with_parent(system: System) -> str:
     """The VPC is deleted in the console while its Subnet is so new that a read may not show it."""
-    subnet = await kinds.prepared(system, "Subnet")
+    subnet = await kinds.create_prerequisites(system, "Subnet")
     await asyncio.sleep(65)
     await system.apply(subnet)
     await system.until(system.all_active)
@@ -69,22 +69,22 @@ async def lost_with_parent(system: System) -> str:
 
 async def key_is_another(system: System) -> str:
     """The key pair is deleted in the console, and the operator creates a new one."""
-    await kinds.active(system, "CloudServer")
+    await kinds.create_subject(system, "CloudServer")
     await asyncio.sleep(60)
     await system.admin("DELETE", f"resources/{(await system.status('KeyPair', 'shop'))['resourceID']}")
     return "CloudServer"
 
 
 async def flavor_is_another(system: System) -> str:
-    resource = await kinds.active(system, "CloudServer")
+    resource = await kinds.create_subject(system, "CloudServer")
     await system.admin("POST", f"resources/{resource}", {"properties": {"flavorName": "CSO1A2"}})
     return "CloudServer"
 
 
 def resized(flavor: str, **quirks: object) -> Play:
     async def play(system: System) -> str:
-        await kinds.active(system, "CloudServer")
-        await system.quirks(**quirks)
+        await kinds.create_subject(system, "CloudServer")
+        await system.set_quirks(**quirks)
         await system.patch("CloudServer", "shop", {"spec": {"flavorName": flavor, "resizePolicy": "Replace"}})
         return "CloudServer"
 
@@ -93,31 +93,31 @@ def resized(flavor: str, **quirks: object) -> Play:
 
 def drifted(policy: str) -> Play:
     async def play(system: System) -> str:
-        await kinds.active(system, "BlockStorage")
+        await kinds.create_subject(system, "BlockStorage")
         await annotate(system, "BlockStorage", drift_policy=policy)
-        await set_to(system, "BlockStorage", "sizeGB", 30)
+        await set_in_cloud(system, "BlockStorage", "sizeGB", 30)
         return "BlockStorage"
 
     return play
 
 
 async def put_back(system: System) -> str:
-    await kinds.active(system, "BlockStorage")
-    await system.quirks(neverSettle="BlockStorage")
-    await set_to(system, "BlockStorage", "sizeGB", 30)
+    await kinds.create_subject(system, "BlockStorage")
+    await system.set_quirks(neverSettle="BlockStorage")
+    await set_in_cloud(system, "BlockStorage", "sizeGB", 30)
     return "BlockStorage"
 
 
 async def something_extra(system: System) -> str:
-    await kinds.active(system, "CloudServer")
-    await system.apply(*spares("CloudServer", "securityGroupReferences"))
+    await kinds.create_subject(system, "CloudServer")
+    await system.apply(*spare_objects("CloudServer", "securityGroupReferences"))
     await system.until(system.all_active)
-    await move(system, "securityGroupReferences", add=("next",))
+    await change_attachments(system, "securityGroupReferences", add=("next",))
     return "CloudServer"
 
 
 async def unreadable(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await annotate(system, "VPC", delete_policy="keep", timeout="soon")
     return "VPC"
 
@@ -130,7 +130,7 @@ async def volume_is_held(system: System) -> Subject:
 
 
 async def moved(system: System) -> str:
-    resource = await kinds.active(system, "VPC")
+    resource = await kinds.create_subject(system, "VPC")
     elsewhere = {"metadata": {"project": {"id": "0123456789abcdef01234567"}}}
     await system.admin("POST", f"resources/{resource}", elsewhere)
     return "VPC"
@@ -138,7 +138,7 @@ async def moved(system: System) -> str:
 
 def vanished(kind: str) -> Play:
     async def play(system: System) -> str:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         await system.admin("DELETE", f"resources/{resource}")
         return kind
 
@@ -147,7 +147,7 @@ def vanished(kind: str) -> Play:
 
 def in_state(state: str, **more: Any) -> Play:
     async def play(system: System) -> str:
-        resource = await kinds.active(system, "VPC")
+        resource = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{resource}", {"state": state, **more})
         return "VPC"
 
@@ -158,9 +158,9 @@ def asked_in_vain(*faults: Object) -> Play:
     """At rest, when the cloud answers reads so."""
 
     async def play(system: System) -> str:
-        await active_with_contents(system, "VPC")
+        await create_with_contents(system, "VPC")
         await asyncio.sleep(20)
-        await system.faults(*faults)
+        await system.inject_faults(*faults)
         return "VPC"
 
     return play
@@ -171,37 +171,37 @@ def reads(then: Object) -> Object:
 
 
 async def cut_off(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     system.net.cut(CLOUD)
     return "VPC"
 
 
 async def secret_is_wrong(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
     return "VPC"
 
 
 async def making_takes_too_long(system: System) -> str:
-    item = await kinds.prepared(system, "VPC")
+    item = await kinds.create_prerequisites(system, "VPC")
     item["metadata"]["annotations"] = SHORT
-    await system.quirks(neverSettle="VPC")
+    await system.set_quirks(neverSettle="VPC")
     await system.apply(item)
     return "VPC"
 
 
 async def asking_takes_too_long(system: System) -> str:
-    item = await kinds.prepared(system, "VPC")
+    item = await kinds.create_prerequisites(system, "VPC")
     item["metadata"]["annotations"] = SHORT
-    await system.faults({"match": {"method": "POST", "path": "/vpcs$"}, "then": UNREADY})
+    await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "then": UNREADY})
     await system.apply(item)
     return "VPC"
 
 
 async def change_takes_too_long(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await annotate(system, "VPC", timeout="1m")
-    await system.quirks(neverSettle="VPC")
+    await system.set_quirks(neverSettle="VPC")
     await system.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
     return "VPC"
 
@@ -209,7 +209,9 @@ async def change_takes_too_long(system: System) -> str:
 async def attaching_too_long(system: System) -> str:
     server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
     server["metadata"]["annotations"] = SHORT
-    await system.apply(*kinds.needs("CloudServer"), *spares("CloudServer", "dataVolumeReferences"), server)
+    await system.apply(
+        *kinds.prerequisites("CloudServer"), *spare_objects("CloudServer", "dataVolumeReferences"), server
+    )
     return "CloudServer"
 
 
@@ -248,13 +250,13 @@ CHANGES = [
 async def secret_is_foreign(system: System) -> str:
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "shop"}}
     await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)
-    await system.apply(*kinds.needs("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "shop"}))
+    await system.apply(*kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "shop"}))
     return "KaaS"
 
 
 async def download_fails(system: System) -> str:
-    await system.faults({"match": {"path": ".*/download"}, "then": {"status": 500}})
-    await system.apply(*kinds.needs("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "shop"}))
+    await system.inject_faults({"match": {"path": ".*/download"}, "then": {"status": 500}})
+    await system.apply(*kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "shop"}))
     return "KaaS"
 
 

@@ -9,9 +9,15 @@ from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, leave
 from tests.docs.situation import Play, Situation, Subject
 from tests.docs.situations_creating import somebody_elses
 from tests.support import kinds
-from tests.support.adoption import adopted_subject, annotations_patch, key, orphaned_resources, with_resource_id
-from tests.support.console import row
-from tests.support.go_operator import post_of
+from tests.support.adoption import (
+    adopt_subject,
+    annotations_patch,
+    create_orphaned_resources,
+    kind_and_name,
+    with_resource_id,
+)
+from tests.support.console import stored_resource
+from tests.support.go_operator import match_create
 from tests.support.shop import renamed
 from tests.support.system import HOOKS, System
 from tests.support.types import Object
@@ -32,7 +38,7 @@ def said_of(kind: str, **words: str) -> Object:
 
 def moves(old: str, shown: str) -> Play:
     async def play(system: System) -> Subject:
-        await kinds.active(system, "BlockStorage")
+        await kinds.create_subject(system, "BlockStorage")
         await system.apply(renamed(kinds.subject("BlockStorage"), "files", moved_from=old))
         return Subject("BlockStorage", shown)
 
@@ -40,20 +46,20 @@ def moves(old: str, shown: str) -> Play:
 
 
 async def asked_for(system: System) -> str:
-    await kinds.active(system, "BlockStorage")
+    await kinds.create_subject(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files", resource_name="shop"))
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
 
 async def nothing_to_restore(system: System) -> str:
-    await kinds.active(system, "Project")
+    await kinds.create_subject(system, "Project")
     await system.apply(renamed(kinds.subject("BlockStorage"), "shop", adoption_policy="restore"))
     return "BlockStorage"
 
 
 async def owner_is_protected(system: System) -> str:
-    await kinds.active(system, "Subnet")
+    await kinds.create_subject(system, "Subnet")
     await system.patch("VPC", "shop", annotations_patch(**PROTECTED))
     await system.delete("Subnet", "shop")
     await system.delete("VPC", "shop")
@@ -61,7 +67,7 @@ async def owner_is_protected(system: System) -> str:
 
 
 async def another_has_it(system: System) -> Subject:
-    resource = await adopted_subject(system, "VPC")
+    resource = await adopt_subject(system, "VPC")
     second = with_resource_id(kinds.subject("VPC"), resource)
     second["metadata"]["name"] = "shop-two"
     await system.apply(second)
@@ -69,7 +75,7 @@ async def another_has_it(system: System) -> Subject:
 
 
 async def another_has_its_name(system: System) -> Subject:
-    await adopted_subject(system, "VPC")
+    await adopt_subject(system, "VPC")
     second = said_of("VPC", adoption_policy="if-unowned", resource_name="shop")
     second["metadata"]["name"] = "shop-two"
     await system.apply(second)
@@ -80,7 +86,7 @@ def there(tags: list[str], count: int = 1, by_id: bool = False, **words: str) ->
     """So many VPCs of the subject's name are there before it is applied with these words."""
 
     async def play(system: System) -> str:
-        await kinds.prepared(system, "VPC")
+        await kinds.create_prerequisites(system, "VPC")
         for _ in range(count):
             resource = await somebody_elses(system, tags=tags)
         item = said_of("VPC", **words)
@@ -91,13 +97,13 @@ def there(tags: list[str], count: int = 1, by_id: bool = False, **words: str) ->
 
 
 async def not_there(system: System) -> str:
-    await kinds.prepared(system, "VPC")
+    await kinds.create_prerequisites(system, "VPC")
     await system.apply(said_of("VPC", resource_id=NOWHERE))
     return "VPC"
 
 
 async def adoptee_leaves(system: System) -> str:
-    await kinds.prepared(system, "VPC")
+    await kinds.create_prerequisites(system, "VPC")
     resource = await somebody_elses(system, "old-network")
     await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
     await system.apply(with_resource_id(kinds.subject("VPC"), resource))
@@ -105,7 +111,7 @@ async def adoptee_leaves(system: System) -> str:
 
 
 async def another_is_named(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     other = await somebody_elses(system, "old-network")
     await system.patch("VPC", "shop", annotations_patch(resource_id=other))
     return "VPC"
@@ -113,16 +119,16 @@ async def another_is_named(system: System) -> str:
 
 async def not_as_asked(system: System) -> str:
     """What is adopted has another size than the spec, a smaller one."""
-    ids = await orphaned_resources(system, *kinds.needs("BlockStorage"), kinds.subject("BlockStorage"))
-    items = [*kinds.needs("BlockStorage"), kinds.subject("BlockStorage", sizeGB=10)]
-    await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
+    ids = await create_orphaned_resources(system, *kinds.prerequisites("BlockStorage"), kinds.subject("BlockStorage"))
+    items = [*kinds.prerequisites("BlockStorage"), kinds.subject("BlockStorage", sizeGB=10)]
+    await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     return "BlockStorage"
 
 
 async def left_different(system: System) -> str:
     """The Go operator's objects, one of them edited while nothing ran."""
-    items = [*kinds.needs("VPC"), kinds.subject("VPC", tags=["left-over"])]
-    ids = await orphaned_resources(system, *kinds.needs("VPC"), kinds.subject("VPC"))
+    items = [*kinds.prerequisites("VPC"), kinds.subject("VPC", tags=["left-over"])]
+    ids = await create_orphaned_resources(system, *kinds.prerequisites("VPC"), kinds.subject("VPC"))
     system.net.cut(HOOKS)
     for item in items:
         await leave(system, ACTIVE, item, ids)
@@ -131,19 +137,19 @@ async def left_different(system: System) -> str:
 
 
 async def only_a_copy_is_left(system: System) -> str:
-    original = await kinds.active(system, "VPC")
-    await somebody_elses(system, "shop", (await row(system, "VPC", "shop"))["tags"])
+    original = await kinds.create_subject(system, "VPC")
+    await somebody_elses(system, "shop", (await stored_resource(system, "VPC", "shop"))["tags"])
     await system.admin("DELETE", f"resources/{original}")
     await system.patch("VPC", "shop", annotations_patch(reconcile_at="1"))
     return "VPC"
 
 
 async def tags_and_answer_lost(system: System) -> str:
-    await kinds.prepared(system, "VPC")
-    await system.faults({"match": post_of("VPC"), "times": 1, "then": {"drop": "after"}})
+    await kinds.create_prerequisites(system, "VPC")
+    await system.inject_faults({"match": match_create("VPC"), "times": 1, "then": {"drop": "after"}})
     await system.apply(kinds.subject("VPC"))
-    await system.until(lambda: kinds.ever(system, "VPC"), within=20, every=0.1)
-    [made] = await kinds.ever(system, "VPC")
+    await system.until(lambda: kinds.resources_ever_created(system, "VPC"), within=20, every=0.1)
+    [made] = await kinds.resources_ever_created(system, "VPC")
     await system.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
     await asyncio.sleep(60)
     return "VPC"
@@ -151,7 +157,7 @@ async def tags_and_answer_lost(system: System) -> str:
 
 async def restored(system: System) -> str:
     """A backup of the manifest, with the records of the object that created the resource."""
-    await kinds.prepared(system, "VPC")
+    await kinds.create_prerequisites(system, "VPC")
     resource = await somebody_elses(system, "shop", [owner_tag("earlier")])
     await system.apply(said_of("VPC", created_id=f"{resource} earlier"))
     return "VPC"
@@ -210,7 +216,7 @@ ADOPTION = [
 
 
 async def stops(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await system.patch("VPC", "shop", annotations_patch(suspend="true"))
     return "VPC"
 
@@ -219,8 +225,8 @@ def stays(**words: str) -> Play:
     """Active, and then with these annotations; `{uid}` is the object's."""
 
     async def play(system: System) -> str:
-        await kinds.active(system, "VPC")
-        uid = (await kinds.shown(system, "VPC"))["metadata"]["uid"]
+        await kinds.create_subject(system, "VPC")
+        uid = (await kinds.live_subject(system, "VPC"))["metadata"]["uid"]
         said = {name: word.format(uid=uid) for name, word in words.items()}
         await system.patch("VPC", "shop", annotations_patch(**said, reconcile_at="1"))
         return "VPC"
@@ -232,7 +238,7 @@ def applied(**words: str) -> Play:
     """New, with these words on it."""
 
     async def play(system: System) -> str:
-        await kinds.prepared(system, "VPC")
+        await kinds.create_prerequisites(system, "VPC")
         await system.apply(said_of("VPC", **words))
         return "VPC"
 
@@ -241,7 +247,7 @@ def applied(**words: str) -> Play:
 
 def deleted(kind: str = "VPC", **words: str) -> Play:
     async def play(system: System) -> str:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await system.patch(kind, kinds.name(kind), annotations_patch(**words))
         await system.delete(kind, kinds.name(kind))
         return kind
@@ -250,14 +256,14 @@ def deleted(kind: str = "VPC", **words: str) -> Play:
 
 
 async def edited(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await system.patch("VPC", "shop", annotations_patch(mode="observe"))
     await system.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
     return "VPC"
 
 
 async def with_a_child(system: System) -> str:
-    await kinds.active(system, "Subnet")
+    await kinds.create_subject(system, "Subnet")
     await system.patch("VPC", "shop", annotations_patch(mode="observe"))
     await system.delete("VPC", "shop")
     return "VPC"
@@ -291,7 +297,7 @@ def child_says(**words: str) -> Play:
     """The VPC is deleted, its subnet is not to go."""
 
     async def play(system: System) -> str:
-        await kinds.active(system, "Subnet")
+        await kinds.create_subject(system, "Subnet")
         await system.patch("Subnet", "shop", annotations_patch(**words))
         await system.delete("VPC", "shop")
         return "VPC"
@@ -300,21 +306,21 @@ def child_says(**words: str) -> Play:
 
 
 async def child_was_adopted(system: System) -> str:
-    await adopted_subject(system, "Subnet")
+    await adopt_subject(system, "Subnet")
     await system.patch("VPC", "shop", annotations_patch(delete_policy="delete"))
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def server_outside(system: System) -> str:
-    await kinds.active(system, "CloudServer")
+    await kinds.create_subject(system, "CloudServer")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def protected_address(system: System) -> str:
     """The server's spec drops an address that is protected."""
-    await kinds.active(system, "CloudServer")
+    await kinds.create_subject(system, "CloudServer")
     await system.patch("ElasticIP", "shop", annotations_patch(**PROTECTED))
     await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
     return "CloudServer"

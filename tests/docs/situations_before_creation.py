@@ -6,10 +6,10 @@ from typing import Any
 
 from tests.docs.situation import Play, Situation, Subject
 from tests.support import kinds
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.system import System
-from tests.support.tenants import say
-from tests.support.vault import FakeVault, of_vault
+from tests.support.tenants import annotate_namespace
+from tests.support.vault import FakeVault, vault_options
 
 INVALID = "IntentionValidationFailed"
 
@@ -20,13 +20,13 @@ async def missing(system: System) -> str:
 
 
 async def on_its_way(system: System) -> str:
-    await system.quirks(neverSettle="VPC")
-    await system.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
+    await system.set_quirks(neverSettle="VPC")
+    await system.apply(*kinds.prerequisites("Subnet"), kinds.subject("Subnet"))
     return "Subnet"
 
 
 async def failed(system: System) -> str:
-    await kinds.prepared(system, "Subnet")
+    await kinds.create_prerequisites(system, "Subnet")
     vpc = (await system.status("VPC", "shop"))["resourceID"]
     await system.admin("POST", f"resources/{vpc}", {"state": "Failed"})
     await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
@@ -35,21 +35,21 @@ async def failed(system: System) -> str:
 
 
 async def leaving(system: System) -> str:
-    await kinds.active(system, "VPC")
-    await system.quirks(neverSettle="VPC")
+    await kinds.create_subject(system, "VPC")
+    await system.set_quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
     await system.apply(kinds.subject("Subnet"))
     return "Subnet"
 
 
 async def volume_missing(system: System) -> str:
-    await kinds.prepared(system, "CloudServer")
+    await kinds.create_prerequisites(system, "CloudServer")
     await system.apply(kinds.subject("CloudServer", dataVolumeReferences=[ref("shop-data")]))
     return "CloudServer"
 
 
 async def later_wish_missing(system: System) -> str:
-    await kinds.active(system, "CloudServer")
+    await kinds.create_subject(system, "CloudServer")
     await system.patch("CloudServer", "shop", {"spec": {"subnetReferences": [ref("shop"), ref("next")]}})
     return "CloudServer"
 
@@ -76,7 +76,7 @@ def wrong(kind: str, drop: str = "", **spec: Any) -> Play:
     """The subject with a spec that breaks a rule, in a world where everything else is in order."""
 
     async def play(system: System) -> str:
-        await kinds.prepared(system, kind)
+        await kinds.create_prerequisites(system, kind)
         item = kinds.subject(kind, **spec)
         item["spec"].pop(drop, None)
         await system.apply(item)
@@ -86,7 +86,7 @@ def wrong(kind: str, drop: str = "", **spec: Any) -> Play:
 
 
 async def bad_name(system: System) -> Subject:
-    await kinds.prepared(system, "VPC")
+    await kinds.create_prerequisites(system, "VPC")
     item = kinds.subject("VPC")
     item["metadata"]["name"] = "net.a"
     await system.apply(item)
@@ -94,17 +94,17 @@ async def bad_name(system: System) -> Subject:
 
 
 async def not_bootable(system: System) -> str:
-    await kinds.prepared(system, "CloudServer")
+    await kinds.create_prerequisites(system, "CloudServer")
     spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
     del spec["image"]
-    await system.apply(make("BlockStorage", "shop-data", spec))
+    await system.apply(cloud_object("BlockStorage", "shop-data", spec))
     await system.until(system.all_active)
     await system.apply(kinds.subject("CloudServer", bootVolumeReference=ref("shop-data")))
     return "CloudServer"
 
 
 async def overlapping(system: System) -> Subject:
-    await kinds.active(system, "Subnet")
+    await kinds.create_subject(system, "Subnet")
     item = kinds.subject("Subnet", cidr="192.168.1.128/25")
     item["metadata"]["name"] = "shop-two"
     await system.apply(item)
@@ -112,15 +112,15 @@ async def overlapping(system: System) -> Subject:
 
 
 async def another_project(system: System) -> str:
-    await kinds.prepared(system, "Subnet")
-    await system.apply(make("Project", "other-shop", {"tenant": "ARU-000001"}))
+    await kinds.create_prerequisites(system, "Subnet")
+    await system.apply(cloud_object("Project", "other-shop", {"tenant": "ARU-000001"}))
     await system.until(system.all_active)
     await system.apply(kinds.subject("Subnet", projectReference=ref("other-shop")))
     return "Subnet"
 
 
 async def group_missing(system: System) -> str:
-    await kinds.prepared(system, "SecurityRule")
+    await kinds.create_prerequisites(system, "SecurityRule")
     group = next(row for row in await system.resources("SecurityGroup"))["uri"]
     uri = f"{group.rpartition('/')[0]}/0123456789abcdef01234567"
     await system.apply(kinds.subject("SecurityRule", target={"type": "SecurityGroup", "value": uri}))
@@ -160,7 +160,7 @@ MISMATCHES = ("The tenant differs from the Project's", "Several errors at once")
 
 
 async def not_allowed(system: System) -> str:
-    await say(system, "default", tenants="t-200, t-300")
+    await annotate_namespace(system, "default", tenants="t-200, t-300")
     await system.apply(kinds.subject("Project"))
     return "Project"
 
@@ -176,7 +176,7 @@ async def not_granted(system: System) -> str:
 
 
 async def of_another_tenant(system: System) -> str:
-    await kinds.prepared(system, "VPC")
+    await kinds.create_prerequisites(system, "VPC")
     await system.apply(kinds.subject("VPC", tenant="t-200"))
     return "VPC"
 
@@ -190,7 +190,7 @@ def vault(**troubles: Any) -> Any:
     """Options of a system whose Vault has no secrets, and these troubles."""
     made = FakeVault()
     vars(made).update(troubles)
-    return of_vault(made)
+    return vault_options(made)
 
 
 BY_NAMESPACE = {"environ": {"ARUBA_TENANT_POLICY": "namespace"}}

@@ -9,7 +9,7 @@ from tests.behaviour.delete.test_still_needed import first_has_it
 from tests.docs.situation import Play, Situation, Subject
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG
-from tests.support.kubernetes_faults import refuse
+from tests.support.faults import forbid
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
@@ -34,8 +34,8 @@ def answered(then: Object, kind: str = "VPC", method: str = "POST") -> Play:
     """The requests for the subject's collection are answered so, each time."""
 
     async def play(system: System) -> str:
-        item = await kinds.prepared(system, kind)
-        await system.faults({"match": {"method": method, "path": kinds.collection(kind)}, "then": then})
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults({"match": {"method": method, "path": kinds.collection_pattern(kind)}, "then": then})
         await system.apply(item)
         return kind
 
@@ -43,20 +43,20 @@ def answered(then: Object, kind: str = "VPC", method: str = "POST") -> Play:
 
 
 async def no_consent(system: System) -> Subject:
-    item = await kinds.prepared(system, "VolumeRestore")
+    item = await kinds.create_prerequisites(system, "VolumeRestore")
     await system.apply(item | {"metadata": {"name": "undo"}})
     return Subject("VolumeRestore", "undo")
 
 
 async def secret_is_wrong(system: System) -> str:
-    item = await kinds.prepared(system, "VPC")
+    item = await kinds.create_prerequisites(system, "VPC")
     await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
     await system.apply(item)
     return "VPC"
 
 
 async def cut_off(system: System) -> str:
-    item = await kinds.prepared(system, "VPC")
+    item = await kinds.create_prerequisites(system, "VPC")
     system.net.cut(CLOUD)
     await system.apply(item)
     return "VPC"
@@ -64,12 +64,12 @@ async def cut_off(system: System) -> str:
 
 async def answer_was_lost(system: System) -> str:
     """The POST worked, its answer and the replica that waited for it are gone, and no list shows it yet."""
-    item = await kinds.prepared(system, "VPC")
-    await system.quirks(listLag=50)
+    item = await kinds.create_prerequisites(system, "VPC")
+    await system.set_quirks(listLag=50)
     fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}}
-    await system.faults(fault)
+    await system.inject_faults(fault)
     await system.apply(item)
-    await system.until(lambda: kinds.posts(system, "VPC"))
+    await system.until(lambda: kinds.create_requests(system, "VPC"))
     kill_operator(system)
     await asyncio.sleep(3)
     restart_operator(system)
@@ -84,14 +84,14 @@ async def somebody_elses(system: System, name: str = "shop", tags: list[str] | N
 
 
 async def exists(system: System) -> str:
-    item = await kinds.prepared(system, "VPC")
+    item = await kinds.create_prerequisites(system, "VPC")
     await somebody_elses(system)
     await system.apply(item)
     return "VPC"
 
 
 async def name_is_leaving(system: System) -> str:
-    item = await kinds.prepared(system, "VPC")
+    item = await kinds.create_prerequisites(system, "VPC")
     other = await somebody_elses(system)
     await system.admin("POST", f"resources/{other}", {"state": "Deleting"})
     await system.apply(item)
@@ -99,10 +99,10 @@ async def name_is_leaving(system: System) -> str:
 
 
 async def pages_shift(system: System) -> str:
-    item = await kinds.prepared(system, "VPC")
+    item = await kinds.create_prerequisites(system, "VPC")
     for number in range(10):
         await somebody_elses(system, f"other-{number}")
-    await system.quirks(pageLimit=10, skipOnPaging=True)
+    await system.set_quirks(pageLimit=10, skipOnPaging=True)
     await somebody_elses(system, "other-last")
     await system.apply(item)
     return "VPC"
@@ -110,18 +110,18 @@ async def pages_shift(system: System) -> str:
 
 async def two_with_its_tag(system: System) -> str:
     """The POST's answer is lost, and somebody copied the resource with its tags."""
-    item = await kinds.prepared(system, "VPC")
+    item = await kinds.create_prerequisites(system, "VPC")
     fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"drop": "after"}}
-    await system.faults(fault)
+    await system.inject_faults(fault)
     await system.apply(item)
-    await system.until(lambda: kinds.ever(system, "VPC"))
-    [made] = await kinds.ever(system, "VPC")
+    await system.until(lambda: kinds.resources_ever_created(system, "VPC"))
+    [made] = await kinds.resources_ever_created(system, "VPC")
     await somebody_elses(system, "shop", [tag for tag in made["tags"] if OWNER_TAG.fullmatch(tag)])
     return "VPC"
 
 
 async def tag_is_anothers(system: System) -> str:
-    resource = await kinds.active(system, "VPC")
+    resource = await kinds.create_subject(system, "VPC")
     change = {"metadata": {"tags": ["k8s-aaaaaaaaaaaaaaaa"]}}
     await system.admin("POST", f"resources/{resource}", change)
     return "VPC"
@@ -144,11 +144,11 @@ def in_state(state: str, **more: Any) -> Play:
     """The resource of a new object is in this state, whatever it will be later."""
 
     async def play(system: System) -> str:
-        item = await kinds.prepared(system, "VPC")
-        await system.quirks(neverSettle="VPC")
+        item = await kinds.create_prerequisites(system, "VPC")
+        await system.set_quirks(neverSettle="VPC")
         await system.apply(item)
-        await system.until(lambda: kinds.ever(system, "VPC"), every=0.05)
-        [made] = await kinds.ever(system, "VPC")
+        await system.until(lambda: kinds.resources_ever_created(system, "VPC"), every=0.05)
+        [made] = await kinds.resources_ever_created(system, "VPC")
         await system.admin("POST", f"resources/{made['id']}", {"state": state, **more})
         return "VPC"
 
@@ -157,8 +157,8 @@ def in_state(state: str, **more: Any) -> Play:
 
 async def kubernetes_refuses(system: System) -> str:
     """An admission policy refuses the operator's PATCH."""
-    item = await kinds.prepared(system, "VPC")
-    refuse(system, lambda scope: scope["method"] == "PATCH")
+    item = await kinds.create_prerequisites(system, "VPC")
+    forbid(system, lambda scope: scope["method"] == "PATCH")
     await system.apply(item)
     return "VPC"
 

@@ -9,8 +9,8 @@ from tests.behaviour.delete.test_snapshots import snapshot
 from tests.docs.situation import Play, Situation
 from tests.docs.situations_creating import ACCOUNT, BAD, BUSY, NEVER, SOON, problem
 from tests.support import kinds
-from tests.support.empty_tenant import EMPTY_TENANT, another_project, only_this_project
-from tests.support.kubernetes_faults import is_selection, refuse
+from tests.support.empty_tenant import EMPTY_TENANT, another_project, faults_hiding_project
+from tests.support.faults import forbid, is_selection
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.shop import annotate
 from tests.support.system import CLOUD, System
@@ -21,8 +21,8 @@ def refused(then: Object, kind: str = "VPC") -> Play:
     """Its DELETE is answered so."""
 
     async def play(system: System) -> str:
-        resource = await kinds.active(system, kind)
-        await system.faults({"match": {"method": "DELETE", "path": f"/{resource}$"}, "then": then})
+        resource = await kinds.create_subject(system, kind)
+        await system.inject_faults({"match": {"method": "DELETE", "path": f"/{resource}$"}, "then": then})
         await system.delete(kind, kinds.name(kind))
         return kind
 
@@ -30,27 +30,27 @@ def refused(then: Object, kind: str = "VPC") -> Play:
 
 
 async def has_children(system: System) -> str:
-    await kinds.active(system, "Subnet")
-    await system.quirks(neverSettle="Subnet")
+    await kinds.create_subject(system, "Subnet")
+    await system.set_quirks(neverSettle="Subnet")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def is_used(system: System) -> str:
-    await kinds.active(system, "CloudServer")
+    await kinds.create_subject(system, "CloudServer")
     await system.delete("KeyPair", "shop")
     return "KeyPair"
 
 
 async def has_snapshots(system: System) -> str:
-    await kinds.active(system, "BlockStorage")
+    await kinds.create_subject(system, "BlockStorage")
     await snapshot(system, "before-upgrade")
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
 
 async def is_deleted_with_its_owner(system: System) -> str:
-    await kinds.active(system, "Subnet")
+    await kinds.create_subject(system, "Subnet")
     await by_somebody(system, "VPC", "SecurityGroup", "left-group")
     await system.delete("VPC", "shop")
     await system.delete("Subnet", "shop")
@@ -58,7 +58,7 @@ async def is_deleted_with_its_owner(system: System) -> str:
 
 
 async def is_deleted_with_its_source(system: System) -> str:
-    await kinds.active(system, "Backup")
+    await kinds.create_subject(system, "Backup")
     await annotate(system, "BlockStorage", kinds.name("BlockStorage"), deletion_protection="true")
     await system.delete("BlockStorage", kinds.name("BlockStorage"))
     await system.delete("Backup", kinds.name("Backup"))
@@ -66,7 +66,7 @@ async def is_deleted_with_its_source(system: System) -> str:
 
 
 async def furnished(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await by_somebody(system, "VPC", "Subnet", "left-range")
     await by_somebody(system, "VPC", "SecurityGroup", "left-group")
     await system.delete("VPC", "shop")
@@ -74,16 +74,16 @@ async def furnished(system: System) -> str:
 
 
 async def is_going(system: System) -> str:
-    await kinds.active(system, "VPC")
-    await system.quirks(neverSettle="VPC")
+    await kinds.create_subject(system, "VPC")
+    await system.set_quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def fails(system: System) -> str:
     """The cloud accepts the DELETE, and then the resource fails."""
-    resource = await kinds.active(system, "VPC")
-    await system.quirks(neverSettle="VPC")
+    resource = await kinds.create_subject(system, "VPC")
+    await system.set_quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
     await asyncio.sleep(10)
     await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "bad disk"})
@@ -91,7 +91,7 @@ async def fails(system: System) -> str:
 
 
 async def is_busy(system: System) -> str:
-    resource = await kinds.active(system, "VPC")
+    resource = await kinds.create_subject(system, "VPC")
     await system.admin("POST", f"resources/{resource}", {"state": "Updating"})
     await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
     await asyncio.sleep(2)
@@ -100,20 +100,20 @@ async def is_busy(system: System) -> str:
 
 
 async def takes_too_long(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/timeout": "1m"}}})
-    await system.quirks(neverSettle="VPC")
+    await system.set_quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def may_still_be_made(system: System) -> str:
     """The answer to its POST was lost, and then it was deleted."""
-    item = await kinds.prepared(system, "VPC")
-    await system.quirks(listLag=50)
-    await system.faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}})
+    item = await kinds.create_prerequisites(system, "VPC")
+    await system.set_quirks(listLag=50)
+    await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}})
     await system.apply(item)
-    await system.until(lambda: kinds.posts(system, "VPC"))
+    await system.until(lambda: kinds.create_requests(system, "VPC"))
     kill_operator(system)
     await asyncio.sleep(3)
     await system.delete("VPC", "shop")
@@ -122,7 +122,7 @@ async def may_still_be_made(system: System) -> str:
 
 
 async def cut_off(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await asyncio.sleep(20)
     system.net.cut(CLOUD)
     await system.delete("VPC", "shop")
@@ -130,7 +130,7 @@ async def cut_off(system: System) -> str:
 
 
 async def secret_is_wrong(system: System) -> str:
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await system.admin("POST", "tokens", {"clients": {"aruba-local": "another"}, "revoke": "all"})
     await system.delete("VPC", "shop")
     return "VPC"
@@ -138,26 +138,26 @@ async def secret_is_wrong(system: System) -> str:
 
 async def all_is_empty(system: System) -> str:
     await system.apply(another_project())
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await asyncio.sleep(20)
-    await system.faults(*EMPTY_TENANT["problem"])
+    await system.inject_faults(*EMPTY_TENANT["problem"])
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def project_is_missing(system: System) -> str:
     await system.apply(another_project())
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await asyncio.sleep(20)
-    await system.faults(*await only_this_project(system))
+    await system.inject_faults(*await faults_hiding_project(system))
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def lists_are_refused(system: System) -> str:
     """Kubernetes refuses the lists of its children."""
-    await kinds.active(system, "VPC")
-    refuse(system, is_selection)
+    await kinds.create_subject(system, "VPC")
+    forbid(system, is_selection)
     await system.delete("VPC", "shop")
     return "VPC"
 

@@ -1,7 +1,7 @@
 """Every citation leads to a heading of a background page or a list of cases, or to a row of a promise table.
 
 Code, tests and pages cite facts in short forms: `api §8.5`, `mc §3.5`, `protocol §7.2`, `inventory §4.1`, `go §2.1`.
-Only tests cite `cases 14`, `CS 46`, `W19` and `EN-26`. docs/background/README.md explains them. A section without the
+Only tests cite the lists of cases, mostly in markers. docs/background/README.md explains them. A section without the
 name of a page, such as `§8.5`, is one of the same page. A rule of the design is cited by its anchor.
 """
 
@@ -29,8 +29,8 @@ PAGES = {
 WORDS = {(BACKGROUND / page).resolve(): word for word, pages in PAGES.items() for page in pages}
 SECTION = re.compile(r"\b(api|mc|protocol|inventory|go) §([\d.]*\d)((?:(?:,|,? and| to)\s+§[\d.]*\d)*)")
 ALONE = re.compile(r"§([\d.]*\d)")
-CASES = re.compile(r"(?<!  )\b[Cc]ases? (\d{1,3}(?:(?:, | and )\d{1,3})*)(?!\d)|\btest_case_0*(\d+)_")
-SCENARIOS = re.compile(r"\bCS (\d+(?:(?:, | and )\d+)*)|\b(?:test_)?cs_(\d+(?:_(?:and_)?\d+)*)")
+CASES = re.compile(r"(?<!  )\b[Cc]ases? (\d{1,3}(?:(?:, | and )\d{1,3})*)(?!\d)|\bmark\.field_case\(([\d, ]+)\)")
+SCENARIOS = re.compile(r"\bCS (\d+(?:(?:, | and )\d+)*)|\bmark\.component_scenario\(([\d, ]+)\)")
 FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")
 PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")
 OLD = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
@@ -77,7 +77,7 @@ def test_every_citation_leads_to_a_heading() -> None:
 
 def test_a_citation_that_leads_nowhere_is_found() -> None:
     text = """x (api §8.2 to §8.5, §99.1, cases 14, 999), see §8.5, W19 and W98
-        CS 46 and 91, CS 92: test_cs_07_x, test_cs_46_93_x, test_cs_15_and_94_x, cs_95_x"""
+        CS 46 and 91, CS 92: mark.component_scenario(7, 93) mark.component_scenario(94, 95)"""
     assert [row for row in citations(text) if row[1] not in HEADINGS.get(row[0], ())] == [
         ("api", "99.1"),
         ("", "8.5"),

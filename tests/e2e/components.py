@@ -28,8 +28,8 @@ from hooks.server import assembly
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.installed import install_operator, metacontroller, serving
 from tests.support.component.app import AppUser
-from tests.support.component.scenarios_access import Audited, Scene
-from tests.support.rendering import InProcess
+from tests.support.component.scenarios_access import AuditedUser, AuditEntry
+from tests.support.rendering import InProcessWorker
 
 
 class Replica:
@@ -64,7 +64,7 @@ class Replica:
             clock=clock,
             rng=system_random(),
             telemetry=Telemetry(create_logger(self.log, "info", clock.now), Metrics("component")),
-            workers=None if self._processes else WorkerPool([InProcess()]),
+            workers=None if self._processes else WorkerPool([InProcessWorker()]),
         )
 
 
@@ -97,12 +97,12 @@ async def real_components(
 
 
 @asynccontextmanager
-async def real_scene(cluster: Cluster, folder: Path) -> AsyncIterator[Scene]:
+async def real_scene(cluster: Cluster, folder: Path) -> AsyncIterator[AuditedUser]:
     """Is like `real_components`, with the API server's audit log."""
 
-    def audit() -> list[Audited]:
+    def audit() -> list[AuditEntry]:
         return [
-            Audited(
+            AuditEntry(
                 event.get("impersonatedUser", {}).get("username", ""),
                 event["verb"],
                 *(event["objectRef"].get(part, "") for part in ("resource", "namespace", "name")),
@@ -114,7 +114,7 @@ async def real_scene(cluster: Cluster, folder: Path) -> AsyncIterator[Scene]:
 
     async with real_components(cluster, folder) as user:
         earlier = len(cluster.audit())
-        yield Scene(user, audit)
+        yield AuditedUser(user, audit)
 
 
 async def install_components(kube: AsyncClient) -> None:

@@ -12,7 +12,7 @@ from tests.e2e.installed import PATHS as KNOWN
 from tests.e2e.system import install
 from tests.e2e.waiting import until
 from tests.manifests.chart.charted import BASE, MODES, ON, objects
-from tests.support.manifests import make
+from tests.support.manifests import cloud_object
 from tests.support.system import API
 from tests.support.types import Object
 from tools.charts import merge_values
@@ -102,7 +102,7 @@ async def _tenants(kube: AsyncClient) -> None:
     }
     await apply(kube, PATHS["Namespace"], space)
     url = f"{API}/namespaces/team-blue/projects"
-    other = make("Project", "other", {"tenant": "t-200"}, "team-blue")
+    other = cloud_object("Project", "other", {"tenant": "t-200"}, "team-blue")
 
     async def refused() -> Response | None:
         answer = await kube.post(url, json=other, params={"dryRun": "All"})
@@ -111,7 +111,7 @@ async def _tenants(kube: AsyncClient) -> None:
     answer = await until(refused, lambda: "the policy for tenants is not in force")
     assert answer.status_code in (403, 422), answer.text
     assert "t-200" in answer.json()["message"]
-    answer = await kube.post(url, json=make("Project", "mine", {"tenant": "t-100"}, "team-blue"))
+    answer = await kube.post(url, json=cloud_object("Project", "mine", {"tenant": "t-100"}, "team-blue"))
     assert answer.status_code == 201, answer.text
 
 

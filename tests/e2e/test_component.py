@@ -24,7 +24,7 @@ from tests.support.component import scenarios_secrets as component_scenarios_sec
 from tests.support.component import scenarios_server as component_scenarios_server
 from tests.support.component import scenarios_watching as component_scenarios_watching
 from tests.support.component.app import manifest
-from tests.support.component.scenarios_protection import change, remove, uid
+from tests.support.component.scenarios_protection import change_manifests, remove, uid
 from tests.support.component.user import blueprint, component
 
 pytestmark = pytest.mark.real_time
@@ -122,7 +122,7 @@ async def test_a_refused_change_of_a_claim_loses_nothing(cluster: Cluster, tmp_p
             (claim("ReadWriteMany", update_policy="recreate", delete_policy="orphan"), "give the field its live value"),
             (claim("Sometimes", update_policy="recreate"), "failed a dry run"),
         ):
-            await change(user, "claims", changed, state="Error", text=text)
+            await change_manifests(user, "claims", changed, state="Error", text=text)
             assert await uid(user, "PersistentVolumeClaim", "data") == before
         await user.patch("Component", "claims", {"spec": {"deletePolicy": "Orphan"}})
         await remove(user, "claims")

@@ -15,7 +15,7 @@ from tests.process.local import cloudnative_pg
 from tests.process.local.conftest import Newcomer
 from tests.support.component import scenarios_access as scenarios
 from tests.support.component.user import User
-from tests.support.rights import answers_of_rbac, binding, named
+from tests.support.rbac import bare_object, binding, check_rbac_responses
 
 pytestmark = pytest.mark.real_time
 
@@ -33,24 +33,26 @@ def other(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
 
 async def test_the_small_api_has_the_answers_of_a_real_one(other: Cluster) -> None:
     async with other.client() as admin:
-        await answers_of_rbac(User(admin, SystemClock()))
+        await check_rbac_responses(User(admin, SystemClock()))
 
 
-@pytest.mark.parametrize("name", scenarios.AT_HOME)
+@pytest.mark.parametrize("name", scenarios.SCENARIOS)
 async def test_scenario(name: str, cluster: Cluster, tmp_path: Path) -> None:
     async with real_scene(cluster, tmp_path) as scene:
-        await scenarios.AT_HOME[name](scene)
+        await scenarios.SCENARIOS[name](scene)
 
 
-async def test_cs_86_and_87_with_a_token(cluster: Cluster, other: Cluster, tmp_path: Path) -> None:
+@pytest.mark.component_scenario(86, 87)
+async def test_with_a_token(cluster: Cluster, other: Cluster, tmp_path: Path) -> None:
     async with real_scene(cluster, tmp_path) as scene, other.client() as admin:
         remote = User(admin, SystemClock())
-        await remote.apply(named("ServiceAccount", "guest"), binding("guest", "", "cluster-admin"))
+        await remote.apply(bare_object("ServiceAccount", "guest"), binding("guest", "", "cluster-admin"))
         kubeconfig = await other.account("default", "guest")
         await scenarios.objects_in_a_remote_cluster(scene, remote, kubeconfig.read_text())
 
 
-async def test_cs_38_with_a_client_certificate(cluster: Cluster, other: Cluster, tmp_path: Path) -> None:
+@pytest.mark.component_scenario(38)
+async def test_with_a_client_certificate(cluster: Cluster, other: Cluster, tmp_path: Path) -> None:
     async with real_scene(cluster, tmp_path) as scene, other.client() as admin:
         remote = User(admin, SystemClock())
         await remote.apply(binding("visitor", "default", "edit", "User"))

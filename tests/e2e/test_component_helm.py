@@ -14,9 +14,9 @@ from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.e2e.pages import walk
 from tests.e2e.site import Desk
 from tests.e2e.waiting import PATIENCE, until
-from tests.support.artifacts import Artifacts, listening
+from tests.support.artifacts import ArtifactServer, serving_artifacts
 from tests.support.component.app import AppUser, deployment, manifest
-from tests.support.component.runs import helm
+from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.pages import steps
 from tests.support.rendering import chart
@@ -93,7 +93,7 @@ webhooks:
 def hook(name: str, events: str) -> str:
     """A Pod ends sooner than a Job."""
     spec = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "example.org/hook:1"}]}
-    return helm(manifest("Pod", name, spec=spec), hook=events)
+    return with_helm_annotations(manifest("Pod", name, spec=spec), hook=events)
 
 
 SHOP = chart(
@@ -139,12 +139,12 @@ async def test_a_release_is_taken_over_and_given_back(cluster: Cluster, tmp_path
         "server-side": "--set size=20260101",
         "client-side": "--server-side=false",
     }  # as Helm 3, and without values
-    async with real_components(cluster, tmp_path) as user, kubelet(cluster) as node, listening() as server:
+    async with real_components(cluster, tmp_path) as user, kubelet(cluster) as node, serving_artifacts() as server:
         shops = {Shop(cluster, tmp_path / name, user, node): flags for name, flags in cases.items()}
         await asyncio.gather(*(_over_and_back(shop, flags, server) for shop, flags in shops.items()))
 
 
-async def _over_and_back(shop: Shop, flags: str, server: Artifacts) -> None:
+async def _over_and_back(shop: Shop, flags: str, server: ArtifactServer) -> None:
     for name, text in sorted(SHOP.items()):
         shop.write(f"shop/{name}", text)
     await shop.sh("helm package shop")

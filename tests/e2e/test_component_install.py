@@ -12,7 +12,7 @@ from tests.e2e.pages import nothing, walk
 from tests.e2e.site import Site, metacontroller, site
 from tests.e2e.test_install import GUIDE, PAGE, UNINSTALL, upgrade
 from tests.support.pages import TOP
-from tests.support.releases import RELEASES, released
+from tests.support.releases import RELEASES, extract_release
 
 pytestmark = pytest.mark.real_time
 
@@ -138,7 +138,7 @@ spec: {sourceRef: {blueprint: {name: chart}}}
 
 async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None:
     """Its chart and its webhooks install two Components. The new ones continue both, and write to no object."""
-    old = released(RELEASES[-1], tmp_path / "old", "helm", "hooks")
+    old = extract_release(RELEASES[-1], tmp_path / "old", "helm", "hooks")
     source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"
     operations = "kubectl -n shop get components -o jsonpath='{..status.operation.stage}'"

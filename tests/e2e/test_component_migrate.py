@@ -40,7 +40,7 @@ async def test_over_and_back(tmp_path: Path) -> None:
         user = AppUser(here.kube, SystemClock(), here.story, None)
         await _install_saps(here)
         async with _saps_operator(here):
-            await (_roll_out(here, user) if BINARY else sap.lay_out(user, _finished))
+            await (_roll_out(here, user) if BINARY else sap.create_recorded_objects(user, _finished))
             await here.sh("kubectl rollout status deployment/web")
             before = await _state(user)
             await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000"])
@@ -55,7 +55,7 @@ async def test_over_and_back(tmp_path: Path) -> None:
                 await _another(user, "beside")
                 await here.sh(DELETE.format("beside"))
         await walk(here, PAGE, ["4. Stop SAP's operator", "5. Switch this operator on", "Check the result"])
-        await user.until_shown("Ready", "All objects are ready", PATIENCE)
+        await user.until_status("Ready", "All objects are ready", PATIENCE)
         assert await _state(user) == before
         await _reapply(here, user)
         before["records"] = (await _state(user))["records"]
@@ -66,7 +66,7 @@ async def test_over_and_back(tmp_path: Path) -> None:
         assert left.split() == [SAP_OPERATOR_NAME] * 4
         async with _saps_operator(here):
             if BINARY:
-                await user.until_shown("Ready", "successfully reconciled", PATIENCE)
+                await user.until_status("Ready", "successfully reconciled", PATIENCE)
                 await here.sh(DELETE.format("new"))
                 assert await user.get("ConfigMap", "new") is None
             assert await _state(user) == before
@@ -144,7 +144,7 @@ def _finished(item: Object) -> None:
 
 
 async def _roll_out(here: Site, user: AppUser) -> None:
-    await user.apply(sap.GIVEN.read_text())
+    await user.apply(sap.SOURCE_FILE.read_text())
     await _complete(here, "pre-install")
     await user.until_ready(1, PATIENCE)
     await user.patch("Component", "app", {"metadata": {"annotations": {"example.org/upgrade": "1"}}})
@@ -155,5 +155,5 @@ async def _roll_out(here: Site, user: AppUser) -> None:
         version = f"app--{(await user.status())['lastAppliedDigest']}"
         sources = ("values", "Secret"), ("app", "Blueprint"), (version, "BlueprintVersion")
         names = *sap.DEPENDENTS.items(), *sources, ("odd", "Component"), ("app", "Component")
-        sap.LEFT.write_text("".join([json.dumps(await user.live(kind, name)) + "\n" for name, kind in names]))
+        sap.RECORDED_FILE.write_text("".join([json.dumps(await user.live(kind, name)) + "\n" for name, kind in names]))
     await here.sh("kubectl delete component odd")

@@ -12,7 +12,7 @@ from hooks.__main__ import main
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.support.component.app import job
-from tests.support.component.plans import NAMESPACE, a_life_is_predicted, plan
+from tests.support.component.plans import NAMESPACE, check_plans_of_a_lifecycle, plan
 from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
@@ -31,12 +31,12 @@ async def test_plan(
     cluster: Cluster, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with real_components(cluster, tmp_path) as user:
-        await a_life_is_predicted(user, real=True)
+        await check_plans_of_a_lifecycle(user, real=True)
         await user.apply(READER)
 
         # The API server adds many defaults to a Job, and refuses to change its template.
-        await user.provide(job("p-job", update_policy="recreate"))
-        await user.until_shown("Processing", "Job default/p-job is not ready")
+        await user.set_manifests(job("p-job", update_policy="recreate"))
+        await user.until_status("Processing", "Job default/p-job is not ready")
         shown = await plan(user, blueprint("app", job("p-job", "b:2", update_policy="recreate")))
         assert shown.says("p-job ~ spec.template.spec.containers[main].image: example.org/job:1 → b:2 Delete")
         await user.remove()

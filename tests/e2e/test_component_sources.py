@@ -17,7 +17,7 @@ from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster, documents
 from tests.e2e.flux.controller import BINARY, real_flux
 from tests.e2e.flux.definitions import flux_definitions
-from tests.support.artifacts import KINDS, Flux, listening
+from tests.support.artifacts import KINDS, FakeSourceController, serving_artifacts
 from tests.support.component import scenarios_sources as scenarios
 
 pytestmark = pytest.mark.real_time
@@ -31,10 +31,11 @@ def definitions() -> list[str]:
     return flux_definitions(*KINDS)
 
 
-async def test_cs_10_to_21(definitions: list[str], cluster: Cluster, tmp_path: Path) -> None:
+@pytest.mark.component_scenario(10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21)
+async def test_flux_and_http_sources(definitions: list[str], cluster: Cluster, tmp_path: Path) -> None:
     """At the end Flux is removed, and all Components can still be deleted."""
-    async with listening() as artifacts, real_components(cluster, tmp_path) as user:
-        played = Flux(user, artifacts, definitions)
+    async with serving_artifacts() as artifacts, real_components(cluster, tmp_path) as user:
+        played = FakeSourceController(user, artifacts, definitions)
         chosen = real_flux(user, artifacts, definitions, cluster, tmp_path) if BINARY else nullcontext(played)
         async with chosen as flux:
             await scenarios.flux_comes_later(flux)

@@ -22,18 +22,18 @@ from tests.e2e.waiting import PATIENCE, until
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.commands import Commands
-from tests.support.component.runs import helm
+from tests.support.component.runs import with_helm_annotations
 from tests.support.component.upgrades import (
     PVC,
     autoscaler,
     changed_database,
     claim_spec,
     database,
+    pod_using,
     scale,
     set_phase,
     size_of,
     storage_class,
-    using,
     workload,
 )
 from tests.support.component.user import blueprint, component, config_map, secret
@@ -69,7 +69,7 @@ class Release:
     async def deploy(self, *manifests: str, helm_timeout: str = "", **annotations: str) -> str:
         """Installs or upgrades a chart with these templates. Returns the error, or an empty text."""
         if not self.is_helm:
-            return await self._with_component(await self.provide(*manifests), annotations)
+            return await self._with_component(await self.set_manifests(*manifests), annotations)
         files, folder = self._next_chart(manifests), self._folder / str(self._count)
         for name, text in files.items():
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
@@ -94,7 +94,7 @@ class Release:
         files = chart(**{f"t{number}": text for number, text in enumerate(manifests)})
         return files | {"values.yaml": f"run: {self._count}\n"}
 
-    async def provide(self, *manifests: str) -> Object:
+    async def set_manifests(self, *manifests: str) -> Object:
         """Writes the Blueprint, and returns it."""
         meta, files = {"name": "app", "namespace": self.namespace}, self._next_chart(manifests)
         return await self.user.apply(blueprint("app") | {"metadata": meta, "spec": {"files": files}})
@@ -133,7 +133,7 @@ class Release:
 
 
 async def random_triggers(release: Release) -> object:
-    manifests = workload("web", notes={"rollme": RANDOM}), job(f"migrate-{RANDOM}")
+    manifests = workload("web", pod_annotations={"rollme": RANDOM}), job(f"migrate-{RANDOM}")
     assert not await release.deploy(*manifests)
     jobs = await release.uids("jobs", "/apis/batch/v1")
     assert not await release.deploy(*manifests)
@@ -143,7 +143,7 @@ async def random_triggers(release: Release) -> object:
 
 async def new_config(release: Release) -> object:
     policy = {"component-operator.cs.sap.com/restart-policy": "on-config-change"}
-    web = workload("web", using(config_map="conf", secret="connection"))
+    web = workload("web", pod_using(config_map="conf", secret="connection"))
     for text in ("one", "two"):
         await release.user.apply(
             secret("connection", key=text) | {"metadata": {"name": "connection", "namespace": release.namespace}}
@@ -196,8 +196,8 @@ async def claim_without_a_pod(release: Release) -> object:
 
 async def rollouts_that_wait_for_a_person(release: Release) -> object:
     def manifests(image: str, **paused: bool) -> list[str]:
-        agent = yaml.safe_load(workload("agent", using(image=image), spec={"updateStrategy": {"type": "OnDelete"}}))
-        return [yaml.safe_dump(agent | {"kind": "DaemonSet"}), workload("web", using(image=image), spec=paused)]
+        agent = yaml.safe_load(workload("agent", pod_using(image=image), spec={"updateStrategy": {"type": "OnDelete"}}))
+        return [yaml.safe_dump(agent | {"kind": "DaemonSet"}), workload("web", pod_using(image=image), spec=paused)]
 
     assert not await release.deploy(*manifests("1"))
     return bool(await release.deploy(*manifests("2", paused=True), helm_timeout=NEVER))
@@ -205,7 +205,7 @@ async def rollouts_that_wait_for_a_person(release: Release) -> object:
 
 async def chart_tests(release: Release) -> object:
     pod = manifest("Pod", "check", spec={"containers": [{"name": "main", "image": "a"}], "restartPolicy": "Never"})
-    assert not await release.deploy(config_map("conf"), helm(pod, hook="test"))
+    assert not await release.deploy(config_map("conf"), with_helm_annotations(pod, hook="test"))
     if release.is_helm:
         return not await release.helm("test", "app")
     printed = await Commands(release.user)(
@@ -269,7 +269,7 @@ async def rollback_during_a_growth(release: Release) -> None:
     before, old = await _with_bound_claims(release, 4), await release.get("StatefulSet", "db")
     first = (await release.get("Component", "app"))["status"]["history"][0]["revision"]
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}}, namespace)
-    await release.provide(database("2Gi", "expands", replicas=4, **DELETES_CLAIMS))
+    await release.set_manifests(database("2Gi", "expands", replicas=4, **DELETES_CLAIMS))
 
     async def is_orphaned() -> bool:
         meta = (await release.get("StatefulSet", "db"))["metadata"]

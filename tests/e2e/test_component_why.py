@@ -14,7 +14,7 @@ from tests.support.component import pod_states as states
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.user import config_map
-from tests.support.rights import named
+from tests.support.rbac import bare_object
 from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
@@ -25,10 +25,10 @@ FAR = {"nodeName": "far", "terminationGracePeriodSeconds": 0}
 """No kubelet has this node, and none must confirm a deletion."""
 STATES = {
     "image": states.BAD_IMAGE,
-    "crash": states.placed("Running", states.crashing(137, "OOMKilled")),
+    "crash": states.scheduled_pod("Running", states.crashing(137, "OOMKilled")),
     "mount": states.CREATING,
     "disk": states.UNBOUND,
-    "run": states.placed("Failed", states.container(states.ended(3))),
+    "run": states.scheduled_pod("Failed", states.container(states.terminated(3))),
 }
 
 
@@ -49,7 +49,7 @@ async def report(user: AppUser) -> None:
         if app == "image":
             about = {"kind": "Pod", "namespace": "why", "name": meta["name"], "uid": meta["uid"]}
             said = {"type": "Warning", "reason": "Failed", "message": f"Failed to pull image: {states.NO_IMAGE}"}
-            await user.apply(named("Event", meta["name"], "why") | said | {"involvedObject": about})
+            await user.apply(bare_object("Event", meta["name"], "why") | said | {"involvedObject": about})
 
 
 async def test_why_reaches_each_root_cause(cluster: Cluster, tmp_path: Path) -> None:
@@ -76,7 +76,7 @@ async def test_why_reaches_each_root_cause(cluster: Cluster, tmp_path: Path) -> 
     async with real_components(cluster, tmp_path) as user:
         kubectl = Commands(user)
         claim = yaml.safe_load(manifest("PersistentVolumeClaim", "data", spec=CLAIM))
-        await user.apply(named("Namespace", "why"), claim | named("PersistentVolumeClaim", "data", "why"))
+        await user.apply(bare_object("Namespace", "why"), claim | bare_object("PersistentVolumeClaim", "data", "why"))
         await user.deploy(*manifests, namespace="why")
 
         async def created() -> bool:

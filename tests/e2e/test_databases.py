@@ -13,7 +13,7 @@ from tests.e2e.site import Site, site
 from tests.e2e.test_install import FIRST_PART, GUIDE
 from tests.e2e.test_install import PAGE as INSTALL
 from tests.manifests.chart.charted import BASE
-from tests.support.releases import released
+from tests.support.releases import extract_release
 
 pytestmark = pytest.mark.real_time
 
@@ -49,7 +49,7 @@ async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(t
     async with site(tmp_path) as here:
         values = tmp_path / "base.json"
         values.write_text(json.dumps(BASE | {"compositeControllers": {"enabled": False}}))
-        chart = released("dc96a66", tmp_path / "released", folder) / folder
+        chart = extract_release("dc96a66", tmp_path / "released", folder) / folder
         await here.sh(
             f"helm install aruba {chart} -n aruba-system --create-namespace -f {values} --set 'kindGroups={{keys}}'"
         )

@@ -19,7 +19,7 @@ from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
-from tests.support.artifacts import listening, pack
+from tests.support.artifacts import pack, serving_artifacts
 
 pytestmark = pytest.mark.real_time
 
@@ -83,7 +83,7 @@ async def published(shell: Shell) -> AsyncIterator[None]:
     (charts / "web-2.0.0.tgz").write_bytes(chart("2.0.0", b"a line of text\n" * 200_000))
     (charts / "My.web-1.0.0.tgz").write_bytes(chart("1.0.0", name="My.web"))
     await shell.helm("repo index charts")
-    async with listening() as server:
+    async with serving_artifacts() as server:
         for file in charts.iterdir():
             server.put(f"/public/{file.name}", file.read_bytes())
 
@@ -142,7 +142,7 @@ async def test_each_kind_of_address_works_or_says_why_not(shell: Shell) -> None:
 
 
 async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registry(shell: Shell) -> None:
-    async with published(shell), listening() as repository:
+    async with published(shell), serving_artifacts() as repository:
         oci, entries = f"oci://{shell.registry}/charts", []
         for version in ("1.2.0", "1.10.0+b1", "2.0.0-rc.1"):
             (shell.folder / "web.tgz").write_bytes(chart(version))
@@ -165,7 +165,7 @@ async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: Shell) -> 
         logins.append(dict(scope["headers"]).get(b"authorization"))
         await Response(chart("1.0.0"))(scope, receive, send)
 
-    async with listening() as repository, listening() as other:
+    async with serving_artifacts() as repository, serving_artifacts() as other:
         other.answers["/web.tgz"] = archive
         entry = {"name": "web", "version": "1.0.0", "urls": [f"{other.url}/web.tgz"]}
         repository.put("/index.yaml", json.dumps({"apiVersion": "v1", "entries": {"web": [entry]}}).encode())

@@ -1,4 +1,4 @@
-"""The steps of GitOps tools with the real kubectl on a real API server (cases 99).
+"""The steps of GitOps tools with the real kubectl on a real API server.
 
 Applying again changes nothing, client-side and server-side, before and after Active. `kubectl diff` finds nothing.
 kstatus and Argo CD are right after every write. Pruning works in the foreground and in the background.
@@ -22,9 +22,9 @@ from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.rest import calm, key
 from tests.e2e.system import RealSystem, real_system
 from tests.e2e.waiting import PATIENCE
-from tests.support.apply_and_delete import all_settled, ended
+from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.argo import health
-from tests.support.checks import no_refusals, settled
+from tests.support.checks import assert_no_rejected_writes, is_settled
 from tests.support.stacks import stack_of
 from tests.support.types import Object
 from tests.support.watch_events import Event, watching
@@ -98,7 +98,8 @@ async def at_a_desk(cluster: Cluster, folder: Path, tree: list[Object], mode: st
 
 @pytest.mark.parametrize("mode", APPLYING)
 @pytest.mark.sample(1)
-async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, tmp_path: Path) -> None:
+@pytest.mark.field_case(99)
+async def test_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, tmp_path: Path) -> None:
     """A VPC that needs a long time delays the set, so that the checks also run before Active.
 
     Then the set becomes Active and is pruned.
@@ -106,26 +107,27 @@ async def test_case_99_a_tree_from_apply_to_pruned(mode: str, cluster: Cluster, 
     async with at_a_desk(cluster, tmp_path, stack_of("full"), mode) as desk:
         system = desk.system
         async with watching(system) as events:
-            await system.quirks(neverSettle="VPC")
+            await system.set_quirks(neverSettle="VPC")
             await desk.apply()
             await system.until(lambda: _waits(system))
             await desk.apply_again()
             assert not await all_settled(system)
-            await system.quirks(neverSettle=None)
+            await system.set_quirks(neverSettle=None)
             await system.until(lambda: all_settled(system))
             await desk.apply_again()
             await desk.nothing_to_change()
             code, printed = await desk.kubectl(*DELETE, f"--cascade={PRUNING[mode]}")
             assert code == 0, printed
-            await ended(system)
-        await no_refusals(system)
+            await until_all_deleted(system)
+        await assert_no_rejected_writes(system)
     for frames in _by_object(events).values():
         _told_right(frames)
 
 
 @pytest.mark.parametrize("mode", APPLYING)
 @pytest.mark.sample(1)
-async def test_case_99_what_is_left_out_is_no_difference(mode: str, cluster: Cluster, tmp_path: Path) -> None:
+@pytest.mark.field_case(99)
+async def test_what_is_left_out_is_no_difference(mode: str, cluster: Cluster, tmp_path: Path) -> None:
     """Defaults of the API server and fields written by the operator must not appear as a difference."""
     tree = [_bare(item) for item in stack_of("full")]
     async with at_a_desk(cluster, tmp_path, tree, mode) as desk:
@@ -135,7 +137,7 @@ async def test_case_99_what_is_left_out_is_no_difference(mode: str, cluster: Clu
         await desk.nothing_to_change()
         code, printed = await desk.kubectl(*DELETE)
         assert code == 0, printed
-        await ended(desk.system)
+        await until_all_deleted(desk.system)
 
 
 def _bare(item: Object) -> Object:
@@ -164,7 +166,7 @@ def _told_right(events: list[Event]) -> None:
 
     Argo CD must agree after every write.
     """
-    told = [(kstatus(event.item), settled(event.item)) for event in events]
+    told = [(kstatus(event.item), is_settled(event.item)) for event in events]
     assert told[0] == ("InProgress", False), events[0]
     leaving = next(n for n, event in enumerate(events) if event.item["metadata"].get("deletionTimestamp"))
     assert events[-1].verb == "DELETED"

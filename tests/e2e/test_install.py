@@ -101,8 +101,9 @@ async def uids(here: Site) -> str:
     return await here.sh(f"kubectl get crd,{ALL} -o jsonpath='{{.items[*].metadata.uid}}'")
 
 
-async def test_case_61_and_107_install_run_rotate_uninstall_and_come_back(tmp_path: Path) -> None:
-    """Uninstalling loses nothing. After a new installation everything continues (cases 61, 107)."""
+@pytest.mark.field_case(61, 107)
+async def test_install_run_rotate_uninstall_and_come_back(tmp_path: Path) -> None:
+    """Uninstalling loses nothing. After a new installation everything continues."""
     async with site(tmp_path) as here:
         printed = await newcomer(here)
         assert "fail" not in printed.partition("aruba-hooks doctor")[2]

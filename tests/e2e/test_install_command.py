@@ -17,7 +17,7 @@ from tests.e2e.test_install import GUIDE
 from tests.supply.test_image_runs import build_wheel, install
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import check_output, steps
-from tests.support.releases import released
+from tests.support.releases import extract_release
 
 pytestmark = pytest.mark.real_time
 
@@ -159,7 +159,7 @@ async def test_install_again_uninstall_and_install(tmp_path: Path) -> None:
 
 async def test_over_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
     """Helm has installed them with other names, another Secret for the key, and a Metacontroller of its own."""
-    old = released("dc96a66", tmp_path / "old", "helm") / "helm"
+    old = extract_release("dc96a66", tmp_path / "old", "helm") / "helm"
     async with packaged_site(tmp_path) as here:
         here.write("cloud.yaml", here.with_cloud("{config: {existingSecret: key}, settings: {rate-limit: 7}}"))
         await metacontroller(here, FAST)

@@ -15,7 +15,7 @@ import pytest
 from hooks.component.engine.observe.kstatus import compute_readiness
 from hooks.component.model.status import Readiness
 from tests.e2e.programs import Unavailable, binary
-from tests.support.live import READY, live
+from tests.support.ready_objects import READY, ready_object
 
 OBJECTS = 50_000
 CONDITION = {
@@ -65,7 +65,7 @@ def test_random_objects_have_the_readiness_that_the_library_computes() -> None:
 def _objects(chance: random.Random) -> Iterator[Any]:
     kinds = list(READY)
     for _ in range(OBJECTS):
-        obj = live(chance.choice(kinds))
+        obj = ready_object(chance.choice(kinds))
         if chance.random() < 0.3:
             condition = {field: chance.choice(values) for field, values in CONDITION.items()}
             obj["status"].setdefault("conditions", []).append(condition)

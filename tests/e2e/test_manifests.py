@@ -22,8 +22,8 @@ from tests.e2e.waiting import until
 from tests.manifests.chart.charted import BASE, objects, only
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
-from tests.support.impossible import CASES, changed
-from tests.support.manifests import make, name_of
+from tests.support.impossible_values import CASES, changed_sample
+from tests.support.manifests import cloud_object, name_of
 from tests.support.system import API
 from tests.support.tenants import MERGE
 from tools.charts import merge_values
@@ -48,7 +48,7 @@ def warned(answer: Response, old: Any = None) -> int:
 
 
 async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_valid(cluster: Cluster) -> None:
-    wrong = make("Project", "db", {"tags": ["fine", "a b"]})
+    wrong = cloud_object("Project", "db", {"tags": ["fine", "a b"]})
     async with cluster.client() as kube:
         await install(kube)
         for kind, path in ADMISSION.items():
@@ -75,9 +75,9 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
 async def _impossible_values(kube: AsyncClient) -> None:
     for kind, change, field in CASES:
         url = f"{API}/namespaces/default/{discover()[kind].names.plural}"
-        assert bool(warned(await kube.post(url, json=changed(kind, change), params=DRY))) == bool(field), change
+        assert bool(warned(await kube.post(url, json=changed_sample(kind, change), params=DRY))) == bool(field), change
     url = f"{API}/namespaces/default/blockstorages"
-    answer = await kube.post(url, json=changed("BlockStorage", {}))
+    answer = await kube.post(url, json=changed_sample("BlockStorage", {}))
     for change, count in (({"billingPeriod": "Month"}, 1), ({"sizeGB": 50}, 0), ({"billingPeriod": "Hour"}, 0)):
         old = answer.json()
         answer = await kube.patch(f"{url}/sample", json={"spec": change}, headers=MERGE)

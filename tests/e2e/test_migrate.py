@@ -20,8 +20,8 @@ from tests.e2e.gooperator.install import CHART, chart, kustomization
 from tests.e2e.gooperator.left import leave, tree
 from tests.e2e.pages import walk
 from tests.e2e.site import KEYS, Site, metacontroller, site
-from tests.support.adoption import Key, key
-from tests.support.checks import current
+from tests.support.adoption import Key, kind_and_name
+from tests.support.checks import is_current
 from tests.support.system import API, GROUP, PLURALS
 
 pytestmark = pytest.mark.real_time
@@ -68,7 +68,7 @@ async def _watched(before: Before) -> bool:
     """Checks that each object was reconciled and shows what the operator would do."""
     now = await told(before.here)
     return {name: said[:2] for name, said in now.items()} == {
-        key(one.item): BY_NAME.get(key(one.item), RESTING)[:2] for one in before.ones
+        kind_and_name(one.item): BY_NAME.get(kind_and_name(one.item), RESTING)[:2] for one in before.ones
     }
 
 
@@ -86,7 +86,7 @@ async def watched(before: Before) -> None:
     assert await before.here.writes() == []
     now = await told(before.here)
     for one in before.ones:
-        found, expected = now[key(one.item)], BY_NAME.get(key(one.item), RESTING)
+        found, expected = now[kind_and_name(one.item)], BY_NAME.get(kind_and_name(one.item), RESTING)
         assert found[:2] == expected[:2], (one.item, found)
         assert found[2].startswith(expected[2]), found
 
@@ -114,11 +114,11 @@ async def switched_on(before: Before) -> None:
 
     await walk(here, PAGE, ["5. Let the operator manage the resources"], {"helm upgrade aruba": one_namespace_is_on})
     await before.unchanged(gone=True)
-    now = {key(item): item for item in await objects(here)}
+    now = {kind_and_name(item): item for item in await objects(here)}
     for one in before.ones:
         if one.left.there and not one.going:
-            status = now[key(one.item)]["status"]
-            assert (status["resourceID"], status["origin"]) == (before.ids[key(one.item)], "TakenOver")
+            status = now[kind_and_name(one.item)]["status"]
+            assert (status["resourceID"], status["origin"]) == (before.ids[kind_and_name(one.item)], "TakenOver")
     path = f"/projects/{before.ids['Project', 'shop']}/providers/Aruba.Network/elasticIps"
     asked = await here.writes()
     assert sorted(asked) == [f"DELETE {path}/{before.ids['ElasticIP', 'going']}", f"POST {path}"]
@@ -135,7 +135,7 @@ async def _settled(here: Site, count: int) -> bool:
     """Checks that all objects are Active and that their origin is recorded."""
     found = await objects(here)
     done = [item for item in found if item["status"]["phase"] == "Active" and "origin" in item["status"]]
-    return len(found) == len(done) == count and all(map(current, done))
+    return len(found) == len(done) == count and all(map(is_current, done))
 
 
 async def test_from_its_helm_release_back_and_for_good(tmp_path: Path) -> None:

@@ -81,7 +81,7 @@ async def test_the_samples_of_all_kinds(home: Cluster, tmp_path: Path) -> None:
     if BINARY:
         await kubectl("apply", "--server-side", "-f", DEFINITIONS)
         options.append("--metacontroller=external")
-    (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.their_secrets())))
+    (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.sample_secrets())))
     async with run_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
         await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
         await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={WAIT_TIMEOUT}s")

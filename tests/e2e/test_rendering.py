@@ -31,10 +31,10 @@ from tests.e2e.programs import binary
 from tests.e2e.rendering.charts import CHARTS, hook
 from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, Operator, compare, started
 from tests.e2e.rendering.trees import TREES
-from tests.support.artifacts import entry, pack
-from tests.support.forms import BODIES
-from tests.support.offline import write
-from tests.support.rendering import chart, engine, inside, job_of, showing
+from tests.support.artifacts import pack, tar_entry
+from tests.support.offline import write_files
+from tests.support.rendering import build_render_job, chart, config_map_template, engine, in_folder
+from tests.support.yaml_forms import BODIES
 
 
 @pytest.fixture(scope="module")
@@ -51,23 +51,26 @@ def helm() -> Path:
 @pytest.mark.parametrize("name", CHARTS)
 def test_a_chart_has_the_objects_of_helm_template(name, operator, helm, tmp_path):
     files, count, values, revision = CHARTS[name]
-    assert compare(operator, helm, write(tmp_path, files), dict(values), revision) == (EQUAL, "")
+    assert compare(operator, helm, write_files(tmp_path, files), dict(values), revision) == (EQUAL, "")
     assert len(operator.render(files, values=values, revision=revision).objects) == count
 
 
 @pytest.mark.parametrize(
     ("template", "verdict"),
     [
-        (showing("randAlphaNum 32"), RANDOM),
-        (showing('.Capabilities.APIVersions.Has "extensions/v1beta1"'), DIFFERENT),  # no cluster serves it any more
-        (showing('fail "no"'), INVALID),
+        (config_map_template("randAlphaNum 32"), RANDOM),
+        (
+            config_map_template('.Capabilities.APIVersions.Has "extensions/v1beta1"'),
+            DIFFERENT,
+        ),  # no cluster serves it any more
+        (config_map_template('fail "no"'), INVALID),
         (hook("job", "pre-delete"), EQUAL),
         (hook("job", "post-delete"), EQUAL),
     ],
     ids=["random", "removed API", "invalid", "pre-delete", "post-delete"],
 )
 def test_the_comparison_notices_differences(template, verdict, operator, helm, tmp_path):
-    assert compare(operator, helm, write(tmp_path, chart(a=template)), {})[0] == verdict
+    assert compare(operator, helm, write_files(tmp_path, chart(a=template)), {})[0] == verdict
 
 
 class Twice(HelmEngine):
@@ -88,7 +91,7 @@ def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkey
     """With a trace, all templates are rewritten; without, only those that mention a replaced function."""
     monkeypatch.chdir(tmp_path)
     case = CHARTS[name]
-    job = job_of(case.files)._replace(trace=trace, revision=case.revision)
+    job = build_render_job(case.files)._replace(trace=trace, revision=case.revision)
     twice = Twice(chart_files(job))
     render_chart(job, chart_files(job), dict(case.values), RenderContext(job.answers), twice)
     assert twice.plain
@@ -98,9 +101,11 @@ def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkey
 
 
 IGNORABLE = ("a.txt", "b.txt", "d/a.txt", "d/e/a.txt", "e/d", "[a]", "#a")
-LISTED = showing('.Files.Glob "**" | toJson', "top")
+LISTED = config_map_template('.Files.Glob "**" | toJson', "top")
 WITH_FILES = chart(a=LISTED) | dict.fromkeys(IGNORABLE, "")
-WITH_FILES |= inside("charts/db", chart("db", secrets=showing("1", "db"), own=showing("2", "own")))
+WITH_FILES |= in_folder(
+    "charts/db", chart("db", secrets=config_map_template("1", "db"), own=config_map_template("2", "own"))
+)
 WITH_FILES["charts/db/.helmignore"] = "own.yaml"
 
 
@@ -113,7 +118,7 @@ WITH_FILES["charts/db/.helmignore"] = "own.yaml"
     ],
 )
 def test_helmignore_leaves_out_what_helm_leaves_out(rules, operator, helm, tmp_path):
-    assert compare(operator, helm, write(tmp_path, WITH_FILES | {".helmignore": rules}), {}) == (EQUAL, "")
+    assert compare(operator, helm, write_files(tmp_path, WITH_FILES | {".helmignore": rules}), {}) == (EQUAL, "")
 
 
 def packaged(helm: Path, folder: Path, to: Path) -> Path:
@@ -133,42 +138,42 @@ def check_archive(operator: Operator, helm: Path, archive: Path, path: str, coun
 
 def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_path):
     """`helm package` unpacks the archive of a subchart, whose files the parent's `.helmignore` has never seen."""
-    shop = write(tmp_path / "shop", chart(a=showing("1")) | {".helmignore": "secrets.yaml"})
-    packaged(helm, write(tmp_path / "db", chart("db", secrets=showing("2", "db"))), shop / "charts")
+    shop = write_files(tmp_path / "shop", chart(a=config_map_template("1")) | {".helmignore": "secrets.yaml"})
+    packaged(helm, write_files(tmp_path / "db", chart("db", secrets=config_map_template("2", "db"))), shop / "charts")
     check_archive(operator, helm, packaged(helm, shop, tmp_path), "shop", 2)
 
 
 @pytest.mark.parametrize("is_edited", [False, True], ids=["identical", "edited after the update"])
 def test_helm_packages_a_subchart_twice_if_its_folder_is_its_repository(is_edited, operator, helm, tmp_path):
     def subchart(number: int) -> dict[str, str]:
-        shown = showing(f'list {number} .Values.a .Chart.Version (.Files.Get "file")', "db")
+        shown = config_map_template(f'list {number} .Values.a .Chart.Version (.Files.Get "file")', "db")
         files = chart("my.db", {"version": f"1.0.{number}"}, a=shown)
-        return inside("charts/my.db", files | {"values.yaml": f"a: {number}", "file": str(number)})
+        return in_folder("charts/my.db", files | {"values.yaml": f"a: {number}", "file": str(number)})
 
     meta = {"dependencies": [{"name": "my.db", "version": "1.x", "repository": "file://charts/my.db"}]}
-    shop = write(tmp_path / "shop", chart("My.shop", meta, a=showing("1")) | subchart(1))
+    shop = write_files(tmp_path / "shop", chart("My.shop", meta, a=config_map_template("1")) | subchart(1))
     subprocess.run(["env", f"HOME={tmp_path}", helm, "dependency", "update", shop], capture_output=True, check=True)
-    archive = packaged(helm, write(shop, subchart(1 + is_edited)), tmp_path)
+    archive = packaged(helm, write_files(shop, subchart(1 + is_edited)), tmp_path)
     with tarfile.open(archive) as entries:
         assert entries.getnames().count("My.shop/charts/my.db/values.yaml") == 2
     check_archive(operator, helm, archive, "My.shop", 2)
 
 
-SMALL = chart(a=showing('.Files.Glob "**" | toJson')) | {"d/file": "1"}
-SUBCHART = chart("db", a=showing("2", "db"))
+SMALL = chart(a=config_map_template('.Files.Glob "**" | toJson')) | {"d/file": "1"}
+SUBCHART = chart("db", a=config_map_template("2", "db"))
 WITH_BOM = {name: f"\ufeff{text}" for name, text in (SMALL | {"values.yaml": "a: 1"}).items()}
 OTHER_PACKERS = {
-    "from inside the folder": (pack(inside(".", SMALL | {"charts/db.tgz": pack(inside(".", SUBCHART))})), "", 2),
-    "backslashes": (pack({name.replace("/", "\\"): text for name, text in inside("a", SMALL).items()}), "a", 1),
+    "from inside the folder": (pack(in_folder(".", SMALL | {"charts/db.tgz": pack(in_folder(".", SUBCHART))})), "", 2),
+    "backslashes": (pack({name.replace("/", "\\"): text for name, text in in_folder("a", SMALL).items()}), "a", 1),
     "byte order marks": (
-        pack(inside("a", WITH_BOM | {"templates/b.yaml": "\ufeff" + showing("len (randAlpha 3)", "b")})),
+        pack(in_folder("a", WITH_BOM | {"templates/b.yaml": "\ufeff" + config_map_template("len (randAlpha 3)", "b")})),
         "a",
         2,
     ),
-    "links": (pack(inside("a", SMALL), entry("a/LICENSE", type=tarfile.SYMTYPE, linkname="../LICENSE")), "a", 1),
-    "global header": (pack(inside("a", SMALL), entry("pax_global_header", type=tarfile.XGLTYPE)), "a", 1),
-    "contiguous file": (pack(inside("a", SMALL), entry("a/b", type=tarfile.CONTTYPE)), "a", 1),
-    "bytes behind the gzip": (pack(inside("a", SMALL)) + b"\n", "a", 1),
+    "links": (pack(in_folder("a", SMALL), tar_entry("a/LICENSE", type=tarfile.SYMTYPE, linkname="../LICENSE")), "a", 1),
+    "global header": (pack(in_folder("a", SMALL), tar_entry("pax_global_header", type=tarfile.XGLTYPE)), "a", 1),
+    "contiguous file": (pack(in_folder("a", SMALL), tar_entry("a/b", type=tarfile.CONTTYPE)), "a", 1),
+    "bytes behind the gzip": (pack(in_folder("a", SMALL)) + b"\n", "a", 1),
 }
 
 
@@ -181,7 +186,7 @@ def test_an_archive_of_another_tool_has_the_objects_of_helm_template(name, opera
 
 @pytest.mark.parametrize("name", TREES)
 def test_a_tree_has_the_objects_of_kubectl_kustomize(name, operator, tmp_path):
-    folder = write(tmp_path, TREES[name]) / "app"
+    folder = write_files(tmp_path, TREES[name]) / "app"
     theirs = subprocess.run([kubectl_path(), "kustomize", folder], capture_output=True, check=True).stdout.decode()
     ours = operator.render(TREES[name], path="app")
     assert len(ours.objects) >= 2, ours.fault
@@ -198,7 +203,7 @@ def test_values_files_are_read_and_merged_as_by_helm(encoding, parse, helm, tmp_
     files = {str(tmp_path / f"{name}.yaml"): text.encode(encoding) for name, text in texts.items()}
     for path, content in files.items():
         Path(path).write_bytes(content)
-    folder = write(tmp_path / "chart", chart(a=showing(".Values | toJson | b64enc")))
+    folder = write_files(tmp_path / "chart", chart(a=config_map_template(".Values | toJson | b64enc")))
     words = [helm, "template", folder, *(f"--values={path}" for path in files)]
     (shown,) = read_objects({"helm": subprocess.run(words, capture_output=True, check=True).stdout})
     (by_helm,) = shown["data"].values()

@@ -1,4 +1,4 @@
-"""A rollout of the webhooks under load loses no call and creates nothing twice (cases 112)."""
+"""A rollout of the webhooks under load loses no call and creates nothing twice."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pytest
 from hooks.common.http import AsyncClient, HTTPError
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import newcomer
-from tests.support.manifests import make
+from tests.support.manifests import cloud_object
 
 pytestmark = pytest.mark.real_time
 
@@ -76,7 +76,8 @@ class Load:
         return f"{answer.status_code}"
 
 
-async def test_case_112_hooks_are_replaced_under_load(tmp_path: Path) -> None:
+@pytest.mark.field_case(112)
+async def test_hooks_are_replaced_under_load(tmp_path: Path) -> None:
     """The Deployment restarts two replicas one after the other, while objects are created."""
     async with site(tmp_path) as here:
         await newcomer(here)
@@ -106,7 +107,7 @@ async def _made(here: Site, names: list[str]) -> None:
     """Creates the Projects one after the other during the rollout."""
     for name in names:
         url = "/apis/arubacloud.com/v1alpha1/namespaces/default/projects"
-        answer = await here.kube.post(url, json=make("Project", name, {"tenant": "ARU-000001"}))
+        answer = await here.kube.post(url, json=cloud_object("Project", name, {"tenant": "ARU-000001"}))
         assert answer.status_code == 201, answer.text
         await asyncio.sleep(0.6)
 

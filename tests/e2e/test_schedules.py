@@ -10,7 +10,7 @@ import pytest
 from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.system import real_system
 from tests.support import kinds
-from tests.support.schedules import SCHEDULE, copies, schedule
+from tests.support.schedules import SCHEDULE, copy_names, schedule
 
 pytestmark = pytest.mark.real_time
 
@@ -21,7 +21,7 @@ async def test_a_schedule_runs_at_its_time_and_deletes_the_older_copy(cluster: C
             assert (await system.kube.post(system.path(wrong), json=wrong)).status_code == 422
         item = schedule(keep=1, schedule="0 0 29 2 *")
         item["metadata"]["annotations"] = {"arubacloud.com/run-at": "first"}
-        await system.apply(*kinds.needs("Backup"), item)
+        await system.apply(*kinds.prerequisites("Backup"), item)
         try:
 
             async def has_succeeded() -> bool:
@@ -32,7 +32,7 @@ async def test_a_schedule_runs_at_its_time_and_deletes_the_older_copy(cluster: C
             await system.patch(SCHEDULE, "nightly", {"spec": {"schedule": f"{due.minute} {due.hour} * * *"}})
 
             async def has_only_the_new_copy() -> bool:
-                return await copies(system) == [f"nightly-{due:%Y%m%d-%H%M}"]
+                return await copy_names(system) == [f"nightly-{due:%Y%m%d-%H%M}"]
 
             await system.until(has_only_the_new_copy, every=1)
         finally:

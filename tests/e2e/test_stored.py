@@ -1,4 +1,4 @@
-"""Objects that were stored under less strict schemas, on a real API server (cases 113).
+"""Objects that were stored under less strict schemas, on a real API server.
 
 Valid objects work, others say what is wrong, and all can be deleted. Only a real API server shows how it treats stored
 objects that its schema would reject today (ratcheting, pruning).
@@ -23,8 +23,8 @@ from tests.e2e.system import RealSystem, install, real_system
 from tests.e2e.waiting import until
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
-from tests.support.checks import condition, current, settled
-from tests.support.manifests import make, name_of, ref
+from tests.support.checks import condition, is_current, is_settled
+from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
 from tests.support.types import Object
@@ -94,7 +94,8 @@ SPOILT: dict[str, Object] = {
 """Edits that a loose schema accepts and that make existing objects unreadable."""
 
 
-async def test_case_113_stored_before_the_operator_came(cluster: Cluster, tmp_path: Path) -> None:
+@pytest.mark.field_case(113)
+async def test_stored_before_the_operator_came(cluster: Cluster, tmp_path: Path) -> None:
     """Valid objects become Active. The others name the violated rule, send nothing, and can be edited and deleted."""
     good = _strange(stack_of("full"))
     async with cluster.client() as kube:
@@ -117,7 +118,8 @@ async def test_case_113_stored_before_the_operator_came(cluster: Cluster, tmp_pa
         assert len(posts) == len(good), "nothing was tried for the others"
 
 
-async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_path: Path) -> None:
+@pytest.mark.field_case(113)
+async def test_live_objects_through_an_upgrade(cluster: Cluster, tmp_path: Path) -> None:
     """The schemas become strict while everything is running. Nothing is lost or sent, and edits still work."""
     async with real_system(cluster, tmp_path) as system:
         await loosen(system.kube)
@@ -135,7 +137,7 @@ async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_pa
             assert item["spec"] == {key: value for key, value in was["spec"].items() if key not in STRANGE}
             assert item["status"]["resourceID"] == was["status"]["resourceID"]
             assert item["metadata"]["annotations"].items() >= was["metadata"]["annotations"].items()
-            assert settled(item)
+            assert is_settled(item)
         await system.patch("VPC", "shop", {"spec": {"tags": ["after-upgrade"]}})
         await system.until(lambda: all_settled(system))
         (write,) = (await system.writes())[writes:]
@@ -143,7 +145,8 @@ async def test_case_113_live_objects_through_an_upgrade(cluster: Cluster, tmp_pa
         await delete_all(system, seeded_random(114))
 
 
-async def test_case_113_live_objects_spoilt_under_looser_schemas(cluster: Cluster, tmp_path: Path) -> None:
+@pytest.mark.field_case(113)
+async def test_live_objects_spoilt_under_looser_schemas(cluster: Cluster, tmp_path: Path) -> None:
     """Objects whose spec has become unreadable keep their resources, say so, and can be deleted with them."""
     async with real_system(cluster, tmp_path) as system:
         await system.apply(*stack_of("full"))
@@ -180,7 +183,7 @@ async def _install(kube: AsyncClient, definitions: list[Object], answer: int) ->
     for item in definitions:
         await apply(kube, PATHS["CustomResourceDefinition"], item)
     for kind, plural in PLURALS.items():
-        url, probe = f"{API}/namespaces/default/{plural}", make(kind, "probe", PROBE)
+        url, probe = f"{API}/namespaces/default/{plural}", cloud_object(kind, "probe", PROBE)
 
         async def in_force(url: str = url, probe: Object = probe) -> bool:
             return (await kube.post(url, json=probe, params={"dryRun": "All"})).status_code == answer
@@ -198,7 +201,7 @@ def _strange(items: list[Object]) -> list[Object]:
 
 
 def _without_spec() -> Object:
-    item = make("VPC", "without-spec", {})
+    item = cloud_object("VPC", "without-spec", {})
     del item["spec"]
     return item
 
@@ -208,7 +211,7 @@ async def _as_expected(system: RealSystem) -> bool:
     told = {key(item): text for item, text in BROKEN} | {"VPC without-spec": f"{UNREADABLE}projectReference"}
     for item in await system.objects():
         text = told.get(key(item))
-        if not (settled(item) if text is None else _says(item, text)):
+        if not (is_settled(item) if text is None else _says(item, text)):
             return False
     return True
 
@@ -218,7 +221,7 @@ def _says(item: Object, told: str) -> bool:
     reason, _, words = told.partition(": ")
     stalled = "False" if reason == "WaitingForReferences" else "True"
     return (
-        current(item)
+        is_current(item)
         and (ready.get("status"), ready.get("reason")) == ("False", reason)
         and words in message
         and words in ready["message"]
@@ -228,7 +231,7 @@ def _says(item: Object, told: str) -> bool:
 
 async def _all_say(system: RealSystem, words: str) -> bool:
     items = await system.objects()
-    return all(current(item) and words in condition(item, "Ready")["message"] for item in items)
+    return all(is_current(item) and words in condition(item, "Ready")["message"] for item in items)
 
 
 async def _labelled(system: RealSystem) -> None:

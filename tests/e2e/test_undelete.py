@@ -12,7 +12,7 @@ from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.site import site
 from tests.e2e.test_install import TREE, newcomer
 from tests.support.component.commands import Commands
-from tests.support.component.runs import helm
+from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
@@ -53,7 +53,7 @@ async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     async with real_components(cluster, tmp_path) as user:
         kubectl, manifest = Commands(user), component("app", rollback={"history": 3})
-        await user.apply(chart(GENERATED, helm(config_map("farewell"), hook="pre-delete")), manifest)
+        await user.apply(chart(GENERATED, with_helm_annotations(config_map("farewell"), hook="pre-delete")), manifest)
         await user.until_state("Ready", "app")
         await user.apply(component("app", rollback={"history": 3}, values={"version": 2}))
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))

@@ -1,4 +1,4 @@
-"""Upgrades with stored objects: of an older chart, and of CRDs that were applied without Helm (cases 113)."""
+"""Upgrades with stored objects: of an older chart, and of CRDs that were applied without Helm."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.e2e.looser import loosen
 from tests.e2e.pages import walk
 from tests.e2e.site import Site, site
 from tests.e2e.test_install import ALL, OPTIONS, UNINSTALL, live, newcomer, uids, upgrade
-from tests.support.releases import RELEASES, released
+from tests.support.releases import RELEASES, extract_release
 from tests.support.stacks import stack_of
 from tools.charts import CHART
 
@@ -42,7 +42,8 @@ def older(folder: Path) -> None:
     (folder / "Chart.yaml").write_text(yaml.safe_dump({**made, "version": "0.0.9", "appVersion": "0.0.9"}))
 
 
-async def test_case_113_the_release_is_upgraded_with_objects_stored(tmp_path: Path) -> None:
+@pytest.mark.field_case(113)
+async def test_the_release_is_upgraded_with_objects_stored(tmp_path: Path) -> None:
     """The new fields and rules apply. Stored objects stay, even those that the rules would reject now."""
     async with site(tmp_path) as here:
         (here.folder / "helm").unlink()
@@ -77,7 +78,7 @@ async def test_case_113_the_release_is_upgraded_with_objects_stored(tmp_path: Pa
 @pytest.mark.parametrize("commit", RELEASES)
 async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
     """Its chart and its webhooks create a stack. The upgrade changes nothing, and one command deletes the stack."""
-    old = released(commit, tmp_path / "old", "helm", "hooks", "crds")
+    old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
     source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     async with site(tmp_path) as here:
         await newcomer(here, "helm install aruba", "rollout status", "aruba-hooks doctor")

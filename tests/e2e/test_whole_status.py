@@ -13,7 +13,7 @@ from tests.e2e.controlplane.cluster import Cluster, apply
 from tests.e2e.installed import PATHS
 from tests.e2e.waiting import until
 from tests.support.pages import TOP
-from tests.support.releases import RELEASES, released
+from tests.support.releases import RELEASES, extract_release
 from tests.support.types import Object
 
 pytestmark = pytest.mark.real_time
@@ -66,7 +66,7 @@ async def test_an_object_of_a_release_goes_on(
 ) -> None:
     first, second = ({"observedGeneration": 1, field: value} for value in ("first", "second"))
     async with cluster.client() as kube:
-        definition = await define(kube, (released(RELEASES[-1], tmp_path, file) / file).read_text())
+        definition = await define(kube, (extract_release(RELEASES[-1], tmp_path, file) / file).read_text())
         one = Stored(kube, definition, spec)
 
         async def created() -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from copy import deepcopy
 
 from tests.support.kinds import KINDS
-from tests.support.manifests import TARGETS, make, references
+from tests.support.manifests import TARGETS, cloud_object, references
 from tests.support.types import Object
 
 BOOT = "shop-web1-boot"
@@ -16,7 +16,7 @@ def sample(kind: str, full: bool = False, name: str = "sample") -> Object:
     """Returns the kind's minimal or full sample object."""
     declared = KINDS[kind]
     spec = declared.full_sample if full and declared.full_sample else declared.sample
-    return make(kind, name, deepcopy(dict(spec)))
+    return cloud_object(kind, name, deepcopy(dict(spec)))
 
 
 def with_needs(kind: str, full: bool = False, name: str = "sample") -> list[Object]:

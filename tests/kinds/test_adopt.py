@@ -8,19 +8,26 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.kinds.test_drift import holes
 from tests.support import kinds
-from tests.support.adoption import confirm_key, key, orphaned_resources, with_resource_id
-from tests.support.checks import settled
-from tests.support.console import last_call
-from tests.support.edits import cloud_has, edit, present, spares, up, up_to_date, values
-from tests.support.fixed_fields import supplied
-from tests.support.importing import check_adoption, imported
-from tests.support.kinds import shown
+from tests.support.adoption import create_orphaned_resources, kind_and_name, set_tunnel_key, with_resource_id
+from tests.support.checks import is_settled
+from tests.support.console import last_call_number
+from tests.support.edits import (
+    cloud_value,
+    create_for_edits,
+    edit,
+    edit_values,
+    initial_value,
+    is_up_to_date,
+    spare_objects,
+)
+from tests.support.fixed_fields import supplied_fields
+from tests.support.importing import check_adoption, run_import
+from tests.support.kinds import live_subject
 from tests.support.manifests import TARGETS, ref
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 SOON = {"ARUBA_LISTING_AGE": "10s"}
@@ -29,8 +36,8 @@ OPTIONAL = [
     for kind in kinds.ALL
     for field in kinds.KINDS[kind].fields
     if field.optional and field.compared and "." not in field.name  # the tests remove whole members of a spec
-    if field.name not in supplied(kind)
-    if field.name not in data(kind).paired
+    if field.name not in supplied_fields(kind)
+    if field.name not in kind_data(kind).paired
 ]
 """Every field of every kind that a manifest can omit, and that the operator compares with the cloud."""
 ELSEWHERE = {"metadata": {"location": {"value": "ITMI-Milan"}}}
@@ -56,17 +63,17 @@ async def adopted(system: System, kind: str, field: str) -> str:
     subject = kinds.subject(kind)
     if field == "dataVolumeReferences":
         subject["spec"][field] = [ref("next")]
-    items = [*kinds.needs(kind), *spares(kind, *({field} & set(TARGETS))), subject]
-    ids = await orphaned_resources(system, *items)
+    items = [*kinds.prerequisites(kind), *spare_objects(kind, *({field} & set(TARGETS))), subject]
+    ids = await create_orphaned_resources(system, *items)
     made = ids[kind, kinds.name(kind)]
     if field not in TARGETS:
-        await system.admin("POST", f"resources/{made}", IN_CLOUD.get(field) or data(kind).unset[field])
+        await system.admin("POST", f"resources/{made}", IN_CLOUD.get(field) or kind_data(kind).unset[field])
     subject["spec"].pop(field, None)
-    before, since = resource(system, made), await last_call(system)
-    await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
+    before, since = resource(system, made), await last_call_number(system)
+    await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     await system.until(system.all_active)
     await asyncio.sleep(30)
-    assert settled(await shown(system, kind)), (await shown(system, kind))["status"]
+    assert is_settled(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
     assert (await system.writes(since), resource(system, made)) == ([], before)
     return made
 
@@ -75,8 +82,8 @@ async def adopted(system: System, kind: str, field: str) -> str:
 @pytest.mark.sample(8)
 async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> None:
     async with running_system() as system:
-        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
-        made, items = await imported(system, ids["Project", "shop"])
+        ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
+        made, items = await run_import(system, ids["Project", "shop"])
         assert made.skipped == ()
         assert holes([item["spec"] for item in items]) == []
         await check_adoption(system, items)
@@ -95,16 +102,18 @@ async def omitted(kind: str, field: str) -> None:
     """A later change of another field does not change it either, although a PUT has the whole resource."""
     async with running_system(environ=SOON) as system:
         made = await adopted(system, kind, field)
-        await confirm_key(system, kind)
+        await set_tunnel_key(system, kind)
         before = resource(system, made)
         for other in sorted(kinds.KINDS[kind].mutable - {field} - set(TARGETS)):
             await edit(
                 system,
                 kind,
                 other,
-                next(iter(values(kind, other)), present(kind, other)) if other != "billingPeriod" else "Hour",
+                next(iter(edit_values(kind, other)), initial_value(kind, other))
+                if other != "billingPeriod"
+                else "Hour",
             )
-            await system.until(lambda: up_to_date(system, kind), within=20)
+            await system.until(lambda: is_up_to_date(system, kind), within=20)
         now, member = resource(system, made), member_of(kind, field)
         assert now[member] == before[member]
 
@@ -127,32 +136,32 @@ CREATED = [(kind, "tags") for kind in kinds.TAGGED] + [("Project", "description"
 async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(kind: str, field: str) -> None:
     """From then on people may change it in the cloud. An empty value removes what is there."""
     async with running_system(environ=SOON) as system:
-        made = await up(system, kind)
-        before, since = cloud_has(system, kind, made, field), await last_call(system)
+        made = await create_for_edits(system, kind)
+        before, since = cloud_value(system, kind, made, field), await last_call_number(system)
         assert before
         await edit(system, kind, field, None)
-        await system.until(lambda: up_to_date(system, kind), within=20)
-        assert cloud_has(system, kind, made, field) == before
-        console = data(kind).unset[field] if field != "tags" else {"metadata": {"tags": ["from-console"]}}
+        await system.until(lambda: is_up_to_date(system, kind), within=20)
+        assert cloud_value(system, kind, made, field) == before
+        console = kind_data(kind).unset[field] if field != "tags" else {"metadata": {"tags": ["from-console"]}}
         await system.admin("POST", f"resources/{made}", console)
         await asyncio.sleep(30)
         assert await system.writes(since) == []
-        assert settled(await shown(system, kind))
+        assert is_settled(await live_subject(system, kind))
         empty: Any = [] if field == "tags" else ""
         await edit(system, kind, field, empty)
-        await system.until(lambda: up_to_date(system, kind), within=20)
-        assert cloud_has(system, kind, made, field) == empty
+        await system.until(lambda: is_up_to_date(system, kind), within=20)
+        assert cloud_value(system, kind, made, field) == empty
 
 
 async def test_a_default_of_the_schema_counts_once_the_spec_had_another_value() -> None:
     """An adopted address is paid by the month. The manifest gets `Month`, and later `Hour`, which is then an edit."""
     async with running_system(environ=SOON) as system:
         made = await adopted(system, "ElasticIP", "billingPeriod")
-        told = (await shown(system, "ElasticIP"))["status"]["message"]
+        told = (await live_subject(system, "ElasticIP"))["status"]["message"]
         assert "spec.billingPeriod is Hour, the cloud has Month" in told
-        since = await last_call(system)
+        since = await last_call_number(system)
         await edit(system, "ElasticIP", "billingPeriod", "Month")
-        await system.until(lambda: up_to_date(system, "ElasticIP"), within=20)
+        await system.until(lambda: is_up_to_date(system, "ElasticIP"), within=20)
         assert await system.writes(since) == []
         await edit(system, "ElasticIP", "billingPeriod", "Hour")
         await system.until(lambda: hourly(system, made), within=20)
@@ -160,4 +169,4 @@ async def test_a_default_of_the_schema_counts_once_the_spec_had_another_value() 
 
 
 async def hourly(system: System, made: str) -> bool:
-    return bool(cloud_has(system, "ElasticIP", made, "billingPeriod") == "Hour")
+    return bool(cloud_value(system, "ElasticIP", made, "billingPeriod") == "Hour")

@@ -6,15 +6,14 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import SECOND, data
+from tests.kinds.data import SECOND, kind_data
 from tests.support import kinds
-from tests.support.edits import attempt, edit, present, up_to_date
-from tests.support.fixed_fields import FIXED, extras, fixed_of, spec_with
-from tests.support.go_operator import post_of, standing, until_standing
-from tests.support.kinds import shown
-from tests.support.manifests import make
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.edits import edit, initial_value, is_up_to_date, try_patch
+from tests.support.fixed_fields import IMMUTABLE_FIELDS, extra_objects, immutable_fields, subject_with
+from tests.support.go_operator import match_create, phase_and_reason, until_phase
+from tests.support.kinds import live_subject
+from tests.support.manifests import cloud_object
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 
@@ -27,26 +26,29 @@ def refusal(field: str) -> Object:
 async def world_for(system: System, kind: str, field: str) -> None:
     """Creates everything that the subject and other values of the field need."""
     names = {value["name"] for value in values_of(kind, field) if isinstance(value, dict)}
-    found = [item for name in sorted(names) for item in extras(kind, field, name)]
+    found = [item for name in sorted(names) for item in extra_objects(kind, field, name)]
     if "second" in names:  # what the subject needs inside the referenced resource, the second one needs too
-        inside = [item for item in data(kind).beside if field in item["spec"] and field == "securityGroupReference"]
-        found += [
-            make(item["kind"], f"{item['metadata']['name']}-2", item["spec"] | {field: SECOND}) for item in inside
+        inside = [
+            item for item in kind_data(kind).beside if field in item["spec"] and field == "securityGroupReference"
         ]
-    await system.apply(*kinds.needs(kind), *found)
+        found += [
+            cloud_object(item["kind"], f"{item['metadata']['name']}-2", item["spec"] | {field: SECOND})
+            for item in inside
+        ]
+    await system.apply(*kinds.prerequisites(kind), *found)
     await system.until(system.all_active)
 
 
 def values_of(kind: str, field: str) -> list[Any]:
     """Returns the other values that a test uses."""
-    wrong, good = data(kind).fixed[field]
+    wrong, good = kind_data(kind).fixed[field]
     return [value for value in (wrong and wrong.value, good) if value is not None]
 
 
 @pytest.mark.quick
 def test_the_test_data_has_a_value_for_every_immutable_field() -> None:
-    assert [(kind, field) for kind, field in FIXED if not values_of(kind, field)] == []
-    assert {kind for kind, _ in FIXED} == set(kinds.CHILDREN)
+    assert [(kind, field) for kind, field in IMMUTABLE_FIELDS if not values_of(kind, field)] == []
+    assert {kind for kind, _ in IMMUTABLE_FIELDS} == set(kinds.CHILDREN)
 
 
 class Subject:
@@ -62,33 +64,37 @@ class Subject:
         if self.uid:
             await edit(self.system, self.kind, self.field, value)
             return
-        await self.system.apply(spec_with(self.kind, self.field, value))
-        self.uid = (await shown(self.system, self.kind))["metadata"]["uid"]
+        await self.system.apply(subject_with(self.kind, self.field, value))
+        self.uid = (await live_subject(self.system, self.kind))["metadata"]["uid"]
 
     async def fails(self, reason: str, told: str) -> None:
         """Checks that the object failed for this reason, and that a rule's rejection sends no POST."""
         self.refused += reason == "ValidationFailed"
 
         async def failed() -> bool:
-            status = (await shown(self.system, self.kind)).get("status", {})
+            status = (await live_subject(self.system, self.kind)).get("status", {})
             return status.get("phase") == "Failed" and told in status["message"]
 
         await self.system.until(failed, within=20)
-        assert await standing(self.system, self.kind) == f"Failed/{reason}"
-        assert [call["status"] for call in await kinds.posts(self.system, self.kind)] == [400] * self.refused
+        assert await phase_and_reason(self.system, self.kind) == f"Failed/{reason}"
+        assert [call["status"] for call in await kinds.create_requests(self.system, self.kind)] == [400] * self.refused
 
     async def is_created(self) -> None:
-        await self.system.until(lambda: up_to_date(self.system, self.kind), within=20)
-        item = await shown(self.system, self.kind)
+        await self.system.until(lambda: is_up_to_date(self.system, self.kind), within=20)
+        item = await live_subject(self.system, self.kind)
         assert item["metadata"]["uid"] == self.uid
-        assert [row["id"] for row in await kinds.ever(self.system, self.kind)] == [item["status"]["resourceID"]]
-        assert [call["status"] for call in await kinds.posts(self.system, self.kind)] == [400] * self.refused + [201]
+        assert [row["id"] for row in await kinds.resources_ever_created(self.system, self.kind)] == [
+            item["status"]["resourceID"]
+        ]
+        assert [call["status"] for call in await kinds.create_requests(self.system, self.kind)] == [
+            400
+        ] * self.refused + [201]
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.sample(6)
 async def test_a_rejected_value_can_be_corrected(kind: str, subtests: pytest.Subtests) -> None:
-    for field in fixed_of(kind):
+    for field in immutable_fields(kind):
         with subtests.test(field):
             await corrected(kind, field)
 
@@ -98,19 +104,19 @@ async def corrected(kind: str, field: str) -> None:
 
     In the end the same object has exactly one resource.
     """
-    own, (wrong, good) = present(kind, field), data(kind).fixed[field]
+    own, (wrong, good) = initial_value(kind, field), kind_data(kind).fixed[field]
     async with running_system() as system:
         await world_for(system, kind, field)
         subject = Subject(system, kind, field)
         if wrong is not None:
             await subject.set_value(wrong.value)
-            await subject.fails(wrong.reason, wrong.told)
-        await system.faults({"match": post_of(kind), "times": 1, "then": refusal(field)})
+            await subject.fails(wrong.reason, wrong.message)
+        await system.inject_faults({"match": match_create(kind), "times": 1, "then": refusal(field)})
         await subject.set_value(own)
         await subject.fails("ValidationFailed", f"{field.rpartition('.')[2]}: is not liked today")
         if good is None:
             await subject.set_value(wrong.value)
-            await subject.fails(wrong.reason, wrong.told)
+            await subject.fails(wrong.reason, wrong.message)
         await subject.set_value(own if good is None else good)
         await subject.is_created()
 
@@ -118,10 +124,10 @@ async def corrected(kind: str, field: str) -> None:
 async def test_a_projects_tenant_cannot_be_corrected() -> None:
     """This is the only exception (protocol §14). The API server rejects the edit even without a resource."""
     async with running_system() as system:
-        await system.faults({"match": post_of("Project"), "then": refusal("name")})
+        await system.inject_faults({"match": match_create("Project"), "then": refusal("name")})
         await system.apply(kinds.subject("Project"))
-        await until_standing(system, "Project", "Failed/ValidationFailed")
+        await until_phase(system, "Project", "Failed/ValidationFailed")
         for tenant in ("ARU-000002", None):
-            answer = await attempt(system, "Project", {"tenant": tenant})
+            answer = await try_patch(system, "Project", {"tenant": tenant})
             assert answer.status_code == 422
             assert "spec.tenant" in answer.json()["message"]

@@ -6,12 +6,12 @@ import asyncio
 
 import pytest
 
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.kinds.samples import with_needs
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, apply_all, delete_all, order
-from tests.support.checks import no_duplicates, no_refusals, owner_tags
-from tests.support.console import last_call
+from tests.support.apply_and_delete import all_settled, apply_all, delete_all, seeded_rng
+from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes, owner_tags
+from tests.support.console import last_call_number
 from tests.support.declared_flags import declared_flags
 from tests.support.manifests import TARGETS, name_of, references
 from tests.support.system import HOOKS, System, running_system
@@ -43,16 +43,16 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
         assert row["name"] == name_of(live)
         assert len(owner_tags(row)) == 1
         assert {*row["tags"], *row.get("droppedTags", ())} - owner_tags(row) == set(live["spec"].get("tags", ()))
-        assert len(await system.resources()) == sum(1 + data(item["kind"]).parts for item in items)
-        await no_refusals(system)
-        await delete_all(system, order(1))
+        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).parts for item in items)
+        await assert_no_rejected_writes(system)
+        await delete_all(system, seeded_rng(1))
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_an_object_waits_for_its_references(kind: str) -> None:
     """The object is Pending, names what is missing, and sends nothing. It continues soon after the references exist."""
-    items = [*kinds.needs(kind), kinds.subject(kind)]
+    items = [*kinds.prerequisites(kind), kinds.subject(kind)]
     named = [f"{TARGETS[field]} default/{ref['name']}" for field, ref in references(items[-1])]
     async with running_system() as system:
         await system.apply(items[-1])
@@ -63,30 +63,30 @@ async def test_an_object_waits_for_its_references(kind: str) -> None:
         assert await system.calls() == []
         await system.apply(*items[:-1])
         await system.until(lambda: all_settled(system), within=30)
-        assert len(await kinds.posts(system, kind)) == 1
-        await no_refusals(system)
+        assert len(await kinds.create_requests(system, kind)) == 1
+        await assert_no_rejected_writes(system)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> None:
     """The response is lost and the process dies. The next replica finds the resource and creates no other."""
-    items = [*kinds.needs(kind), kinds.subject(kind)]
+    items = [*kinds.prerequisites(kind), kinds.subject(kind)]
     async with running_system() as system:
         if items[:-1]:
             await bring_up(system, items[:-1])
-        place = kinds.collection(kind)
-        await system.faults({"match": {"method": "POST", "path": place}, "times": 1, "then": {"drop": "after"}})
+        place = kinds.collection_pattern(kind)
+        await system.inject_faults({"match": {"method": "POST", "path": place}, "times": 1, "then": {"drop": "after"}})
         await system.apply(items[-1])
-        await system.until(lambda: kinds.posted(system, kind), every=0.01)
+        await system.until(lambda: kinds.was_create_sent(system, kind), every=0.01)
         system.net.cut(HOOKS)
         system.operator.limiter.cancel_all()
         await asyncio.sleep(3)
         replica = system.start_hooks()
         await system.until(lambda: all_settled(system), within=120)
-        assert len(await kinds.posts(system, kind)) == 1
-        assert len(await system.resources()) == sum(1 + data(item["kind"]).parts for item in items)
-        await no_duplicates(system)
+        assert len(await kinds.create_requests(system, kind)) == 1
+        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).parts for item in items)
+        await assert_no_duplicates(system)
         replica.limiter.cancel_all()
 
 
@@ -94,18 +94,18 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
 async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: str) -> None:
     """The operator leaves no dangerous default to the cloud (api §8.10)."""
     async with running_system() as system:
-        since = await last_call(system)
-        await kinds.active(system, kind)
+        since = await last_call_number(system)
+        await kinds.create_subject(system, kind)
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: kinds.absent(system, kind))
-        posts = await kinds.posts(system, kind)
+        await system.until(lambda: kinds.is_subject_gone(system, kind))
+        posts = await kinds.create_requests(system, kind)
         ends = [call for call in await system.writes(since) if call["method"] == "DELETE"]
         assert (len(posts), len(ends)) == (1, 1)
         for call in (*posts, *ends):
             members, query = declared_flags(call["method"], call["path"])
             sent = (call["requestBody"] or {}).get("properties", {})
-            assert {name: sent.get(name) for name in members - set(data(kind).flags)} == dict.fromkeys(
-                members - set(data(kind).flags), False
+            assert {name: sent.get(name) for name in members - set(kind_data(kind).flags)} == dict.fromkeys(
+                members - set(kind_data(kind).flags), False
             )
             assert {name: call["query"].get(name) for name in query} == dict.fromkeys(query, "false")
 
@@ -113,10 +113,10 @@ async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: 
 @pytest.mark.quick
 @pytest.mark.kinds(*kinds.ALL)
 async def test_all_kinds_are_created_and_deleted_together() -> None:
-    needed = (item for kind in kinds.ALL for item in (*kinds.needs(kind), kinds.subject(kind)))
+    needed = (item for kind in kinds.ALL for item in (*kinds.prerequisites(kind), kinds.subject(kind)))
     items = list({(item["kind"], name_of(item)): item for item in needed}.values())
     async with running_system() as system:
-        await apply_all(system, items, order(2))
-        assert len(await system.resources()) == sum(1 + data(item["kind"]).parts for item in items)
-        await delete_all(system, order(3))
-        await no_refusals(system)
+        await apply_all(system, items, seeded_rng(2))
+        assert len(await system.resources()) == sum(1 + kind_data(item["kind"]).parts for item in items)
+        await delete_all(system, seeded_rng(3))
+        await assert_no_rejected_writes(system)

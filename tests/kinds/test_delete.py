@@ -6,10 +6,10 @@ import asyncio
 
 import pytest
 
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, ended
-from tests.support.checks import condition, no_duplicates, no_refusals, settled
+from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.checks import assert_no_duplicates, assert_no_rejected_writes, condition, is_settled
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
@@ -29,7 +29,7 @@ async def remove(system: System, kind: str) -> str:
 
 
 async def up(system: System, kind: str, policy: str = "") -> None:
-    items = [*kinds.needs(kind), kinds.subject(kind)]
+    items = [*kinds.prerequisites(kind), kinds.subject(kind)]
     if policy:
         items[-1]["metadata"]["annotations"] = {POLICY: policy}
     await system.apply(*items)
@@ -38,7 +38,7 @@ async def up(system: System, kind: str, policy: str = "") -> None:
 
 async def another(system: System, kind: str, than: str) -> bool:
     live = await system.get(kind, kinds.name(kind))
-    return live is not None and settled(live) and live["status"]["resourceID"] != than
+    return live is not None and is_settled(live) and live["status"]["resourceID"] != than
 
 
 async def loss_is_reported(system: System, kind: str) -> bool:
@@ -52,11 +52,11 @@ async def loss_is_reported(system: System, kind: str) -> bool:
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
     """This is the default if no data is lost with the resource. For other kinds the annotation asks for it."""
     async with running_system(environ=SOON) as system:
-        await up(system, kind, policy="" if data(kind).recreated else "recreate")
+        await up(system, kind, policy="" if kind_data(kind).recreated else "recreate")
         gone = await remove(system, kind)
         await system.until(lambda: another(system, kind, gone), within=120)
         assert len(await system.resources(kind)) == 1
-        await no_duplicates(system)
+        await assert_no_duplicates(system)
 
 
 @pytest.mark.quick
@@ -66,7 +66,7 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 async def test_a_lost_resource_is_reported(kind: str) -> None:
     """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
     async with running_system(environ=SOON) as system:
-        await up(system, kind, policy="report" if data(kind).recreated else "")
+        await up(system, kind, policy="report" if kind_data(kind).recreated else "")
         writes = len(await system.writes())
         gone = await remove(system, kind)
         await system.until(lambda: loss_is_reported(system, kind))
@@ -89,14 +89,14 @@ async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> Non
         await up(system, kind, policy="report")
         await remove(system, kind)
         await system.delete("Project", "shop")
-        await ended(system)
+        await until_all_deleted(system)
 
 
 @pytest.mark.quick
 async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
     """Each object names the server. Nothing is sent to the cloud until the server is deleted."""
     async with running_system() as system:
-        items = [*kinds.needs("CloudServer"), kinds.subject("CloudServer")]
+        items = [*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer")]
         await system.apply(*items)
         await system.until(lambda: all_settled(system))
         writes, resources = len(await system.writes()), len(await system.resources())
@@ -111,7 +111,7 @@ async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
         await system.delete("CloudServer", "shop")
         await system.until(lambda: only_project(system), within=60)
         assert [row["kind"] for row in await system.resources()] == ["Project"]
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 async def only_project(system: System) -> bool:

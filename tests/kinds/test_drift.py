@@ -1,4 +1,4 @@
-"""Differences between spec and cloud that are no drift (cases 15, 16, 63, 65)."""
+"""Differences between spec and cloud that are no drift."""
 
 from __future__ import annotations
 
@@ -7,31 +7,31 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.kinds.samples import with_needs
 from tests.support import kinds
-from tests.support.checks import OWNER_TAG, condition, settled
-from tests.support.manual_calls import Caller, manual_calls
-from tests.support.running_system import running_system
+from tests.support.checks import OWNER_TAG, condition, is_settled
+from tests.support.manual_calls import HookCaller, manual_calls
+from tests.support.system import running_system
 from tests.support.types import Object
 
 SOON = {"ARUBA_LISTING_AGE": "10s"}
-WITH_PUT = [kind for kind in kinds.ALL if data(kind).put is not None]
+WITH_PUT = [kind for kind in kinds.ALL if kind_data(kind).put is not None]
 SYNCS = 100
 
 
-async def resource(hand: Caller) -> str:
+async def resource(hand: HookCaller) -> str:
     return str((await hand.parent())["status"]["resourceID"])
 
 
-async def turned_round(hand: Caller) -> Object:
+async def turned_round(hand: HookCaller) -> Object:
     """Returns the resource's tags in reverse order."""
     system, made = hand.system, await resource(hand)
     [row] = [row for row in await system.resources(hand.kind) if row["id"] == made]
     return {"tags": list(reversed(row["tags"]))}
 
 
-async def synced(hand: Caller, times: int) -> Object:
+async def synced(hand: HookCaller, times: int) -> Object:
     """Reconciles several times, each with a new read of the cloud. Returns the last status."""
     status: Object = {}
     for _ in range(times):
@@ -39,29 +39,30 @@ async def synced(hand: Caller, times: int) -> Object:
         answer = await hand.sync()
         assert answer.code == 200
         if answer.status != (await hand.parent()).get("status"):
-            await hand.keep(answer.status)
+            await hand.write_status(answer.status)
         status = answer.status
     return status
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.sample(6)
-async def test_case_15_another_spelling_is_no_drift(kind: str) -> None:
+@pytest.mark.field_case(15)
+async def test_another_spelling_is_no_drift(kind: str) -> None:
     """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as hand:
         system, made, spec = hand.system, await resource(hand), (await hand.parent())["spec"]
-        await system.quirks(uriCasing=True)
-        spelled = {"properties": {}, "metadata": {}, **data(kind).spelled}
+        await system.set_quirks(uriCasing=True)
+        spelled = {"properties": {}, "metadata": {}, **kind_data(kind).spelled}
         spelled["metadata"] = {**spelled["metadata"], **await turned_round(hand)}
         await system.admin("POST", f"resources/{made}", spelled)
         since = (await system.calls())[-1]["n"]
         status = await synced(hand, SYNCS)
         assert len(await system.calls(since)) >= SYNCS / 2
         assert await system.writes(since) == []
-        assert settled({"status": status})
+        assert is_settled({"status": status})
         assert (await hand.parent())["spec"] == spec
 
-        change, seen_by = data(kind).drift
+        change, seen_by = kind_data(kind).drift
         await system.admin("POST", f"resources/{made}", change)
         status = await synced(hand, 3)
         writes = [call["method"] for call in await system.writes(since)]
@@ -80,8 +81,8 @@ NONE = ("description", "folderId", "dataCenter")
 def unsaid(kind: str) -> list[Object]:
     """Returns one change for each member of the kind's requests that hides its value."""
     asked = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
-    members = sorted({*asked, *data(kind).put({})} - {*NONE, *data(kind).never_hidden})
-    metadata = ["name", "location"] if data(kind).put_has_region else ["name"]
+    members = sorted({*asked, *kind_data(kind).put({})} - {*NONE, *kind_data(kind).never_hidden})
+    metadata = ["name", "location"] if kind_data(kind).put_has_region else ["name"]
     return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
 
 
@@ -94,7 +95,8 @@ def holes(body: Any) -> list[Any]:
 
 @pytest.mark.parametrize("kind", WITH_PUT)
 @pytest.mark.sample(5)
-async def test_case_16_a_field_that_the_cloud_does_not_show(kind: str, subtests: pytest.Subtests) -> None:
+@pytest.mark.field_case(16)
+async def test_a_field_that_the_cloud_does_not_show(kind: str, subtests: pytest.Subtests) -> None:
     for change in unsaid(kind):
         with subtests.test(str(change)):
             await hidden(kind, change)
@@ -106,40 +108,41 @@ async def hidden(kind: str, change: Object) -> None:
     Tags and descriptions are not tested, since null means that there are none.
     """
     async with running_system(environ=SOON) as system:
-        made = await kinds.active(system, kind)
+        made = await kinds.create_subject(system, kind)
         since = (await system.calls())[-1]["n"]
         await system.admin("POST", f"resources/{made}", change)
         await asyncio.sleep(35)
         assert await system.writes(since) == []
-        assert settled(await system.get(kind, kinds.name(kind)) or {})
-        await system.faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
+        assert is_settled(await system.get(kind, kinds.name(kind)) or {})
+        await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["new-tag"]}})
         await asyncio.sleep(3)
         [put] = await system.writes(since)
         body = put["requestBody"]
         assert holes(body) == []
-        assert set(body.get("properties", {})) == {*data(kind).put({}), *data(kind).put_repeats}
+        assert set(body.get("properties", {})) == {*kind_data(kind).put({}), *kind_data(kind).put_repeats}
         assert (body["metadata"]["name"], "location" in body["metadata"]) == (
             kinds.name(kind),
-            data(kind).put_has_region,
+            kind_data(kind).put_has_region,
         )
         assert [tag for tag in body["metadata"]["tags"] if not OWNER_TAG.fullmatch(tag)] == ["new-tag"]
         assert body.get("properties", {}).get("default") in (None, False)
 
 
 @pytest.mark.parametrize("kind", sorted(set(kinds.ALL) - set(WITH_PUT)))
-async def test_case_16_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: str) -> None:
+@pytest.mark.field_case(16)
+async def test_a_field_that_the_cloud_does_not_show_for_kinds_without_put(kind: str) -> None:
     """The operator sends nothing, and the status keeps all IDs."""
     async with running_system(environ=SOON) as system:
-        made = await kinds.active(system, kind)
+        made = await kinds.create_subject(system, kind)
         before = await system.status(kind, kinds.name(kind))
         since = (await system.calls())[-1]["n"]
-        for name in data(kind).shown:
+        for name in kind_data(kind).shown:
             await system.admin("POST", f"resources/{made}", {"properties": {name: None}})
             await asyncio.sleep(12)
             assert await system.writes(since) == []
             item = await system.get(kind, kinds.name(kind)) or {}
-            assert settled(item)
+            assert is_settled(item)
             ids = {key: value for key, value in before.items() if key.endswith(("ID", "IDs"))}
             assert {key: item["status"].get(key) for key in ids} == ids
 
@@ -154,7 +157,8 @@ CHOSEN: dict[str, Object] = {
 
 @pytest.mark.every_kind("Project", "Subnet", "BlockStorage")
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_63_values_that_the_platform_chose(kind: str) -> None:
+@pytest.mark.field_case(63)
+async def test_values_that_the_platform_chose(kind: str) -> None:
     """The operator neither copies these values into the spec nor changes them in the cloud."""
     async with running_system(environ=SOON) as system:
         items = with_needs(kind)
@@ -167,20 +171,21 @@ async def test_case_63_values_that_the_platform_chose(kind: str) -> None:
         await asyncio.sleep(25)
         assert await system.writes(since) == []
         again = await system.get(kind, "sample") or {}
-        assert settled(again)
+        assert is_settled(again)
         assert (again["spec"], again["metadata"]["generation"]) == (item["spec"], 1)
         assert not set(item["spec"]) & set(chosen) - {"dhcp"}
 
 
-async def test_case_65_power_state_is_no_drift() -> None:
+@pytest.mark.field_case(65)
+async def test_power_state_is_no_drift() -> None:
     """A server is stopped or started in the console. It stays Ready, and status.cloudState shows the new state."""
     async with running_system(environ=SOON) as system:
-        made = await kinds.active(system, "CloudServer")
+        made = await kinds.create_subject(system, "CloudServer")
         since = (await system.calls())[-1]["n"]
         for state in ("Stopped", "Running", "PoweredOff", "Shutdown", "stopped"):
             await system.admin("POST", f"resources/{made}", {"state": state})
             await asyncio.sleep(12)
             item = await system.get("CloudServer", "shop") or {}
-            assert settled(item)
+            assert is_settled(item)
             assert item["status"]["cloudState"] == state
         assert await system.writes(since) == []

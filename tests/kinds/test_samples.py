@@ -6,10 +6,10 @@ import pytest
 
 from hooks.fakes.aruba_cloud import FAST, REALISTIC
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, ended, order
-from tests.support.checks import no_refusals
-from tests.support.running_system import running_system
-from tests.support.samples import all_samples, their_secrets
+from tests.support.apply_and_delete import all_settled, seeded_rng, until_all_deleted
+from tests.support.checks import assert_no_rejected_writes
+from tests.support.samples import all_samples, sample_secrets
+from tests.support.system import running_system
 
 
 @pytest.mark.kinds(*kinds.KINDS)
@@ -18,15 +18,15 @@ async def test_in_any_order_they_become_ready_and_go_with_their_project(seed, ti
     items = all_samples()
     assert {item["kind"] for item in items} == kinds.KINDS.keys()
     async with running_system(seed=seed, timings=timings) as system:
-        await system.namespace("default")
-        for secret in their_secrets():
+        await system.ensure_namespace("default")
+        for secret in sample_secrets():
             (await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)).raise_for_status()
-        order(seed).shuffle(items)
+        seeded_rng(seed).shuffle(items)
         await system.apply(*items)
         await system.until(lambda: all_settled(system), within=7200, every=1 if timings is FAST else 60)
         assert [event for event in await system.events() if event["reason"] == "Timeout"] == []
         for project in await system.list("Project"):
             await system.delete("Project", project["metadata"]["name"])
         await system.until(system.all_gone, within=7200, every=1 if timings is FAST else 60)
-        await ended(system)
-        await no_refusals(system)
+        await until_all_deleted(system)
+        await assert_no_rejected_writes(system)

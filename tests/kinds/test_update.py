@@ -7,29 +7,28 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
-from tests.support.console import last_call
+from tests.support.console import last_call_number
 from tests.support.edits import (
     ACTIONS,
-    EDITS,
-    attempt,
-    cloud_has,
+    EDITABLE_FIELDS,
+    as_cloud_value,
+    cloud_value,
+    create_for_edits,
     edit,
-    in_cloud_words,
-    laid,
-    present,
-    up,
-    up_to_date,
-    uris,
-    values,
+    edit_values,
+    initial_value,
+    is_up_to_date,
+    nest_value,
+    referenced_uris,
+    try_patch,
 )
-from tests.support.fixed_fields import other, refused_of
-from tests.support.history import recording, walk
-from tests.support.kinds import shown
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.fixed_fields import other_value, refused_fields
+from tests.support.history import phase_sequence, recording
+from tests.support.kinds import live_subject
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 SOON = {"ARUBA_LISTING_AGE": "10s"}
@@ -40,8 +39,8 @@ RENAMED = "named-at-console"
 def put_body(kind: str, spec: Object, more: Object) -> Object:
     """Returns the complete PUT according to the API's documentation (api §8), without the owner tag."""
     metadata = {"name": RENAMED, "tags": sorted(spec.get("tags", []))}
-    properties = data(kind).put(spec) | more
-    body = {"metadata": metadata | ({"location": BERGAMO} if data(kind).put_has_region else {})}
+    properties = kind_data(kind).put(spec) | more
+    body = {"metadata": metadata | ({"location": BERGAMO} if kind_data(kind).put_has_region else {})}
     return body | ({"properties": properties} if properties else {})
 
 
@@ -55,10 +54,10 @@ def without_owner_tag(body: Object) -> Object:
 
 async def changed_at_console(system: System, kind: str, made: str) -> None:
     """Changes the resource long after the operator last read it."""
-    if data(kind).put is None:
+    if kind_data(kind).put is None:
         return
     await asyncio.sleep(400)
-    change = {"metadata": {"name": RENAMED}, "properties": data(kind).console}
+    change = {"metadata": {"name": RENAMED}, "properties": kind_data(kind).console}
     await system.admin("POST", f"resources/{made}", change)
 
 
@@ -71,13 +70,16 @@ async def right_call(system: System, kind: str, field: str, before: Any, call: O
         return
     if field not in ACTIONS:
         assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", made, True)
-        created = (await kinds.posts(system, kind))[-1]["requestBody"]["properties"]
-        repeated = {name: created[name] for name in data(kind).put_repeats}
+        created = (await kinds.create_requests(system, kind))[-1]["requestBody"]["properties"]
+        repeated = {name: created[name] for name in kind_data(kind).put_repeats}
         assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], repeated)
         return
     action = ACTIONS[field]
     assert (call["method"], call["path"].rsplit("/", 2)[1:], call["status"]) == ("POST", [made, action.name], 202)
-    was, now = set(await uris(system, field, before)), set(await uris(system, field, item["spec"].get(field)))
+    was, now = (
+        set(await referenced_uris(system, field, before)),
+        set(await referenced_uris(system, field, item["spec"].get(field))),
+    )
     body = {name: sorted(member["uri"] for member in members) for name, members in call["requestBody"].items()}
     assert body == {action.add: sorted(now - was), action.remove: sorted(was - now)}
 
@@ -85,14 +87,14 @@ async def right_call(system: System, kind: str, field: str, before: Any, call: O
 @pytest.mark.quick
 def test_the_test_data_has_every_mutable_field() -> None:
     for kind in kinds.ALL:
-        assert set(data(kind).edits) == kinds.KINDS[kind].mutable, kind
-    assert all(len(values(kind, field)) >= 2 for kind, field in EDITS)
+        assert set(kind_data(kind).edits) == kinds.KINDS[kind].mutable, kind
+    assert all(len(edit_values(kind, field)) >= 2 for kind, field in EDITABLE_FIELDS)
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", sorted({kind for kind, _ in EDITS}))
+@pytest.mark.parametrize("kind", sorted({kind for kind, _ in EDITABLE_FIELDS}))
 async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests: pytest.Subtests) -> None:
-    for field in (field for of, field in EDITS if of == kind):
+    for field in (field for of, field in EDITABLE_FIELDS if of == kind):
         with subtests.test(field):
             await edited(kind, field)
 
@@ -100,26 +102,26 @@ async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests
 async def edited(kind: str, field: str) -> None:
     """A PUT keeps the values that somebody set in the console. An action has only the difference."""
     async with running_system() as system:
-        await system.quirks(dropsTags={})
-        made = await up(system, kind, field)
+        await system.set_quirks(dropsTags={})
+        made = await create_for_edits(system, kind, field)
         await changed_at_console(system, kind, made)
         await asyncio.sleep(1)
-        before = present(kind, field)
-        for value in values(kind, field):
-            since = await last_call(system)
+        before = initial_value(kind, field)
+        for value in edit_values(kind, field):
+            since = await last_call_number(system)
             async with recording(system) as history:
                 await edit(system, kind, field, value)
-                await system.until(lambda: up_to_date(system, kind), within=20)
-            assert walk(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
-            assert cloud_has(system, kind, made, field) == await in_cloud_words(system, field, value)
+                await system.until(lambda: is_up_to_date(system, kind), within=20)
+            assert phase_sequence(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
+            assert cloud_value(system, kind, made, field) == await as_cloud_value(system, field, value)
             await asyncio.sleep(30)
             [call] = await system.writes(since)
             await right_call(system, kind, field, before, call)
-            assert await up_to_date(system, kind)
+            assert await is_up_to_date(system, kind)
             before = value
 
 
-ORDERED = [(kind, field) for kind, field in EDITS if isinstance(values(kind, field)[0], list)]
+ORDERED = [(kind, field) for kind, field in EDITABLE_FIELDS if isinstance(edit_values(kind, field)[0], list)]
 
 
 @pytest.mark.every_kind
@@ -127,16 +129,16 @@ ORDERED = [(kind, field) for kind, field in EDITS if isinstance(values(kind, fie
 async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> None:
     """The status gets the new generation at once."""
     async with running_system() as system:
-        await up(system, kind, field)
-        several = values(kind, field)[0]
+        await create_for_edits(system, kind, field)
+        several = edit_values(kind, field)[0]
         await edit(system, kind, field, several)
-        await system.until(lambda: up_to_date(system, kind), within=20)
-        since = await last_call(system)
+        await system.until(lambda: is_up_to_date(system, kind), within=20)
+        since = await last_call_number(system)
         async with recording(system) as history:
             await edit(system, kind, field, list(reversed(several)))
-            await system.until(lambda: up_to_date(system, kind), within=5)
+            await system.until(lambda: is_up_to_date(system, kind), within=5)
             await asyncio.sleep(60)
-        assert walk(history.of(kind, kinds.name(kind))) == ["Active"]
+        assert phase_sequence(history.of(kind, kinds.name(kind))) == ["Active"]
         assert (await system.status(kind, kinds.name(kind)))["observedGeneration"] == 3
         assert await system.writes(since) == []
 
@@ -144,8 +146,8 @@ async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> N
 async def test_a_volume_accepts_only_hourly_billing() -> None:
     """Another period in the spec is rejected before any call. One in the cloud is corrected (api §8.8)."""
     async with running_system(environ=SOON) as system:
-        made = await up(system, "BlockStorage")
-        since = await last_call(system)
+        made = await create_for_edits(system, "BlockStorage")
+        since = await last_call_number(system)
         await edit(system, "BlockStorage", "billingPeriod", "Month")
         await system.until(lambda: _refused(system), within=10)
         item = await system.get("BlockStorage", "shop") or {}
@@ -153,7 +155,7 @@ async def test_a_volume_accepts_only_hourly_billing() -> None:
         assert "[HourlyOnly]" in item["status"]["message"]
         await asyncio.sleep(60)
         await edit(system, "BlockStorage", "billingPeriod", "Hour")
-        await system.until(lambda: up_to_date(system, "BlockStorage"), within=10)
+        await system.until(lambda: is_up_to_date(system, "BlockStorage"), within=10)
         assert await system.writes(since) == []
         change = {"metadata": {"name": RENAMED}, "properties": {"billingPeriod": "Month"}}
         await system.admin("POST", f"resources/{made}", change)
@@ -167,49 +169,52 @@ async def _refused(system: System) -> bool:
 
 
 async def _hourly(system: System, made: str) -> bool:
-    return cloud_has(system, "BlockStorage", made, "billingPeriod") == "Hour"
+    return cloud_value(system, "BlockStorage", made, "billingPeriod") == "Hour"
 
 
-@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if data(kind).put is None])
+@pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kind_data(kind).put is None])
 async def test_kinds_without_put_never_send_one(kind: str) -> None:
-    """This holds for every edit and every change in the cloud (cases 21)."""
+    """This holds for every edit and every change in the cloud."""
     fields = sorted(kinds.KINDS[kind].mutable)
     async with running_system(environ=SOON) as system:
-        made = await up(system, kind, *fields)
+        made = await create_for_edits(system, kind, *fields)
         for field in fields:
-            await edit(system, kind, field, values(kind, field)[0])
+            await edit(system, kind, field, edit_values(kind, field)[0])
         await system.admin("POST", f"resources/{made}", {"metadata": {"tags": ["from-console"], "name": RENAMED}})
         await asyncio.sleep(25)
         assert await system.calls(method="PUT") == []
         for field in fields:
-            wanted = await in_cloud_words(system, field, values(kind, field)[0])
-            assert cloud_has(system, kind, made, field) == wanted
+            wanted = await as_cloud_value(system, field, edit_values(kind, field)[0])
+            assert cloud_value(system, kind, made, field) == wanted
 
 
 def refused_by_schema(kind: str, name: str, value: Any) -> bool:
     """Of a reference, the schema guards only whether it is there. The operator checks where it leads."""
     field = kinds.KINDS[kind].by_name[name]
-    return field.to is None or (field.inherited is None and None in (value, present(kind, name)))
+    return field.to is None or (field.inherited is None and None in (value, initial_value(kind, name)))
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_69_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
+@pytest.mark.field_case(69)
+async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
     """It answers 422 with the field's name, also if the value is removed. Nothing is sent."""
     async with running_system() as system:
-        await system.apply(*kinds.needs(kind), kinds.subject(kind))
+        await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         await system.until(system.all_active)
-        before, since = await shown(system, kind), await last_call(system)
-        edits = [(field, other(kind, field)) for field in refused_of(kind)]
-        edits += [(f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and present(kind, f) is not None]
+        before, since = await live_subject(system, kind), await last_call_number(system)
+        edits = [(field, other_value(kind, field)) for field in refused_fields(kind)]
+        edits += [
+            (f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and initial_value(kind, f) is not None
+        ]
         edits = [(f, value) for f, value in edits if refused_by_schema(kind, f, value)]
         edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
         for field, value in edits:
-            if value is None and present(kind, field) == kinds.KINDS[kind].by_name[field].default:
+            if value is None and initial_value(kind, field) == kinds.KINDS[kind].by_name[field].default:
                 continue  # the schema's default is the subject's value
-            answer = await attempt(system, kind, laid(field, value))
+            answer = await try_patch(system, kind, nest_value(field, value))
             assert answer.status_code == 422, (field, value)
             assert f"spec.{field}" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert await shown(system, kind) == before
+        assert await live_subject(system, kind) == before
         assert await system.writes(since) == []

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crd
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.manifests.objects import part, schema_of
 from tests.manifests.structural import complaints
 
@@ -95,7 +95,7 @@ def test_printer_columns(crd_of, kind):
         ("Ready", '.status.conditions[?(@.type=="Ready")].status', 0),
         ("Reason", '.status.conditions[?(@.type=="Ready")].reason', 0),
         ("State", ".status.cloudState", 1),
-        *data(kind).columns,
+        *kind_data(kind).columns,
         ("Resource ID", ".status.resourceID", 1),
         ("Age", ".metadata.creationTimestamp", 0),
         ("Message", ".status.message", 1),

@@ -11,7 +11,7 @@ import pytest
 from hooks.aruba.model.tenant import TENANT
 from tests.manifests.objects import faults, part
 from tests.support.go_samples import sample_names, samples
-from tests.support.kinds import OF_GO
+from tests.support.kinds import GO_OPERATOR_KINDS
 
 CIDR = r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$"
 OURS = {"userData", "userDataFrom", "powerState", "resizePolicy", "snapshotReference", "backupReference"}
@@ -128,7 +128,7 @@ def test_a_field_accepts_every_value_that_the_go_operator_accepts(crd_of, kind, 
     assert theirs.required or not required
     assert ours.get("default") == theirs.default or theirs.default is None
     assert set(theirs.enum) <= set(ours.get("enum", theirs.enum))
-    # A tenant is part of a path in Vault (cases 3), so names that no tenant can have are rejected.
+    # A tenant is part of a path in Vault, so names that no tenant can have are rejected.
     assert ours.get("pattern") == (TENANT if name == "tenant" else theirs.limits.get("pattern"))
     assert all(ours[word] <= theirs.limits.get(word, 0) for word in NARROWS_UP if word in ours)
     assert all(ours[word] >= theirs.limits.get(word, float("inf")) for word in NARROWS_DOWN if word in ours)
@@ -182,7 +182,7 @@ def test_an_object_without_a_spec_is_accepted_as_by_the_go_operator(crd_of):
 
 def test_the_go_operators_samples_are_accepted(crd_of):
     things = samples(sample_names())
-    assert {thing["kind"] for thing in things} == set(OF_GO)
+    assert {thing["kind"] for thing in things} == set(GO_OPERATOR_KINDS)
     assert [fault for thing in things for fault in faults(crd_of[thing["kind"]], thing)] == []
 
 

@@ -40,7 +40,7 @@ def test_the_committed_files_are_current():
 def test_generate_creates_all_files(fresh, capsys):
     assert run(generate, "--check", "--root", str(fresh)) == 0
     assert capsys.readouterr().out == ""
-    always, many = len(kinds.ALWAYS), len(kinds.KINDS)
+    always, many = len(kinds.CORE_KINDS), len(kinds.KINDS)
     samples = sum(len(stack_samples(discover(), kind)) for kind in discover())
     counts = [(always + 2, 5, many + 3, samples, 6, 14), (5, 5, 4, 4, 4, 14)]
     for operator, expected in zip(generate.MANIFEST_PACKAGES, counts, strict=True):

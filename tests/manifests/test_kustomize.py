@@ -22,7 +22,7 @@ def build(folder: Path) -> Counter[str]:
 
 
 def test_the_crds():
-    assert build(TOP / "crds") == {"CustomResourceDefinition": len(kinds.ALWAYS)}
+    assert build(TOP / "crds") == {"CustomResourceDefinition": len(kinds.CORE_KINDS)}
 
 
 def test_the_component_operator():
@@ -39,8 +39,8 @@ def test_the_component_operator():
 
 def test_the_whole_installation():
     assert build(TOP / "metacontroller") == {
-        "CustomResourceDefinition": len(kinds.ALWAYS),
-        "CompositeController": len(kinds.ALWAYS),
+        "CustomResourceDefinition": len(kinds.CORE_KINDS),
+        "CompositeController": len(kinds.CORE_KINDS),
         "ServiceAccount": 1,
         "ClusterRole": 2,
         "ClusterRoleBinding": 1,

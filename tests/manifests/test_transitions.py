@@ -10,7 +10,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import samples
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.manifests import objects
 from tests.manifests.objects import part, schema_of
 
@@ -73,7 +73,7 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
     }
     references = {field.name for field in CATALOG[kind].references}
     growing = {"sizeGB": "grow", "kubernetesVersion": "be raised", "highAvailability": "be turned on or raised"}
-    assert set(rules) - set(growing) - references == set(data(kind).fixed) - references - set(
+    assert set(rules) - set(growing) - references == set(kind_data(kind).fixed) - references - set(
         CATALOG[kind].replace.fields
     )
     for name, rule in rules.items():
@@ -91,7 +91,7 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
 def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests):
     for field in CATALOG[kind].fields:
         with subtests.test(field.name):
-            if field.name in data(kind).paired:
+            if field.name in kind_data(kind).paired:
                 continue  # the kind's own rules apply, which have their own tests
             if mutability_of(CATALOG[kind], field) in (Mutability.FREE, Mutability.REPLACES):
                 can_always_change(crd_of[kind], kind, field.name)

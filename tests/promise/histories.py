@@ -10,7 +10,7 @@ from collections.abc import Awaitable, Callable
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support.history import History, recording
-from tests.support.manifests import make, project, ref, vpc
+from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.time import virtual_loop
@@ -49,8 +49,8 @@ async def stuck_and_recovered() -> History:
     every POST of an elastic IP and to every DELETE of a key pair.
     """
     async with running_system() as system, recording(system) as history:
-        await system.quirks(neverSettle="VPC")
-        await system.faults(broken("POST", "elasticIps$"), broken("DELETE", "keyPairs/"))
+        await system.set_quirks(neverSettle="VPC")
+        await system.inject_faults(broken("POST", "elasticIps$"), broken("DELETE", "keyPairs/"))
         await system.apply(project(), vpc(), vpc("net-b"), address(), key())
         await system.until(lambda: has_phase(system, "KeyPair", "key-a", "Active"))
         await system.delete("KeyPair", "key-a")
@@ -73,12 +73,12 @@ def broken(method: str, path: str) -> dict[str, object]:
 
 
 def address(name: str = "ip-a") -> dict[str, object]:
-    return make("ElasticIP", name, {"tenant": "t-100", "projectReference": ref("prj-a")})
+    return cloud_object("ElasticIP", name, {"tenant": "t-100", "projectReference": ref("prj-a")})
 
 
 def key(name: str = "key-a") -> dict[str, object]:
     spec = {"tenant": "t-100", "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJqk", "projectReference": ref("prj-a")}
-    return make("KeyPair", name, spec)
+    return cloud_object("KeyPair", name, spec)
 
 
 async def has_phase(system: System, kind: str, name: str, phase: str, namespace: str = "default") -> bool:

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.support.checks import owner_tags
 from tests.support.manifests import project, vpc
 from tests.support.system import System, running_system
 
 
-async def test_en_01_resources_are_managed_declaratively() -> None:
+@pytest.mark.promise("EN-01")
+async def test_resources_are_managed_declaratively() -> None:
     async with running_system() as system:
         assert await system.calls() == []
         await system.apply(vpc(tags=["front"]), project(description="Web shop"))
@@ -20,7 +23,8 @@ async def test_en_01_resources_are_managed_declaratively() -> None:
         assert bodies[0]["properties"]["description"] == "Web shop"
 
 
-async def test_en_02_cluster_and_cloud_are_brought_together_and_kept_so() -> None:
+@pytest.mark.promise("EN-02")
+async def test_cluster_and_cloud_are_brought_together_and_kept_so() -> None:
     """A VPC is created, restored after somebody deleted it in the console, updated and deleted."""
     async with running_system() as system:
         await system.apply(project(), vpc())

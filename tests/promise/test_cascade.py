@@ -5,15 +5,16 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from pathlib import Path
 
+import pytest
 import yaml
 
 from hooks.fakes.aruba_cloud import load_timings
 from tests.promise.histories import has_phase
 from tests.promise.test_conditions import calls_of
 from tests.promise.test_ownership import OWNERS
-from tests.support.checks import no_refusals
-from tests.support.history import History, first, when
-from tests.support.manifests import make, project, ref, spread, vpc
+from tests.support.checks import assert_no_rejected_writes
+from tests.support.history import History, arrival_time, first_in_phase
+from tests.support.manifests import cloud_object, project, ref, spread_over_namespaces, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
@@ -35,7 +36,8 @@ def deleted(life: History, kind: str, name: str = "shop") -> datetime:
     return calls_of(life, kind, name)[1]
 
 
-def test_en_41_deleting_a_parent_deletes_its_direct_children(life: History) -> None:
+@pytest.mark.promise("EN-41")
+def test_deleting_a_parent_deletes_its_direct_children(life: History) -> None:
     for parent, kinds in PARENTS:
         began = marked(life, parent, "shop")
         for kind, name in children(life, kinds):
@@ -43,18 +45,20 @@ def test_en_41_deleting_a_parent_deletes_its_direct_children(life: History) -> N
     assert began == life.marks["delete"]
 
 
-def test_en_42_the_parent_waits_for_its_children_to_be_deleted(life: History) -> None:
+@pytest.mark.promise("EN-42")
+def test_the_parent_waits_for_its_children_to_be_deleted(life: History) -> None:
     for parent, kinds in PARENTS:
-        shown = [first(life.of(kind, name), "Deleted").at for kind, name in children(life, kinds)]
+        shown = [first_in_phase(life.of(kind, name), "Deleted").at for kind, name in children(life, kinds)]
         assert max(shown) < deleted(life, parent)
         after_delay = [f for f in life.of(parent) if "may still take over" not in f.status.get("message", "")]
-        waiting = first(after_delay, "Deleting", "ShallSynchronize")
+        waiting = first_in_phase(after_delay, "Deleting", "ShallSynchronize")
         assert waiting.status["message"].startswith("Waiting until these are deleted: ")
         named = [kind for kind in kinds if f"{kind} default/" in waiting.status["message"]]
         assert named, waiting.status["message"]
 
 
-def test_en_43_the_parent_is_then_deleted_in_the_cloud(life: History) -> None:
+@pytest.mark.promise("EN-43")
+def test_the_parent_is_then_deleted_in_the_cloud(life: History) -> None:
     for parent, kinds in PARENTS:
         objects = [life.of(kind, name)[-1] for kind, name in children(life, kinds)]
         assert {frame.verb for frame in objects} == {"DELETED"}
@@ -65,7 +69,8 @@ def test_en_43_the_parent_is_then_deleted_in_the_cloud(life: History) -> None:
     assert life.sent("DELETE")[-1] == call
 
 
-def test_en_44_the_finalizer_goes_last(life: History) -> None:
+@pytest.mark.promise("EN-44")
+def test_the_finalizer_goes_last(life: History) -> None:
     """The object keeps the finalizer in phase Deleted, until a 404 has shown that the resource is gone."""
     for (kind, name), frames in life.objects().items():
         finalizer = f"metacontroller.io/compositecontroller-{_plural(kind)}.arubacloud.com"
@@ -75,16 +80,17 @@ def test_en_44_the_finalizer_goes_last(life: History) -> None:
         gone = frames[-1]
         assert gone.verb == "DELETED"
         row = next(row for row in life.resources if row["id"] == holding[-1].status["resourceID"])
-        looked = [c for c in life.sent("GET", row["id"]) if deleted(life, kind, name) <= when(c) <= gone.at]
+        looked = [c for c in life.sent("GET", row["id"]) if deleted(life, kind, name) <= arrival_time(c) <= gone.at]
         assert looked[-1]["status"] == 404
-        assert datetime.fromisoformat(row["deletedAt"]) <= when(looked[-1])
+        assert datetime.fromisoformat(row["deletedAt"]) <= arrival_time(looked[-1])
 
 
 def _plural(kind: str) -> str:
     return f"{kind.lower()}s"
 
 
-def test_en_45_deleting_a_project_cleans_up_everything_in_order(life: History) -> None:
+@pytest.mark.promise("EN-45")
+def test_deleting_a_project_cleans_up_everything_in_order(life: History) -> None:
     """Servers are deleted first, then what they used. The Project is last. The cloud rejects no DELETE."""
     assert [row["kind"] for row in life.resources if not row["deletedAt"]] == []
     assert {c["status"] for c in life.sent("DELETE")} == {202, 204}
@@ -96,7 +102,8 @@ def test_en_45_deleting_a_project_cleans_up_everything_in_order(life: History) -
     assert order == sorted(order)
 
 
-async def test_en_46_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: Path) -> None:
+@pytest.mark.promise("EN-46")
+async def test_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: Path) -> None:
     """Four levels of four minutes each take longer than the timeout of a phase. Nothing fails."""
     kinds = ["VPC", "SecurityGroup", "SecurityRule"]
     file = tmp_path / "slow.yaml"
@@ -110,7 +117,7 @@ async def test_en_46_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: 
         assert took > 720
         assert seen <= {"Active", "Deleting", "Deleted"}
         assert await system.resources() == []
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 async def _gone_noting(system: System, seen: set[str]) -> bool:
@@ -119,11 +126,14 @@ async def _gone_noting(system: System, seen: set[str]) -> bool:
     return not items
 
 
-async def test_en_47_deleting_the_project_empties_the_namespace() -> None:
+@pytest.mark.promise("EN-47")
+async def test_deleting_the_project_empties_the_namespace() -> None:
     """This works in every state: Active, Pending without end, rejected by the cloud, or in conflict."""
     async with running_system() as system:
         spec = {"tenant": "t-100", "projectReference": ref("prj-a", "shop")}
-        group = make("SecurityGroup", "sg-pending", {**spec, "vpcReference": ref("net-refused", "shop")}, "shop")
+        group = cloud_object(
+            "SecurityGroup", "sg-pending", {**spec, "vpcReference": ref("net-refused", "shop")}, "shop"
+        )
         await system.apply(
             project(namespace="shop"),
             vpc("net-active", "shop", **spec),
@@ -145,11 +155,15 @@ async def _no_namespace(system: System, name: str) -> bool:
     return (await system.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404
 
 
-async def test_en_48_everything_beneath_the_project_goes() -> None:
+@pytest.mark.promise("EN-48")
+async def test_everything_beneath_the_project_goes() -> None:
     """This includes other Namespaces. Objects of another Project stay, even in the same Namespaces."""
     async with running_system() as system:
         spaces = ["blue", "green", "red"]
-        await system.apply(*spread(stack_of("network"), spaces), *spread(stack_of("network", "other"), spaces))
+        await system.apply(
+            *spread_over_namespaces(stack_of("network"), spaces),
+            *spread_over_namespaces(stack_of("network", "other"), spaces),
+        )
         await system.until(system.all_active)
         home = next(o["metadata"]["namespace"] for o in await system.list("Project") if o["metadata"]["name"] == "shop")
         await system.delete("Project", "shop", home)

@@ -4,20 +4,23 @@ from __future__ import annotations
 
 import asyncio
 
+import pytest
+
 from tests.support.component.app import deployment
-from tests.support.component.running import RunningCluster, running_components, running_user
+from tests.support.component.recording import COMPONENTS
+from tests.support.component.running import ComponentSystem, running_components, running_user
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.watched import COMPONENTS
 
 CONFIG_MAPS = "/api/v1/namespaces/default/configmaps/"
 
 
-def _written(cluster: RunningCluster, method: str) -> list[str]:
+def _written(cluster: ComponentSystem, method: str) -> list[str]:
     """Returns the ConfigMaps that the operator has written with this method, in order."""
     return [path.removeprefix(CONFIG_MAPS) for each, path in cluster.requests if each == method and CONFIG_MAPS in path]
 
 
-async def test_co_29_one_set_of_manifests_in_two_namespaces() -> None:
+@pytest.mark.promise("CO-29")
+async def test_one_set_of_manifests_in_two_namespaces() -> None:
     async with running_user() as user:
         await user.apply(blueprint("app", config_map("hello")))
         for name in ("one", "two"):
@@ -27,7 +30,8 @@ async def test_co_29_one_set_of_manifests_in_two_namespaces() -> None:
             await user.live("ConfigMap", "hello", f"apps-{name}")
 
 
-async def test_co_32_the_range_of_wave_numbers() -> None:
+@pytest.mark.promise("CO-32")
+async def test_the_range_of_wave_numbers() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         orders = {"last": 32767, "late": 1, "early": -1, "first": -32768}
@@ -36,7 +40,8 @@ async def test_co_32_the_range_of_wave_numbers() -> None:
         assert _written(cluster, "PATCH") == ["first", "early", "default", "late", "last"]
 
 
-async def test_co_33_updates_follow_the_waves_too() -> None:
+@pytest.mark.promise("CO-33")
+async def test_updates_follow_the_waves_too() -> None:
     async with running_user() as user:
         manifests = [deployment("first"), deployment("second", apply_order=1)]
         await user.deploy(*manifests)
@@ -44,7 +49,7 @@ async def test_co_33_updates_follow_the_waves_too() -> None:
             await user.until_live("Deployment", name)
             await user.run_deployment(name)
         await user.until_ready()
-        await user.provide(*(text.replace("app:1", "app:2") for text in manifests))
+        await user.set_manifests(*(text.replace("app:1", "app:2") for text in manifests))
         await user.until_live("Deployment", "first", lambda live: live["metadata"]["generation"] == 2)
         await asyncio.sleep(5)
         assert (await user.live("Deployment", "second"))["metadata"]["generation"] == 1
@@ -52,7 +57,8 @@ async def test_co_33_updates_follow_the_waves_too() -> None:
         await user.until_live("Deployment", "second", lambda live: live["metadata"]["generation"] == 2)
 
 
-async def test_co_41_delete_policies() -> None:
+@pytest.mark.promise("CO-41")
+async def test_delete_policies() -> None:
     async with running_user() as user:
         policies = ("delete", "orphan", "orphan-on-apply", "orphan-on-delete")
         await user.deploy(*(config_map(policy, delete_policy=policy) for policy in policies))
@@ -61,7 +67,8 @@ async def test_co_41_delete_policies() -> None:
         assert [policy for policy in policies if await user.get("ConfigMap", policy)] == ["orphan", "orphan-on-delete"]
 
 
-async def test_co_43_the_delete_order_does_not_follow_the_apply_order() -> None:
+@pytest.mark.promise("CO-43")
+async def test_the_delete_order_does_not_follow_the_apply_order() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         orders = {"a": (1, 3), "b": (2, 1), "c": (3, 2)}
@@ -72,11 +79,12 @@ async def test_co_43_the_delete_order_does_not_follow_the_apply_order() -> None:
         assert _written(cluster, "DELETE") == ["b", "c", "a"]
 
 
-async def test_co_54_errors_are_retried_less_and_less_often() -> None:
+@pytest.mark.promise("CO-54")
+async def test_errors_are_retried_less_and_less_often() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("hello", apply_order="wrong"))
-        await user.until_shown("Error/Error")
+        await user.until_status("Error/Error")
 
         async def passes(seconds: float) -> int:
             cluster.requests.clear()
@@ -87,54 +95,59 @@ async def test_co_54_errors_are_retried_less_and_less_often() -> None:
         assert 1 <= await passes(600) <= 6
 
 
-async def test_co_56_a_suspended_component_continues_later() -> None:
+@pytest.mark.promise("CO-56")
+async def test_a_suspended_component_continues_later() -> None:
     async with running_user() as user:
         await user.deploy(config_map("hello"), suspend=True)
-        await user.until_shown("Pending/Suspended")
+        await user.until_status("Pending/Suspended")
         await asyncio.sleep(60)
         assert await user.get("ConfigMap", "hello") is None
         await user.patch("Component", "app", {"spec": {"suspend": False}})
         await user.until_ready(within=5)
 
 
-async def test_co_64_only_changed_manifests_are_applied() -> None:
+@pytest.mark.promise("CO-64")
+async def test_only_changed_manifests_are_applied() -> None:
     async with running_components() as cluster:
         user = cluster.user()
         await user.deploy(config_map("changed", text="1"), config_map("same"))
         await user.until_ready()
         cluster.requests.clear()
-        await user.provide(config_map("changed", text="2"), config_map("same"))
+        await user.set_manifests(config_map("changed", text="2"), config_map("same"))
         await user.until_ready(revision=2)
         assert _written(cluster, "PATCH") == ["changed"]
 
 
-async def test_co_79_the_default_timeout_is_the_requeue_interval() -> None:
+@pytest.mark.promise("CO-79")
+async def test_the_default_timeout_is_the_requeue_interval() -> None:
     async with running_user() as user:
         await user.deploy(deployment("web"), requeueInterval="30s")
-        await user.until_shown("Processing/Processing")
+        await user.until_status("Processing/Processing")
         await asyncio.sleep(25)
-        await user.until_shown("Processing/Processing", within=0)
-        await user.until_shown("Error/Timeout", "Not finished within 30s", within=10)
+        await user.until_status("Processing/Processing", within=0)
+        await user.until_status("Error/Timeout", "Not finished within 30s", within=10)
 
 
-async def test_co_82_drift_is_reverted_after_the_timeout() -> None:
+@pytest.mark.promise("CO-82")
+async def test_drift_is_reverted_after_the_timeout() -> None:
     async with running_user() as user:
         await user.deploy(deployment("web"), config_map("hello"), timeout="10s")
-        await user.until_shown("Error/Timeout")
+        await user.until_status("Error/Timeout")
         await user.delete("ConfigMap", "hello")
         await user.until_live("ConfigMap", "hello", within=11)
-        await user.until_shown("Error/Timeout", within=0)
+        await user.until_status("Error/Timeout", within=0)
 
 
-async def test_co_83_a_change_starts_the_countdown_again() -> None:
+@pytest.mark.promise("CO-83")
+async def test_a_change_starts_the_countdown_again() -> None:
     async with running_user() as user:
         await user.deploy(deployment("web"), timeout="20s")
-        await user.until_shown("Processing/Processing")
+        await user.until_status("Processing/Processing")
         await asyncio.sleep(15)
-        await user.provide(deployment("web"), config_map("new"))
+        await user.set_manifests(deployment("web"), config_map("new"))
         await asyncio.sleep(15)
-        await user.until_shown("Processing/Processing", within=0)
+        await user.until_status("Processing/Processing", within=0)
         await user.patch("Component", "app", {"spec": {"requeueInterval": "5m"}})
         await asyncio.sleep(15)
-        await user.until_shown("Processing/Processing", within=0)
-        await user.until_shown("Error/Timeout", within=10)
+        await user.until_status("Processing/Processing", within=0)
+        await user.until_status("Error/Timeout", within=10)

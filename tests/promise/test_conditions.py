@@ -7,9 +7,11 @@ import re
 from datetime import datetime
 from itertools import pairwise
 
+import pytest
+
 from tests.promise.histories import has_phase
-from tests.support.checks import condition, phases
-from tests.support.history import Frame, History, first, steps, when
+from tests.support.checks import condition, phase_conditions
+from tests.support.history import History, ObjectVersion, arrival_time, first_in_phase, phase_steps
 from tests.support.manifests import project, vpc
 from tests.support.system import System, running_system
 
@@ -26,11 +28,12 @@ KUBERNETES_REASON = re.compile(r"[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?")
 TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 
 
-def told(*histories: History) -> list[Frame]:
-    return [frame for history in histories for frame in history.told()]
+def told(*histories: History) -> list[ObjectVersion]:
+    return [frame for history in histories for frame in history.with_status()]
 
 
-def test_en_18_conditions_are_kubernetes_conditions(life: History, stuck: History) -> None:
+@pytest.mark.promise("EN-18")
+def test_conditions_are_kubernetes_conditions(life: History, stuck: History) -> None:
     for frame in told(life, stuck):
         conditions = frame.status["conditions"]
         assert len({c["type"] for c in conditions}) == len(conditions)
@@ -46,7 +49,7 @@ def test_en_18_conditions_are_kubernetes_conditions(life: History, stuck: Histor
         _moves_only_with_its_status([frame for frame in frames if frame.status.get("conditions")])
 
 
-def _moves_only_with_its_status(frames: list[Frame]) -> None:
+def _moves_only_with_its_status(frames: list[ObjectVersion]) -> None:
     for before, after in pairwise(frames):
         for item in after.status["conditions"]:
             old = condition(before.object, item["type"])
@@ -56,12 +59,13 @@ def _moves_only_with_its_status(frames: list[Frame]) -> None:
                 assert old["lastTransitionTime"] <= item["lastTransitionTime"]
 
 
-def test_en_19_the_condition_is_named_after_the_phase_and_its_reason_refines_it(life: History, stuck: History) -> None:
+@pytest.mark.promise("EN-19")
+def test_the_condition_is_named_after_the_phase_and_its_reason_refines_it(life: History, stuck: History) -> None:
     for frame in told(life, stuck):
-        standing = [c for c in phases(frame.object).values() if c["status"] == "True"]
+        standing = [c for c in phase_conditions(frame.object).values() if c["status"] == "True"]
         assert [c["type"] for c in standing] == [frame.phase]
-        assert {c["reason"] for c in phases(frame.object).values()} <= REASONS
-    assert steps(life.of("VPC")) == [
+        assert {c["reason"] for c in phase_conditions(frame.object).values()} <= REASONS
+    assert phase_steps(life.of("VPC")) == [
         "Pending/Synchronized",
         "Creating/ShallSynchronize",
         "Creating/Synchronizing",
@@ -71,46 +75,49 @@ def test_en_19_the_condition_is_named_after_the_phase_and_its_reason_refines_it(
         "Deleting/Synchronizing",
         "Deleted/Synchronized",
     ]
-    done = condition(first(life.of("VPC"), "Active").object, "Creating")
+    done = condition(first_in_phase(life.of("VPC"), "Active").object, "Creating")
     assert (done["status"], done["reason"]) == ("False", "Synchronized")
 
 
 def calls_of(life: History, kind: str, name: str) -> tuple[datetime, datetime]:
     """Returns the times at which the POST and the DELETE of the object's resource arrived."""
-    resource_id = first(life.of(kind, name), "Active").status["resourceID"]
+    resource_id = first_in_phase(life.of(kind, name), "Active").status["resourceID"]
     row = next(row for row in life.resources if row["id"] == resource_id)
     collection, _, _ = row["uri"].rpartition("/")
     posts = [c for c in life.sent("POST") if c["path"] == collection and c["requestBody"]["metadata"]["name"] == name]
     (delete,) = [c for c in life.sent("DELETE") if c["path"].endswith(f"/{resource_id}")]
     assert len(posts) == 1
-    return when(posts[0]), when(delete)
+    return arrival_time(posts[0]), arrival_time(delete)
 
 
-def test_en_20_shall_synchronize_means_recorded_and_not_yet_sent(life: History) -> None:
+@pytest.mark.promise("EN-20")
+def test_shall_synchronize_means_recorded_and_not_yet_sent(life: History) -> None:
     recorded = 0
     for (kind, name), frames in life.objects().items():
         made, ended = calls_of(life, kind, name)
         written = [after for before, after in pairwise(frames) if after.status != before.status]
         for frame in [frame for frame in written if frame.reason == "ShallSynchronize"]:
             assert frame.at < (made if frame.phase == "Creating" else ended)
-        intent = first(frames, "Creating", "ShallSynchronize")
+        intent = first_in_phase(frames, "Creating", "ShallSynchronize")
         assert intent.meta["annotations"]["arubacloud.com/create-pending"] == f"none {intent.meta['uid']}"
         recorded += 1
     assert recorded == 11
 
 
-def test_en_21_synchronizing_means_sent_and_not_yet_confirmed(life: History) -> None:
+@pytest.mark.promise("EN-21")
+def test_synchronizing_means_sent_and_not_yet_confirmed(life: History) -> None:
     for (kind, name), frames in life.objects().items():
         made, ended = calls_of(life, kind, name)
-        sent = first(frames, "Creating", "Synchronizing")
-        assert made <= sent.at < first(frames, "Active").at
-        assert ended <= first(frames, "Deleting", "Synchronizing").at < first(frames, "Deleted").at
+        sent = first_in_phase(frames, "Creating", "Synchronizing")
+        assert made <= sent.at < first_in_phase(frames, "Active").at
+        assert ended <= first_in_phase(frames, "Deleting", "Synchronizing").at < first_in_phase(frames, "Deleted").at
         assert condition(sent.object, "Ready")["status"] == "False"
-        looks = [c for c in life.sent("GET") if sent.at <= when(c) <= first(frames, "Active").at]
+        looks = [c for c in life.sent("GET") if sent.at <= arrival_time(c) <= first_in_phase(frames, "Active").at]
         assert looks, f"{kind} {name} was believed without a look"
 
 
-def test_en_22_synchronized_means_confirmed_and_stable(life: History) -> None:
+@pytest.mark.promise("EN-22")
+def test_synchronized_means_confirmed_and_stable(life: History) -> None:
     """An Active object is settled in the cloud, and then nothing changes."""
     ready = {"", "Active", "NotUsed", "Used", "InUse", "Reserved", "Running"}
     for frame in told(life):
@@ -121,28 +128,30 @@ def test_en_22_synchronized_means_confirmed_and_stable(life: History) -> None:
             assert frame.status["resourceID"] in {row["id"] for row in life.resources}
     still = [f for f in life.frames if life.marks["active"] < f.at < life.marks["delete"]]
     assert still == []
-    quiet = [c for c in life.calls if life.marks["active"] < when(c) < life.marks["delete"]]
+    quiet = [c for c in life.calls if life.marks["active"] < arrival_time(c) < life.marks["delete"]]
     assert {c["method"] for c in quiet} == {"GET"}
 
 
-def test_en_23_failed_means_timed_out_or_refused_by_the_api(stuck: History) -> None:
-    timed_out = first(stuck.of("VPC", "net-a"), "Failed")
-    refused = first(stuck.of("ElasticIP"), "Failed")
+@pytest.mark.promise("EN-23")
+def test_failed_means_timed_out_or_refused_by_the_api(stuck: History) -> None:
+    timed_out = first_in_phase(stuck.of("VPC", "net-a"), "Failed")
+    refused = first_in_phase(stuck.of("ElasticIP"), "Failed")
     for frame in (timed_out, refused):
         assert frame.reason == "Failed"
         assert condition(frame.object, "Ready")["reason"] == "Timeout"
         assert condition(frame.object, "Ready")["status"] == "False"
     assert "the storage of this service is down (HTTP 500)" in refused.status["message"]
-    assert {c["status"] for c in stuck.sent("POST", "elasticIps") if when(c) < refused.at} == {500}
+    assert {c["status"] for c in stuck.sent("POST", "elasticIps") if arrival_time(c) < refused.at} == {500}
 
 
-async def test_en_24_validation_failed_means_the_api_refused_the_request() -> None:
+@pytest.mark.promise("EN-24")
+async def test_validation_failed_means_the_api_refused_the_request() -> None:
     """This applies to a 4xx with an error about a field of the request. Other 4xx responses are retried."""
     async with running_system() as system:
         body = {"title": "Bad Request", "status": 400, "detail": "the account is being checked"}
         match = {"method": "POST", "path": "vpcs$"}
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
-        await system.faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
+        await system.inject_faults({"match": match, "times": 1, "then": {"status": 400, "body": wrong}})
         await system.apply(project(), vpc(tags=["blue"]))
         await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
         item = await system.get("VPC", "net-a")
@@ -154,7 +163,7 @@ async def test_en_24_validation_failed_means_the_api_refused_the_request() -> No
         assert re.search(r"Validation: .*Tag", failed["message"]), failed["message"]
         assert condition(item, "Stalled")["status"] == "True"
         assert [c["status"] for c in await system.calls(method="POST", path="vpcs")] == [400]
-        await system.faults({"match": match, "times": None, "then": {"status": 400, "body": body}})
+        await system.inject_faults({"match": match, "times": None, "then": {"status": 400, "body": body}})
         await system.apply(vpc("net-b"))
         await system.until(lambda: has_phase(system, "VPC", "net-b", "Creating"))
         await system.until(lambda: _tried(system, 2), within=60)
@@ -166,7 +175,8 @@ async def _tried(system: System, times: int) -> bool:
     return sum(call["requestBody"]["metadata"]["name"] == "net-b" for call in posts) >= times
 
 
-async def test_en_25_intention_validation_failed_means_a_conflict_before_any_call() -> None:
+@pytest.mark.promise("EN-25")
+async def test_intention_validation_failed_means_a_conflict_before_any_call() -> None:
     async with running_system() as system:
         await system.apply(project(tenant="t-100"), vpc(tenant="t-200"))
         await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
@@ -183,7 +193,8 @@ async def test_en_25_intention_validation_failed_means_a_conflict_before_any_cal
         assert await system.calls(path="vpcs") == []
 
 
-async def test_en_26_post_validation_failed_means_the_cloud_and_the_objects_disagree_about_parents() -> None:
+@pytest.mark.promise("EN-26")
+async def test_post_validation_failed_means_the_cloud_and_the_objects_disagree_about_parents() -> None:
     """The check runs after creation: the live resource is in another project than spec.projectReference leads to."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
         await system.apply(project(), vpc())

@@ -2,21 +2,24 @@
 
 from __future__ import annotations
 
+import pytest
+
 from hooks.aruba.settings import Settings
 from hooks.fakes.aruba_cloud import token_path
 from tests.promise.histories import has_phase
-from tests.support.history import History, first
+from tests.support.history import History, first_in_phase
 from tests.support.manifests import name_of, project, ref, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS, System, running_system
 from tests.support.types import Object
-from tests.support.vault import FakeVault, of_vault
+from tests.support.vault import FakeVault, vault_options
 
 SECRET = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
 CONFIG = {"api-gateway": "http://cloud.test", "keycloak-url": "http://cloud.test/auth", "realm-api": "cmp-new-apikey"}
 
 
-def test_en_49_the_config_map_chooses_the_mode() -> None:
+@pytest.mark.promise("EN-49")
+def test_the_config_map_chooses_the_mode() -> None:
     """Direct mode is the default. With `vault-enabled: "true"` the direct credentials are never used."""
     for chosen in ({}, {"vault-enabled": "false"}, {"vault-enabled": ""}):
         loaded = Settings.load({**CONFIG, **chosen}, SECRET, {})
@@ -29,7 +32,8 @@ def test_en_49_the_config_map_chooses_the_mode() -> None:
     assert [fault.partition(":")[0] for fault in vault.faults] == ["vault-address", "role-id", "role-secret"]
 
 
-async def test_en_50_direct_mode_uses_one_set_of_credentials() -> None:
+@pytest.mark.promise("EN-50")
+async def test_direct_mode_uses_one_set_of_credentials() -> None:
     """Objects of three tenants use one client ID and one token."""
     async with running_system() as system:
         tenants = ["ARU-1", "ARU-2", "ARU-3"]
@@ -49,18 +53,20 @@ async def _token_calls(system: System) -> list[Object]:
     return [row for row in rows if row["path"] == token_path()]
 
 
-def test_en_51_tenant_may_be_given_on_each_resource(life: History) -> None:
+@pytest.mark.promise("EN-51")
+def test_tenant_may_be_given_on_each_resource(life: History) -> None:
     """Every object keeps its tenant. An annotation records the tenant whose credentials created the resource."""
     for frames in life.objects().values():
-        frame = first(frames, "Active")
+        frame = first_in_phase(frames, "Active")
         assert frame.object["spec"]["tenant"] == "ARU-000001"
         assert frame.meta["annotations"]["arubacloud.com/resource-tenant"] == f"ARU-000001 {frame.meta['uid']}"
 
 
-async def test_en_52_with_vault_each_tenant_has_credentials_of_its_own() -> None:
+@pytest.mark.promise("EN-52")
+async def test_with_vault_each_tenant_has_credentials_of_its_own() -> None:
     """Two tenants share one operator. Calls for an object use the credentials that Vault has for its tenant."""
     vault = FakeVault(t_100=("one", "s1"), t_200=("two", "s2"))
-    async with running_system(**of_vault(vault)) as system:
+    async with running_system(**vault_options(vault)) as system:
         await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
         clients = {"t-100": "one", "t-200": "two"}
         for tenant in clients:
@@ -73,10 +79,11 @@ async def test_en_52_with_vault_each_tenant_has_credentials_of_its_own() -> None
         assert {call["clientId"] for call in await _token_calls(system)} == {"one", "two"}
 
 
-async def test_en_53_each_tenant_is_a_look_up_of_its_own() -> None:
+@pytest.mark.promise("EN-53")
+async def test_each_tenant_is_a_look_up_of_its_own() -> None:
     """The operator reads one secret per tenant, not per object. A tenant without a secret is reported."""
     vault = FakeVault(t_1=("one", "s1"), t_2=("two", "s2"), t_3=("three", "s3"))
-    async with running_system(**of_vault(vault)) as system:
+    async with running_system(**vault_options(vault)) as system:
         await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2", "three": "s3"}})
         for number in range(9):
             await system.apply(project(f"prj-{number}", tenant=f"t-{number % 3 + 1}"))
@@ -90,7 +97,8 @@ async def _says(system: System, name: str, text: str) -> bool:
     return text in (await system.status("Project", name)).get("message", "")
 
 
-async def test_en_54_tenant_can_be_changed_except_on_a_project() -> None:
+@pytest.mark.promise("EN-54")
+async def test_tenant_can_be_changed_except_on_a_project() -> None:
     """The API server accepts the change for every other kind, with and without a cloud resource."""
     system = System()
     await system.prepare()
@@ -126,7 +134,8 @@ async def _change_tenant(system: System, item: Object, tenant: str) -> None:
         assert answer.json()["spec"]["tenant"] == tenant
 
 
-async def test_en_55_a_wrong_tenant_is_corrected_in_place() -> None:
+@pytest.mark.promise("EN-55")
+async def test_a_wrong_tenant_is_corrected_in_place() -> None:
     async with running_system() as system:
         await system.apply(project(tenant="t-100"), vpc(tenant="t-999"))
         await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))

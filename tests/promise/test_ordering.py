@@ -5,9 +5,11 @@ from __future__ import annotations
 import asyncio
 from datetime import datetime, timedelta
 
+import pytest
+
 from tests.promise.histories import has_phase
 from tests.promise.test_conditions import calls_of
-from tests.support.history import History, first
+from tests.support.history import History, first_in_phase
 from tests.support.manifests import TARGETS, project, references, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import running_system
@@ -21,7 +23,7 @@ def made(life: History, kind: str, name: str = "shop") -> datetime:
 
 
 def active(life: History, kind: str, name: str = "shop") -> datetime:
-    return first(life.of(kind, name), "Active").at
+    return first_in_phase(life.of(kind, name), "Active").at
 
 
 def needed(item: Object) -> list[tuple[str, str]]:
@@ -29,7 +31,8 @@ def needed(item: Object) -> list[tuple[str, str]]:
     return [(TARGETS[field], one["name"]) for field, one in references(item) if field != "dataVolumeReferences"]
 
 
-def test_en_34_creation_follows_dependency_order(life: History) -> None:
+@pytest.mark.promise("EN-34")
+def test_creation_follows_dependency_order(life: History) -> None:
     """The objects are applied in reverse order. Their resources are still created in order of dependency."""
     for (kind, name), frames in life.objects().items():
         for other in needed(frames[0].object):
@@ -37,7 +40,8 @@ def test_en_34_creation_follows_dependency_order(life: History) -> None:
     assert [c["status"] for c in life.sent("POST")] == [201] * 11 + [202]
 
 
-def test_en_35_pending_until_all_references_are_active(life: History) -> None:
+@pytest.mark.promise("EN-35")
+def test_pending_until_all_references_are_active(life: History) -> None:
     """An object stays Pending until its last reference is Active, and continues within a second."""
     for (kind, name), frames in life.objects().items():
         others = needed(frames[0].object)
@@ -46,15 +50,18 @@ def test_en_35_pending_until_all_references_are_active(life: History) -> None:
         last = max(active(life, *other) for other in others)
         waiting = [frame.phase for frame in frames if frame.phase and frame.at < last]
         assert set(waiting) == {"Pending"}, f"{kind} {name}"
-        assert last <= first(frames, "Creating").at < last + timedelta(seconds=1), f"{kind} {name}"
+        assert last <= first_in_phase(frames, "Creating").at < last + timedelta(seconds=1), f"{kind} {name}"
 
 
-async def test_en_36_the_project_comes_first(life: History) -> None:
+@pytest.mark.promise("EN-36")
+async def test_the_project_comes_first(life: History) -> None:
     """While the Project is not Active, no other resource is requested."""
     posts = life.sent("POST")
     assert posts[0]["path"] == "/projects"
     async with running_system() as system:
-        await system.faults({"match": {"method": "POST", "path": "projects$"}, "times": None, "then": {"status": 503}})
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": "projects$"}, "times": None, "then": {"status": 503}}
+        )
         await system.apply(*reversed(stack_of("no-server")))
         await asyncio.sleep(90)
         assert {call["path"] for call in await system.calls()} == {"/projects"}
@@ -64,7 +71,8 @@ async def test_en_36_the_project_comes_first(life: History) -> None:
         await system.until(system.all_active, within=180)
 
 
-async def test_en_37_a_vpc_waits_for_its_project() -> None:
+@pytest.mark.promise("EN-37")
+async def test_a_vpc_waits_for_its_project() -> None:
     async with running_system() as system:
         await system.apply(vpc())
         await asyncio.sleep(60)
@@ -78,7 +86,8 @@ async def test_en_37_a_vpc_waits_for_its_project() -> None:
         await system.until(system.all_active, within=10)
 
 
-def test_en_38_five_kinds_wait_for_their_parents_and_start_in_parallel(life: History) -> None:
+@pytest.mark.promise("EN-38")
+def test_five_kinds_wait_for_their_parents_and_start_in_parallel(life: History) -> None:
     under_project = [
         ("BlockStorage", "shop"),
         ("BlockStorage", "shop-data"),
@@ -93,7 +102,8 @@ def test_en_38_five_kinds_wait_for_their_parents_and_start_in_parallel(life: His
         assert max(starts) < min(active(life, *item) for item in group)
 
 
-async def test_en_39_a_rule_waits_for_its_group() -> None:
+@pytest.mark.promise("EN-39")
+async def test_a_rule_waits_for_its_group() -> None:
     async with running_system() as system:
         items = stack_of("rules")
         group = next(item for item in items if item["kind"] == "SecurityGroup")
@@ -116,7 +126,8 @@ async def test_en_39_a_rule_waits_for_its_group() -> None:
 SEVEN = ["Project", "KeyPair", "BlockStorage", "VPC", "Subnet", "SecurityGroup", "ElasticIP"]
 
 
-async def test_en_40_a_server_waits_for_all_it_refers_to() -> None:
+@pytest.mark.promise("EN-40")
+async def test_a_server_waits_for_all_it_refers_to() -> None:
     """The server names each of the seven missing objects. A server without an elastic IP does not wait for one."""
     async with running_system() as system:
         items = [*stack_of("server"), *_server_without_address()]

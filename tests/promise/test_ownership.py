@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 
+import pytest
+
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.model.annotations import user_label
 from tests.promise.histories import has_phase
-from tests.support.history import Frame, History, when
+from tests.support.history import History, ObjectVersion, arrival_time
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
@@ -34,12 +36,12 @@ USED_BY_SERVER = {
 }
 
 
-def at_rest(life: History) -> list[Frame]:
+def at_rest(life: History) -> list[ObjectVersion]:
     """Returns the last frame of every object before its Project is deleted."""
     return [[f for f in frames if f.at <= life.marks["delete"]][-1] for frames in life.objects().values()]
 
 
-def owner(frame: Frame) -> dict[str, str] | None:
+def owner(frame: ObjectVersion) -> dict[str, str] | None:
     """Returns the object's owner. Annotation and label must agree."""
     named = json.loads(frame.meta.get("annotations", {}).get("arubacloud.com/owner-references", "[]"))
     labels = {k: v for k, v in frame.meta.get("labels", {}).items() if k.startswith("arubacloud.com/owner-")}
@@ -55,7 +57,8 @@ def schemas() -> dict[str, dict[str, dict[str, object]]]:
     return {kind: v["schema"]["openAPIV3Schema"]["properties"]["spec"] for kind, v in versions.items()}
 
 
-def test_en_03_kinds_form_one_hierarchy(life: History) -> None:
+@pytest.mark.promise("EN-03")
+def test_kinds_form_one_hierarchy(life: History) -> None:
     owners = {frame.kind: named["kind"] for frame in at_rest(life) if (named := owner(frame))}
     assert owners == OWNERS
     for kind in OWNERS:
@@ -66,7 +69,8 @@ def test_en_03_kinds_form_one_hierarchy(life: History) -> None:
         assert line[-1] == "Project"
 
 
-def test_en_04_every_child_names_its_parent_by_a_reference_field(life: History) -> None:
+@pytest.mark.promise("EN-04")
+def test_every_child_names_its_parent_by_a_reference_field(life: History) -> None:
     for kind, parent in OWNERS.items():
         # A server may leave its Project to its VPC.
         assert PARENT_FIELDS[parent] in schemas()[kind]["properties" if kind == "CloudServer" else "required"]
@@ -77,7 +81,8 @@ def test_en_04_every_child_names_its_parent_by_a_reference_field(life: History) 
             assert reference == {"name": named["name"], "namespace": named["namespace"]}
 
 
-def test_en_05_cascade_delete_removes_children_before_the_parent(life: History) -> None:
+@pytest.mark.promise("EN-05")
+def test_cascade_delete_removes_children_before_the_parent(life: History) -> None:
     deleted = [call["path"] for call in life.sent("DELETE")]
     ids = {(frame.kind, frame.name): frame.status["resourceID"] for frame in at_rest(life)}
     place = {key: next(i for i, path in enumerate(deleted) if path.endswith(ids[key])) for key in ids}
@@ -91,7 +96,8 @@ def test_en_05_cascade_delete_removes_children_before_the_parent(life: History) 
             assert ended[ids[frame.kind, frame.name]] < life.sent("DELETE")[place[above]]["time"], "gone before it"
 
 
-async def test_en_06_each_owner_takes_its_children_with_it() -> None:
+@pytest.mark.promise("EN-06")
+async def test_each_owner_takes_its_children_with_it() -> None:
     async with running_system() as system:
         await system.apply(*stack_of("network-and-volume"))
         await system.until(system.all_active)
@@ -118,7 +124,8 @@ async def _only(system: System, kinds: set[str]) -> bool:
     return standing and {item["kind"] for item in items} == kinds
 
 
-def test_en_07_a_server_is_owned_by_its_project_and_refers_to_others(life: History) -> None:
+@pytest.mark.promise("EN-07")
+def test_a_server_is_owned_by_its_project_and_refers_to_others(life: History) -> None:
     frames = {(frame.kind, frame.name): frame for frame in at_rest(life)}
     server = frames["CloudServer", "shop"]
     named = owner(server)
@@ -129,7 +136,8 @@ def test_en_07_a_server_is_owned_by_its_project_and_refers_to_others(life: Histo
     assert used == {user_label(frames[key].meta["uid"]) for key in [*others, ("BlockStorage", "shop-data")]}
 
 
-def test_en_08_a_server_uses_network_group_key_volume_and_address(life: History) -> None:
+@pytest.mark.promise("EN-08")
+def test_a_server_uses_network_group_key_volume_and_address(life: History) -> None:
     properties = schemas()["CloudServer"]["properties"]
     fields = {name for name in properties if name.endswith(("Reference", "References"))}
     assert fields == {"projectReference", *USED_BY_SERVER}
@@ -146,10 +154,11 @@ def test_en_08_a_server_uses_network_group_key_volume_and_address(life: History)
     assert [v["uri"].rsplit("/", 1)[1] for v in attach["requestBody"]["volumesToAttach"]] == [
         ids["BlockStorage", "shop-data"]
     ]
-    assert when(attach) > when(post)
+    assert arrival_time(attach) > arrival_time(post)
 
 
-async def test_en_09_deleting_what_a_server_uses_leaves_the_server() -> None:
+@pytest.mark.promise("EN-09")
+async def test_deleting_what_a_server_uses_leaves_the_server() -> None:
     """Everything that the server uses waits in Deleting and names the server."""
     async with running_system() as system:
         await system.apply(*stack_of("full"))

@@ -5,11 +5,13 @@ from __future__ import annotations
 import asyncio
 from datetime import timedelta
 
+import pytest
+
 from tests.promise.histories import has_phase, set_state
+from tests.support.backoff import assert_invalid_request_backoff, times_of
 from tests.support.checks import condition
-from tests.support.history import History, first, walk
-from tests.support.manifests import make, project, ref, vpc
-from tests.support.pacing import paced_as_invalid, times_of
+from tests.support.history import History, first_in_phase, phase_sequence
+from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.system import System, running_system
 
 MADE = ["Pending", "Creating", "Provisioning", "Active", "Deleting", "Deleted"]
@@ -35,14 +37,16 @@ WINDOW = timedelta(seconds=60)
 FAILED_NET = "Waiting: VPC default/net-a has failed. See the message of the failed object"
 
 
-def test_en_10_every_kind_goes_through_the_phases_in_order(life: History) -> None:
+@pytest.mark.promise("EN-10")
+def test_every_kind_goes_through_the_phases_in_order(life: History) -> None:
     assert {kind for kind, _ in life.objects()} == set(WALKS)
-    assert {key: walk(frames) for key, frames in life.objects().items()} == {
+    assert {key: phase_sequence(frames) for key, frames in life.objects().items()} == {
         (kind, name): WALKS[kind] for kind, name in life.objects()
     }
 
 
-def test_en_11_the_phase_is_always_in_status(life: History, stuck: History) -> None:
+@pytest.mark.promise("EN-11")
+def test_the_phase_is_always_in_status(life: History, stuck: History) -> None:
     for history in (life, stuck):
         for frames in history.objects().values():
             told = [frame.phase for frame in frames if frame.status.get("conditions")]
@@ -53,28 +57,30 @@ def test_en_11_the_phase_is_always_in_status(life: History, stuck: History) -> N
             assert seen - added < timedelta(seconds=1)
 
 
-def test_en_12_transitory_phases_have_ten_minutes(stuck: History) -> None:
+@pytest.mark.promise("EN-12")
+def test_transitory_phases_have_ten_minutes(stuck: History) -> None:
     began = {
-        "ElasticIP": first(stuck.of("ElasticIP"), "Creating").at,
-        "VPC": first(stuck.of("VPC", "net-a"), "Creating").at,
-        "KeyPair": first(stuck.of("KeyPair"), "Deleting").at,
+        "ElasticIP": first_in_phase(stuck.of("ElasticIP"), "Creating").at,
+        "VPC": first_in_phase(stuck.of("VPC", "net-a"), "Creating").at,
+        "KeyPair": first_in_phase(stuck.of("KeyPair"), "Deleting").at,
     }
     failed = {
-        "ElasticIP": first(stuck.of("ElasticIP"), "Failed").at,
-        "VPC": first(stuck.of("VPC", "net-a"), "Failed").at,
-        "KeyPair": first(stuck.of("KeyPair"), "Failed").at,
+        "ElasticIP": first_in_phase(stuck.of("ElasticIP"), "Failed").at,
+        "VPC": first_in_phase(stuck.of("VPC", "net-a"), "Failed").at,
+        "KeyPair": first_in_phase(stuck.of("KeyPair"), "Failed").at,
     }
     for kind, at in failed.items():
         assert LIMIT <= at - began[kind] <= LIMIT + LOOK, f"{kind}: {at - began[kind]}"
 
 
-async def test_en_12_an_update_that_never_shows_has_ten_minutes_too() -> None:
+@pytest.mark.promise("EN-12")
+async def test_an_update_that_never_shows_has_ten_minutes_too() -> None:
     """A cloud that accepts a change but never applies it makes no progress."""
     async with running_system() as system:
         await system.apply(project(), vpc())
         await system.until(system.all_active)
         taken = {"match": {"method": "PUT", "path": "vpcs/"}, "times": None, "then": {"status": 200, "body": {}}}
-        await system.faults(taken)
+        await system.inject_faults(taken)
         await system.patch("VPC", "net-a", {"spec": {"tags": ["blue"]}})
         began = system.clock.now()
         await system.until(lambda: has_phase(system, "VPC", "net-a", "Updating"))
@@ -88,23 +94,25 @@ async def test_en_12_an_update_that_never_shows_has_ten_minutes_too() -> None:
         await system.until(lambda: has_phase(system, "VPC", "net-a", "Active"), within=310)
 
 
-def test_en_13_without_progress_the_object_fails(stuck: History) -> None:
+@pytest.mark.promise("EN-13")
+def test_without_progress_the_object_fails(stuck: History) -> None:
     """The message names the phase that took too long. One step of progress restarts the ten minutes."""
     for kind, phase in {"VPC": "Provisioning", "ElasticIP": "Creating", "KeyPair": "Deleting"}.items():
-        frame = first(stuck.of(kind, {"VPC": "net-a"}.get(kind, "")), "Failed", "Failed")
+        frame = first_in_phase(stuck.of(kind, {"VPC": "net-a"}.get(kind, "")), "Failed", "Failed")
         told = f"{phase} Failed - phase timeout exceeded (10m0s)"
         assert condition(frame.object, "Failed")["message"] == told
         old = condition(frame.object, phase)
         assert (old["status"], old["reason"], old["message"]) == ("False", "Failed", told)
         assert f"{phase} took longer than 10m0s without progress" in frame.status["message"]
     moved = stuck.of("VPC", "net-b")
-    assert "Failed" not in walk(moved)
-    assert first(moved, "Active").at - first(moved, "Creating").at > LIMIT + LOOK
+    assert "Failed" not in phase_sequence(moved)
+    assert first_in_phase(moved, "Active").at - first_in_phase(moved, "Creating").at > LIMIT + LOOK
 
 
-def test_en_14_provisioning_and_waiting_condition_are_shown(life: History) -> None:
+@pytest.mark.promise("EN-14")
+def test_provisioning_and_waiting_condition_are_shown(life: History) -> None:
     server = life.of("CloudServer")
-    provisioning, waiting = first(server, "Provisioning"), first(server, "WaitingCondition")
+    provisioning, waiting = first_in_phase(server, "Provisioning"), first_in_phase(server, "WaitingCondition")
     assert provisioning.status["message"] == "The cloud reports InCreation; waiting until it is ready"
     assert waiting.status["message"] == "Waiting until the cloud has applied spec.dataVolumeReferences"
     assert condition(waiting.object, "Ready")["status"] == "False"
@@ -112,18 +120,20 @@ def test_en_14_provisioning_and_waiting_condition_are_shown(life: History) -> No
     assert attach["time"] <= waiting.at.isoformat().replace("+00:00", "Z")
 
 
-def test_en_15_the_pipeline_advances_without_the_user(life: History) -> None:
+@pytest.mark.promise("EN-15")
+def test_the_pipeline_advances_without_the_user(life: History) -> None:
     """The spec stays at its first generation until the object is Active."""
-    through = [frames for frames in life.objects().values() if "Provisioning" in walk(frames)]
+    through = [frames for frames in life.objects().values() if "Provisioning" in phase_sequence(frames)]
     assert len(through) == 6
     for frames in through:
-        active = first(frames, "Active")
+        active = first_in_phase(frames, "Active")
         before = [frame for frame in frames if frame.at <= active.at]
         assert {frame.meta["generation"] for frame in before} == {1}
-        assert walk(before)[-2:] in (["Provisioning", "Active"], ["WaitingCondition", "Active"])
+        assert phase_sequence(before)[-2:] in (["Provisioning", "Active"], ["WaitingCondition", "Active"])
 
 
-async def test_en_16_failed_is_recoverable(stuck: History) -> None:
+@pytest.mark.promise("EN-16")
+async def test_failed_is_recoverable(stuck: History) -> None:
     """The object recovers after a timeout and after a failure that the platform reported."""
     for kind, name, end in [
         ("VPC", "net-a", "Active"),
@@ -131,13 +141,15 @@ async def test_en_16_failed_is_recoverable(stuck: History) -> None:
         ("KeyPair", "key-a", "Deleted"),
     ]:
         frames = stuck.of(kind, name)
-        assert "Failed" in walk(frames)
-        assert walk(frames)[-1] == end
+        assert "Failed" in phase_sequence(frames)
+        assert phase_sequence(frames)[-1] == end
         # A 500 leaves the outcome of a POST unknown, so the operator waits for one window before the next POST.
         within = LOOK + WINDOW if kind == "ElasticIP" else LOOK
-        assert first([f for f in frames if f.at > stuck.marks["healed"]], end).at - stuck.marks["healed"] < within
+        assert (
+            first_in_phase([f for f in frames if f.at > stuck.marks["healed"]], end).at - stuck.marks["healed"] < within
+        )
     async with running_system() as system:
-        await system.quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")
         await system.apply(project(), vpc())
         await system.until(lambda: has_phase(system, "VPC", "net-a", "Provisioning"))
         await set_state(system, "VPC", "net-a", "Failed", failureReason="no capacity")
@@ -147,17 +159,18 @@ async def test_en_16_failed_is_recoverable(stuck: History) -> None:
         await system.until(system.all_active, within=LOOK.total_seconds())
 
 
-async def test_en_17_a_corrected_cause_is_retried_without_being_asked() -> None:
+@pytest.mark.promise("EN-17")
+async def test_a_corrected_cause_is_retried_without_being_asked() -> None:
     """The user corrects an invalid field. The object and everything that waits for it continue automatically."""
     async with running_system() as system:
         wrong = {"title": "Validation", "status": 400, "errors": [{"field": "Tag", "message": "must not be blue"}]}
         match = {"method": "POST", "path": "vpcs$"}
-        await system.faults({"match": match, "then": {"status": 400, "body": wrong}})
+        await system.inject_faults({"match": match, "then": {"status": 400, "body": wrong}})
         await system.apply(project(), vpc(tags=["blue"]), _group())
         await system.until(lambda: has_phase(system, "VPC", "net-a", "Failed"))
         await system.until(lambda: _told(system, "SecurityGroup", "sg-a", FAILED_NET))
         await asyncio.sleep(120)
-        paced_as_invalid(times_of(await system.calls(method="POST", path="vpcs")), attempts=5)
+        assert_invalid_request_backoff(times_of(await system.calls(method="POST", path="vpcs")), attempts=5)
         await system.admin("DELETE", "faults")
         await system.patch("VPC", "net-a", {"spec": {"tags": ["abcd"]}})
         await system.until(system.all_active, within=10)
@@ -166,7 +179,7 @@ async def test_en_17_a_corrected_cause_is_retried_without_being_asked() -> None:
 
 def _group() -> dict[str, object]:
     spec = {"tenant": "t-100", "projectReference": ref("prj-a"), "vpcReference": ref("net-a")}
-    return make("SecurityGroup", "sg-a", spec)
+    return cloud_object("SecurityGroup", "sg-a", spec)
 
 
 async def _told(system: System, kind: str, name: str, text: str) -> bool:

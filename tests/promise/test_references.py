@@ -5,23 +5,36 @@ from __future__ import annotations
 import asyncio
 import json
 
+import pytest
 import yaml
 
 from tests.promise.histories import has_phase
 from tests.promise.test_ownership import schemas
-from tests.support.checks import condition, phases
-from tests.support.history import History, first
-from tests.support.manifests import TARGETS, make, name_of, project, ref, references, spread, vpc
+from tests.support.checks import condition, phase_conditions
+from tests.support.history import History, first_in_phase
+from tests.support.manifests import (
+    TARGETS,
+    cloud_object,
+    name_of,
+    project,
+    ref,
+    references,
+    spread_over_namespaces,
+    vpc,
+)
 from tests.support.stacks import stack_of
 from tests.support.system import API, System, running_system
 from tests.support.types import Object
 
 
-async def test_en_27_a_reference_is_a_name_and_a_namespace() -> None:
+@pytest.mark.promise("EN-27")
+async def test_a_reference_is_a_name_and_a_namespace() -> None:
     """Tests the example of the published text and every reference field. Only the name is required."""
     lines = "projectReference:\n  name: my-project\n  namespace: default\n"
     async with running_system() as system:
-        await system.apply(project("my-project"), make("VPC", "net-a", {"tenant": "t-100", **yaml.safe_load(lines)}))
+        await system.apply(
+            project("my-project"), cloud_object("VPC", "net-a", {"tenant": "t-100", **yaml.safe_load(lines)})
+        )
         await system.until(system.all_active)
         for half in ({}, {"namespace": "default"}):
             refused = await system.kube.post(f"{API}/namespaces/default/vpcs", json=vpc("net-b", projectReference=half))
@@ -41,7 +54,8 @@ def _references(spec: Object) -> dict[str, Object]:
     return {name: schema.get("items", schema) for name, schema in fields.items()}
 
 
-async def test_en_28_name_and_namespace_identify_the_object() -> None:
+@pytest.mark.promise("EN-28")
+async def test_name_and_namespace_identify_the_object() -> None:
     """Two projects have the same name. The namespace decides in which one a VPC is created."""
     async with running_system() as system:
         homes = ("blue", "green")
@@ -55,9 +69,10 @@ async def test_en_28_name_and_namespace_identify_the_object() -> None:
         }
 
 
-def test_en_29_the_referenced_resource_id_goes_into_the_call(life: History) -> None:
+@pytest.mark.promise("EN-29")
+def test_the_referenced_resource_id_goes_into_the_call(life: History) -> None:
     """All IDs in the path and body of a create request are the status.resourceID of referenced objects."""
-    ids = {key: first(frames, "Active").status["resourceID"] for key, frames in life.objects().items()}
+    ids = {key: first_in_phase(frames, "Active").status["resourceID"] for key, frames in life.objects().items()}
     collections = {row["uri"].rpartition("/")[0]: row["kind"] for row in life.resources}
     checked = 0
     for call in life.sent("POST"):
@@ -73,10 +88,11 @@ def test_en_29_the_referenced_resource_id_goes_into_the_call(life: History) -> N
     assert checked == 11
 
 
-async def test_en_30_references_and_ownership_cross_namespaces() -> None:
+@pytest.mark.promise("EN-30")
+async def test_references_and_ownership_cross_namespaces() -> None:
     """Each object is in another Namespace than its references. Deleting the Project deletes all."""
     async with running_system() as system:
-        items = spread(stack_of("network-and-volume"), ["blue", "green", "red"])
+        items = spread_over_namespaces(stack_of("network-and-volume"), ["blue", "green", "red"])
         crossing = [one for item in items for _, one in references(item) if one["namespace"] != _home(item)]
         assert len(crossing) >= 8
         await system.apply(*reversed(items))
@@ -108,27 +124,30 @@ SERVER = {
     "bootVolumeReference": ref("boot-a"),
 }
 MISFITS = {
-    "ProjectMustMatchVPC": make(
+    "ProjectMustMatchVPC": cloud_object(
         "Subnet", "x-1", {**SUBNET, "projectReference": ref("prj-b"), "vpcReference": ref("net-a")}
     ),
-    "VPCMustMatchSecurityGroup": make("SecurityRule", "x-2", {**NET_B, **RULE, "securityGroupReference": ref("sg-a")}),
-    "VPCMustMatchAllSubnets": make("CloudServer", "x-3", {**NET_B, **SERVER}),
-    "RegionMustMatchVPC": make(
+    "VPCMustMatchSecurityGroup": cloud_object(
+        "SecurityRule", "x-2", {**NET_B, **RULE, "securityGroupReference": ref("sg-a")}
+    ),
+    "VPCMustMatchAllSubnets": cloud_object("CloudServer", "x-3", {**NET_B, **SERVER}),
+    "RegionMustMatchVPC": cloud_object(
         "SecurityGroup", "x-4", {**PLACE, "vpcReference": ref("net-a"), "region": "ITMI-Milano"}
     ),
-    "ZoneMustMatchBootVolume": make(
+    "ZoneMustMatchBootVolume": cloud_object(
         "CloudServer", "x-5", {**NET_B, **SERVER, "vpcReference": ref("net-a"), "zone": "ITBG-2"}
     ),
 }
 """By the rule that each object breaks. The objects that they refer to are consistent."""
 
 
-async def test_en_31_references_are_checked_against_each_other_before_provisioning() -> None:
+@pytest.mark.promise("EN-31")
+async def test_references_are_checked_against_each_other_before_provisioning() -> None:
     async with running_system() as system:
-        subnet = make("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
-        group = make("SecurityGroup", "sg-a", {**PLACE, "vpcReference": ref("net-a")})
-        key = make("KeyPair", "key-a", {**PLACE, "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJqk"})
-        boot = make("BlockStorage", "boot-a", {**PLACE, "bootable": True, "image": "LU24-001"})
+        subnet = cloud_object("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
+        group = cloud_object("SecurityGroup", "sg-a", {**PLACE, "vpcReference": ref("net-a")})
+        key = cloud_object("KeyPair", "key-a", {**PLACE, "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJqk"})
+        boot = cloud_object("BlockStorage", "boot-a", {**PLACE, "bootable": True, "image": "LU24-001"})
         await system.apply(project(), project("prj-b"), vpc(), vpc("net-b"), subnet, group, key, boot)
         await system.until(system.all_active)
         await system.apply(*MISFITS.values())
@@ -142,10 +161,11 @@ async def test_en_31_references_are_checked_against_each_other_before_provisioni
         assert not [row for row in await system.resources() if row["name"].startswith("x-")]
 
 
-async def test_en_32_a_subnets_tenant_matches_its_vpcs() -> None:
+@pytest.mark.promise("EN-32")
+async def test_a_subnets_tenant_matches_its_vpcs() -> None:
     async with running_system() as system:
-        other = make("Subnet", "sn-x", {**PLACE, **SUBNET, "tenant": "t-200", "vpcReference": ref("net-a")})
-        same = make("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
+        other = cloud_object("Subnet", "sn-x", {**PLACE, **SUBNET, "tenant": "t-200", "vpcReference": ref("net-a")})
+        same = cloud_object("Subnet", "sn-a", {**PLACE, **SUBNET, "vpcReference": ref("net-a")})
         await system.apply(project(), vpc(), other, same)
         await system.until(lambda: has_phase(system, "Subnet", "sn-a", "Active"))
         status = await system.status("Subnet", "sn-x")
@@ -157,7 +177,8 @@ async def test_en_32_a_subnets_tenant_matches_its_vpcs() -> None:
 CHILDREN = ["VPC", "Subnet", "SecurityGroup", "SecurityRule", "KeyPair", "ElasticIP", "BlockStorage", "CloudServer"]
 
 
-async def test_en_33_a_mismatch_fails_before_any_api_call() -> None:
+@pytest.mark.promise("EN-33")
+async def test_a_mismatch_fails_before_any_api_call() -> None:
     """Children of all kinds refer to a Project of another tenant. The operator sends no request for them."""
     async with running_system() as system:
         items = stack_of("full")
@@ -169,7 +190,7 @@ async def test_en_33_a_mismatch_fails_before_any_api_call() -> None:
         failed = [item for item in await system.objects() if item["kind"] != "Project"]
         assert {item["kind"] for item in failed} == set(CHILDREN)
         for item in failed:
-            standing = {c["type"]: c["reason"] for c in phases(item).values() if c["status"] == "True"}
+            standing = {c["type"]: c["reason"] for c in phase_conditions(item).values() if c["status"] == "True"}
             assert standing == {"Failed": "IntentionValidationFailed"}
             assert "[TenantMustMatchProject]" in item["status"]["message"]
         assert await system.calls(path="/providers/") == []

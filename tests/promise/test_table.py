@@ -35,7 +35,7 @@ TABLES = {
 }
 """By the letters with which the numbers begin."""
 NAMED = re.compile(r"`(tests/[\w/]+\.py)::(\w+)`")
-OWN_NUMBER = re.compile(r"test_([a-z]{2})_(\d+)_")
+MARKED = re.compile(r'@pytest\.mark\.promise\("([A-Z]{2}-\d+)"\)\n(?:async )?def (test_\w+)')
 LATER = re.compile(r"\blater: (?P<subject>[A-Za-z][^;`#]{5,})$")
 COPIED = 5
 """So many words in a row are a quote."""
@@ -148,14 +148,14 @@ def test_every_number_has_its_test_or_says_what_will_bring_it(letters: str) -> N
     assert {number: reason for number, reason in found.items() if reason} == {}
 
 
-def test_every_promise_test_is_named_under_its_own_number() -> None:
+def test_every_promise_test_is_named_in_the_row_of_its_marker() -> None:
     named = {
         (test, entry.number) for letters in TABLES for entry in rows(letters) for test in NAMED.findall(entry.cover)
     }
-    for test in promise_tests():
-        number = OWN_NUMBER.match(test[1])
-        assert number, f"{test} does not begin with the number of a sentence"
-        assert (test, f"{number[1].upper()}-{number[2]}") in named
+    for path, name in promise_tests():
+        numbers = {test: number for number, test in MARKED.findall((ROOT / path).read_text(encoding="utf-8"))}
+        assert name in numbers, f"{path}::{name} needs the marker `promise` as its last decorator"
+        assert ((path, name), numbers[name]) in named
 
 
 @pytest.mark.parametrize(
@@ -163,7 +163,7 @@ def test_every_promise_test_is_named_under_its_own_number() -> None:
     [
         ("", "neither"),
         ("later:", "neither"),
-        ("`tests/promise/test_promises.py::test_en_99_flight`", "names no test"),
+        ("`tests/promise/test_promises.py::test_flight`", "names no test"),
         ("later: wings for everybody", None),
     ],
 )

@@ -27,7 +27,7 @@ from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import FinalizeReply, RetryLater
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.properties.exploration import CloudWithoutLimits
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
 CATALOG, SETTINGS = discover(), EngineSettings()
@@ -87,7 +87,7 @@ class SimulatedRun(CloudWithoutLimits):
         self.kube.run = self
         self.keys = [
             self.kube.apply(
-                make(scenario.kind, f"object-{age}", {"dbaasReference": ref(service), **SPECS[scenario.kind]}),
+                cloud_object(scenario.kind, f"object-{age}", {"dbaasReference": ref(service), **SPECS[scenario.kind]}),
                 format_time(START - timedelta(seconds=9 - age)),
             )
             for age, service in enumerate(scenario.services)
@@ -212,7 +212,7 @@ class SimulatedRun(CloudWithoutLimits):
 
 
 def _active(kind: str, name: str, spec: dict[str, Any]) -> dict[str, Any]:
-    item = make(kind, name, spec)
+    item = cloud_object(kind, name, spec)
     item["metadata"] |= {"uid": name, "generation": 1, "resourceVersion": "1"}
     return item | {"status": {"phase": "Active", "resourceID": name, "projectID": "p"}}
 

@@ -11,11 +11,11 @@ from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 
 from hooks.aruba.needs import needs_of
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.support import kinds
-from tests.support.checks import settled
-from tests.support.databases import set_password, word
-from tests.support.edits import cloud_has, in_cloud_words, laid, spares
+from tests.support.checks import is_settled
+from tests.support.databases import set_password, valid_password
+from tests.support.edits import as_cloud_value, cloud_value, nest_value, spare_objects
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -59,8 +59,8 @@ async def _get(system: System, path: str) -> Object:
 
 async def prepare(system: System, kind: str) -> None:
     """Creates the objects that the subject and its edits refer to."""
-    await set_password(system, word())
-    await system.apply(*kinds.needs(kind), *spares(kind, *data(kind).edits))
+    await set_password(system, valid_password())
+    await system.apply(*kinds.prerequisites(kind), *spare_objects(kind, *kind_data(kind).edits))
     await system.until(system.all_active, within=900, every=1)
 
 
@@ -75,7 +75,7 @@ class Life:
         self._expected = 0 if kinds.KINDS[kind].invocation else 1
 
     async def run(self, omitted: list[Object], *, lose_response: bool = False) -> None:
-        await self.system.quirks(omitted=omitted)
+        await self.system.set_quirks(omitted=omitted)
         await self.create(lose_response)
         if not lose_response:
             await self._rest()
@@ -90,8 +90,8 @@ class Life:
         if kinds.KINDS[self.kind].output:
             item["spec"]["connectionSecret"] = {"name": self.name}
         if lose_response:
-            match = {"method": "POST", "path": kinds.collection(self.kind)}
-            await self.system.faults({"match": match, "times": 1, "then": {"drop": "after"}})
+            match = {"method": "POST", "path": kinds.collection_pattern(self.kind)}
+            await self.system.inject_faults({"match": match, "times": 1, "then": {"drop": "after"}})
             item["metadata"]["annotations"] = {"arubacloud.com/delete-policy": "delete"}
         if target := kinds.KINDS[self.kind].overwrites:
             consent = {"metadata": {"annotations": {"arubacloud.com/allow-restore": self.name}}}
@@ -120,24 +120,24 @@ class Life:
         assert await self.system.writes(since) == [], "a write without an edit"
 
     async def _edit(self) -> None:
-        edits = {field: values[0] for field, values in data(self.kind).edits.items() if values}
+        edits = {field: values[0] for field, values in kind_data(self.kind).edits.items() if values}
         edits.pop("autoscaling.enabled", None)  # the other edits need autoscaling
         spec: Object = {}
         for field, value in edits.items():
-            _merge(spec, laid(field, value))
+            _merge(spec, nest_value(field, value))
         await self.system.patch(self.kind, self.name, {"spec": spec})
         await self._wait(self._is_ready)
         resource_id = (await self.system.status(self.kind, self.name))["resourceID"]
         if kinds.KINDS[self.kind].collection.drops_tags:
             del edits["tags"]
         for field, value in edits.items():
-            wanted = await in_cloud_words(self.system, field, value)
-            assert cloud_has(self.system, self.kind, resource_id, field) == wanted, f"the edit of {field} is lost"
+            wanted = await as_cloud_value(self.system, field, value)
+            assert cloud_value(self.system, self.kind, resource_id, field) == wanted, f"the edit of {field} is lost"
 
     async def _replace(self) -> None:
-        fixed = data(self.kind).fixed
+        fixed = kind_data(self.kind).fixed
         for field in [name for name in kinds.KINDS[self.kind].replace.fields if name in fixed and fixed[name].good][:1]:
-            await self.system.patch(self.kind, self.name, {"spec": laid(field, fixed[field].good)})
+            await self.system.patch(self.kind, self.name, {"spec": nest_value(field, fixed[field].good)})
             await self._wait(self._is_ready)
             self._expected += 1
 
@@ -146,13 +146,13 @@ class Life:
             await self.system.until(is_done, within=PATIENCE, every=1)
         except AssertionError:
             self.stops.append((await self.system.status(self.kind, self.name)).get("message", ""))
-            await self.system.quirks(omitted=[])
+            await self.system.set_quirks(omitted=[])
             again = {"metadata": {"annotations": {"arubacloud.com/reconcile-at": f"stop-{len(self.stops)}"}}}
             await self.system.patch(self.kind, self.name, again)
             await self.system.until(is_done, within=PATIENCE, every=1)
 
     async def _is_ready(self) -> bool:
-        return settled(await self.system.get(self.kind, self.name) or {})
+        return is_settled(await self.system.get(self.kind, self.name) or {})
 
     async def _is_gone(self) -> bool:
         return await self.system.get(self.kind, self.name) is None

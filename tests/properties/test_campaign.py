@@ -14,9 +14,9 @@ from tests.properties.campaign import groups, managed
 from tests.properties.campaign.plan import EXTRAS, FAULTS, SETS, plan_of
 from tests.properties.campaign.planted import PLANTED, SEARCHED, planted, seeds_for
 from tests.properties.campaign.run import IN_CI, run
-from tests.support.databases import FLAT
+from tests.support.databases import DBAAS_CHILD_KINDS
 from tests.support.kinds import KINDS
-from tests.support.system import STACK
+from tests.support.system import SERVER_KINDS
 
 ROOT = Path(__file__).parents[2]
 DIGESTS = """
@@ -39,8 +39,8 @@ def test_a_thousand_seeds_contain_every_kind() -> None:
     others = {managed.plan_of(seed).objects for seed in SEARCHED if plan_of(seed).objects == "managed"}
     assert others == {"cluster", "databases"}
     assert {kind for plan in plans for kind in plan.objects.split("+")} == KINDS.keys() - {
-        *STACK,
-        *FLAT,
+        *SERVER_KINDS,
+        *DBAAS_CHILD_KINDS,
         "DBaaS",
         "KaaS",
     }

@@ -10,25 +10,25 @@ from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.forged_calls import Recorder, forged
-from tests.support.manual_calls import HAND
+from tests.support.forged_calls import HookCallRecorder, mutated_calls
+from tests.support.manual_calls import MANUAL_HOOKS
 from tests.support.system import HOOKS, running_system
 
 
 @pytest.mark.parametrize(("kind", "count"), [("VPC", 400), ("CloudServer", 3000)])
 async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> None:
     async with running_system() as system:
-        recorder = Recorder()
+        recorder = HookCallRecorder()
         recorder.listen(system.net)
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await system.delete("Project", kinds.name("Project"))
         await system.until(system.all_gone)
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         system.net.cut(HOOKS)
-        system.start_hooks(HAND)
+        system.start_hooks(MANUAL_HOOKS)
         writes, codes = await system.writes(), Counter[int]()
-        client = AsyncClient(transport=system.net, base_url=f"http://{HAND}", timeout=None)
-        for path, body in forged(list(recorder.calls), count):
+        client = AsyncClient(transport=system.net, base_url=f"http://{MANUAL_HOOKS}", timeout=None)
+        for path, body in mutated_calls(list(recorder.calls), count):
             code = (await client.post(path, content=body)).status_code
             assert code in (200, 400, 429), system.log.getvalue()[-4000:]
             codes[code] += 1
@@ -39,12 +39,12 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
 @pytest.mark.parametrize("count", [150, 1500])
 async def test_forged_calls_cause_no_5xx_in_the_component_operator(count: int) -> None:
     async with running_components() as cluster:
-        recorder = Recorder()
+        recorder = HookCallRecorder()
         recorder.listen(cluster.net)
         await cluster.user().apply(blueprint("app", config_map("one")), component("app"))
         await cluster.until_state("Ready")
         client = AsyncClient(transport=cluster.net, base_url=f"http://{HOOKS}", timeout=None)
-        for path, body in forged(list(recorder.calls), count):
+        for path, body in mutated_calls(list(recorder.calls), count):
             assert (await client.post(path, content=body)).status_code in (200, 400, 429), cluster.log.getvalue()[
                 -4000:
             ]

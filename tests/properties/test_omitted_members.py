@@ -8,8 +8,8 @@ from tests.kinds.data import SHOP
 from tests.properties.omissions import RESPONSES, Life, is_needed, prepare, shown_members
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
-from tests.support.checks import no_leftovers
-from tests.support.manifests import make
+from tests.support.checks import assert_no_leftovers
+from tests.support.manifests import cloud_object
 from tests.support.system import System, running_system
 
 WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocation]
@@ -34,17 +34,17 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
     omitted = [{"kind": name, "member": member} for name, member in pairs if not is_needed(name, member)]
     assert omitted
     async with running_system() as system:  # the objects that the subject refers to never see these members either
-        await system.quirks(omitted=omitted)
+        await system.set_quirks(omitted=omitted)
         await prepare(system, kind)
         life = Life(system, kind, 1)
         await life.run(omitted)
         assert life.stops == []
         if kind in ("VPCPeeringRoute", "VPNRoute"):  # a Project needs a name or a link to recognise a mirror or a part
-            await system.quirks(omitted=[])
+            await system.set_quirks(omitted=[])
         if kind != "Project":
             await system.delete("Project", "shop")
             await system.until(system.all_gone, within=600, every=1)
-        await no_leftovers(system)
+        await assert_no_leftovers(system)
 
 
 @pytest.mark.sample(2)
@@ -91,9 +91,11 @@ async def test_an_object_names_the_member_that_it_needs_of_another_kind(of, memb
         return member in (await system.status(user, kinds.name(user))).get("message", "")
 
     async with running_system() as system:
-        await system.quirks(omitted=[{"kind": of, "member": member}])
+        await system.set_quirks(omitted=[{"kind": of, "member": member}])
         await prepare(system, user)
-        await system.apply(*([] if await kinds.shown(system, of) else [kinds.subject(of)]), kinds.subject(user, **spec))
+        await system.apply(
+            *([] if await kinds.live_subject(system, of) else [kinds.subject(of)]), kinds.subject(user, **spec)
+        )
         await system.until(is_named)
 
 
@@ -105,12 +107,12 @@ async def test_a_volume_waits_for_a_copy_with_an_unknown_source_until_a_person_a
         return member in (await system.status("BlockStorage", "other")).get("message", "")
 
     async with running_system() as system:
-        await system.quirks(omitted=[{"kind": kind, "member": member}])
-        await kinds.active(system, kind)
-        await system.apply(make("BlockStorage", "other", kinds.subject("BlockStorage")["spec"]))
+        await system.set_quirks(omitted=[{"kind": kind, "member": member}])
+        await kinds.create_subject(system, kind)
+        await system.apply(cloud_object("BlockStorage", "other", kinds.subject("BlockStorage")["spec"]))
         await system.until(system.all_active)
         await system.delete("BlockStorage", "other")
         await system.until(is_named)
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         await system.patch("BlockStorage", "other", annotations_patch(allow_delete="other"))
-        await system.until(lambda: kinds.deletes(system))
+        await system.until(lambda: kinds.deleted_paths(system))

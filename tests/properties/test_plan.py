@@ -31,9 +31,9 @@ from hooks.common.http import AsyncClient
 from hooks.common.times import format_time
 from tests.kinds.data.kaas import JOBS, MAIN
 from tests.support import kinds
-from tests.support.adoption import key, orphaned_resources, with_resource_id
-from tests.support.console import last_call
-from tests.support.manifests import spread
+from tests.support.adoption import create_orphaned_resources, kind_and_name, with_resource_id
+from tests.support.console import last_call_number
+from tests.support.manifests import spread_over_namespaces
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -114,8 +114,8 @@ async def beginning(system: System, chance: Random, items: list[Object]) -> list
     """Creates a random initial state. Returns the manifests to apply then."""
     way = chance.choice(["empty", "all", "all", "part", "left by somebody"])
     if way == "left by somebody":
-        ids = await orphaned_resources(system, *deepcopy(items))
-        return [with_resource_id(item, ids[key(item)]) for item in items]
+        ids = await create_orphaned_resources(system, *deepcopy(items))
+        return [with_resource_id(item, ids[kind_and_name(item)]) for item in items]
     if way != "empty":
         part = items if way == "all" else [item for item in items if item["kind"] in ("Project", "VPC", "BlockStorage")]
         await system.apply(*map(noted_down, deepcopy(part)))
@@ -148,10 +148,10 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
     items = stack_of(chance.choice(["full", "server", "network", "no-server"]))
     async with running_system(seed=seed) as system:
         if chance.random() < 0.3:
-            spread(items, ["default", "team-b"])
+            spread_over_namespaces(items, ["default", "team-b"])
         manifests = edited(chance, await beginning(system, chance, items))
         for item in manifests:
-            await system.namespace(item["metadata"]["namespace"])
+            await system.ensure_namespace(item["metadata"]["namespace"])
         since = int(next(iter((await system.calls())[-1:]), {"n": 0})["n"])
         made = await plan(system, deepcopy(manifests))
         assert await system.writes(since) == []
@@ -182,7 +182,7 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
 
 @pytest.mark.kinds("DBaaS", "KaaS")
 async def test_a_plan_of_clusters_and_database_servers() -> None:
-    items = [*kinds.needs("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS", nodePools=[MAIN, JOBS])]
+    items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS", nodePools=[MAIN, JOBS])]
     async with running_system() as system:
         first = await plan(system, deepcopy(items))
         assert {end.phase for end in first.ends} == {"Active"}
@@ -194,7 +194,7 @@ async def test_a_plan_of_clusters_and_database_servers() -> None:
         await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})
         items[-2]["spec"] |= {"sizeGB": 60, "autoscaling": {"enabled": True, "freeGB": 2, "stepGB": 9}}
         items[-1]["spec"] |= {"nodePools": [MAIN | {"nodes": 3}], "kubernetesVersion": "1.33.2"}
-        made, since = await plan(system, deepcopy(items)), await last_call(system)
+        made, since = await plan(system, deepcopy(items)), await last_call_number(system)
         await _apply(system, items)
         await asyncio.sleep(60)
         happened = [(row["method"], row["path"], row["requestBody"]) for row in await system.writes(since)]

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from hooks.component.render.helm.dialect import Dialect
 from hooks.component.render.helm.rewrite import DELIMITERS, Replacement, rewrite
 from hooks.component.render.job import RenderContext
-from tests.support.rendering import chart, engine, job_of
+from tests.support.rendering import build_render_job, chart, engine
 
 FORMS = {"ours": Replacement("list", ' | join " "'), "word": Replacement("list", " | len | toString")}
 """Functions that the engine does not know. They do the same as `cat` and `(toString 0)`."""
@@ -63,7 +63,7 @@ def spelled(template, *words):
 
 def rendered(template):
     files = {path: text.encode() for path, text in chart(a=template).items()}
-    return engine().render(files, {"ours": "value"}, {}, Dialect(job_of({}), RenderContext({})), str)[
+    return engine().render(files, {"ours": "value"}, {}, Dialect(build_render_job({}), RenderContext({})), str)[
         "templates/a.yaml"
     ]
 

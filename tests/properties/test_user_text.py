@@ -16,8 +16,7 @@ from hooks.aruba.model import annotations
 from hooks.common.clock import Random, seeded_random
 from hooks.common.times import MAX_DURATION, format_time, parse_duration, parse_time
 from tests.support import kinds
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.tenants import MERGE
 
 CONSTANTS = [value for module in (annotations, tenancy) for value in vars(module).values() if isinstance(value, str)]
@@ -43,8 +42,8 @@ def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
 @pytest.mark.parametrize("key", [annotations.CREATED_ID, annotations.RESOURCE_PATH, annotations.OWNER_TAG])
 async def test_an_invalid_record_counts_as_missing(key: str) -> None:
     async with running_system() as system:
-        await kinds.active(system, "Project")
-        uid = (await kinds.shown(system, "Project"))["metadata"]["uid"]
+        await kinds.create_subject(system, "Project")
+        uid = (await kinds.live_subject(system, "Project"))["metadata"]["uid"]
         await system.patch("Project", "shop", {"metadata": {"annotations": {key: f"/projects/../a?b {uid}"}}})
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=30)
@@ -77,7 +76,7 @@ async def test_no_text_raises_an_exception(seed: int) -> None:
     keys = seeded_random(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
     async with running_system(environ=LOCKS if seed >= 6 else {}) as system:
-        await kinds.active(system, "VPC")
+        await kinds.create_subject(system, "VPC")
         await asyncio.sleep(61)  # beyond the create window
         await system.apply(kinds.subject("Subnet"))
         for turn in range(6):

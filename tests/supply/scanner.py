@@ -1,4 +1,4 @@
-"""Finds texts that look like a real secret, with a table of patterns (cases 87).
+"""Finds texts that look like a real secret, with a table of patterns.
 
 The library detect-secrets needs half a minute for this repository and does not know Vault's tokens.
 """

@@ -1,4 +1,4 @@
-"""No file of this repository contains something that looks like a secret, and no role may read Secrets (cases 87)."""
+"""No file of this repository contains something that looks like a secret, and no role may read Secrets."""
 
 from __future__ import annotations
 
@@ -43,7 +43,8 @@ def findings(names: list[str]) -> Iterator[Finding]:
         yield from scan(name, (ROOT / name).read_text("utf-8", errors="replace"))
 
 
-def test_case_87_no_file_contains_a_secret():
+@pytest.mark.field_case(87)
+def test_no_file_contains_a_secret():
     names = tracked()
     assert {"README.md", "hooks/common/http/__init__.py", "requirements/runtime.txt"} <= set(names), (
         "it looks at the right files"
@@ -93,7 +94,8 @@ HEX = turned("9f3a70c1d85e4b26af91c0d37e5b8264")
         (f"api_key: {LIVE}{LIVE}", "secret by its name"),
     ],
 )
-def test_case_87_a_planted_secret_is_found(text, shape):
+@pytest.mark.field_case(87)
+def test_a_planted_secret_is_found(text, shape):
     text = f"# Title\n\nSome words before.\n{text}\n"
     found = list(scan("docs/planted.md", text))
     assert shape in {finding.shape for finding in found}
@@ -101,7 +103,8 @@ def test_case_87_a_planted_secret_is_found(text, shape):
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/start/local-mode.md", "hooks/cli/demo/__init__.py"])
-def test_case_87_a_planted_secret_is_found_in_a_real_file(name):
+@pytest.mark.field_case(87)
+def test_a_planted_secret_is_found_in_a_real_file(name):
     text = (ROOT / name).read_text("utf-8")
     assert list(scan(name, text)) == []
     middle = text.index("\n", len(text) // 2)
@@ -124,7 +127,8 @@ def test_case_87_a_planted_secret_is_found_in_a_real_file(name):
         "secretName: aruba-cloud-operator-credentials-2",
     ],
 )
-def test_case_87_ordinary_texts_and_invented_values_are_ignored(text):
+@pytest.mark.field_case(87)
+def test_ordinary_texts_and_invented_values_are_ignored(text):
     assert list(scan("docs/some.md", text)) == []
 
 
@@ -133,7 +137,8 @@ def test_case_87_ordinary_texts_and_invented_values_are_ignored(text):
     [(LIVE, True), (UUID, True), (HEX, True), ("aruba-cloud-operator-hooks", False), ("ARU-000001-ITBG-2026", False),
      ("11111111-1111-1111-1111-111111111111", False), ("0000000000000000", False)],
 )  # fmt: skip
-def test_case_87_random_values_and_names_are_distinguished(value, random):
+@pytest.mark.field_case(87)
+def test_random_values_and_names_are_distinguished(value, random):
     assert random_looking(value) is random
 
 
@@ -153,7 +158,8 @@ def rules() -> Iterator[tuple[str, dict]]:
                         yield f"{path.name}: {document['metadata']['name']}", rule
 
 
-def test_case_87_no_role_grants_secrets_or_wildcards():
+@pytest.mark.field_case(87)
+def test_no_role_grants_secrets_or_wildcards():
     seen = set()
     for role, rule in rules():
         seen.add(role.partition(":")[0])
@@ -166,7 +172,8 @@ def test_case_87_no_role_grants_secrets_or_wildcards():
     assert seen == {"rbac-hooks.yaml", "rbac-metacontroller.yaml", "rbac.yaml"}
 
 
-def test_case_87_role_bindings_refer_to_the_operators_own_roles():
+@pytest.mark.field_case(87)
+def test_role_bindings_refer_to_the_operators_own_roles():
     for path in sorted(path for path in (ROOT / "metacontroller").rglob("*.yaml") if "overlays" not in path.parts):
         for document in yaml.safe_load_all(path.read_text("utf-8")):
             if document and document.get("kind", "").endswith("RoleBinding"):

@@ -6,20 +6,20 @@ import asyncio
 from copy import deepcopy
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import owner_tags
-from tests.support.databases import set_password, word
-from tests.support.edits import laid, uris
+from tests.support.databases import set_password, valid_password
+from tests.support.edits import nest_value, referenced_uris
 from tests.support.stacks import stack_of
-from tests.support.system import STACK, System
+from tests.support.system import SERVER_KINDS, System
 from tests.support.types import Object
 
 Key = tuple[str, str]
 """Kind and name."""
 
 
-async def orphaned_resources(system: System, *items: Object, tags: bool = False) -> dict[Key, str]:
+async def create_orphaned_resources(system: System, *items: Object, tags: bool = False) -> dict[Key, str]:
     """Creates resources for these objects (by default the full stack), removes the objects, and returns the IDs.
 
     The operator's tags are removed too, unless `tags` is set.
@@ -27,7 +27,7 @@ async def orphaned_resources(system: System, *items: Object, tags: bool = False)
     items = items or tuple(stack_of("full"))
     await system.apply(*items)
     await system.until(system.all_active)
-    ids = {key(item): item["status"]["resourceID"] for item in await system.objects()}
+    ids = {kind_and_name(item): item["status"]["resourceID"] for item in await system.objects()}
     [project] = [item for item in items if item["kind"] == "Project"]
     await system.patch("Project", project["metadata"]["name"], annotations_patch(delete_policy="orphan"))
     await system.delete("Project", project["metadata"]["name"])
@@ -43,13 +43,13 @@ async def orphaned_resources(system: System, *items: Object, tags: bool = False)
 async def allow_adoption(system: System, *adopting: str, namespace: str = "default") -> None:
     """Gives the Namespace the grant for all projects, if one of these kinds needs it whatever the settings say."""
     if any(kinds.KINDS[kind].privileged for kind in adopting):
-        await system.namespace(namespace)
+        await system.ensure_namespace(namespace)
         projects = ",".join(row["id"] for row in await system.resources("Project"))
         patch, merge = {"metadata": {"annotations": {ADOPTION_GRANTS: projects}}}, "application/merge-patch+json"
         await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers={"Content-Type": merge})
 
 
-def key(item: Object) -> Key:
+def kind_and_name(item: Object) -> Key:
     return item["kind"], item["metadata"]["name"]
 
 
@@ -67,19 +67,19 @@ def with_resource_id(item: Object, resource_id: str, **annotations: str) -> Obje
     return item
 
 
-async def adopted_subject(system: System, kind: str) -> str:
+async def adopt_subject(system: System, kind: str) -> str:
     """Lets the subject and everything it needs adopt existing resources. Returns the ID of the subject's resource."""
-    ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
-    items = [*kinds.needs(kind), kinds.subject(kind)]
-    await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items))
+    ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
+    items = [*kinds.prerequisites(kind), kinds.subject(kind)]
+    await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     await system.until(system.all_active)
     return ids[kind, kinds.name(kind)]
 
 
-async def confirm_key(system: System, kind: str) -> None:
+async def set_tunnel_key(system: System, kind: str) -> None:
     """Lets an adopted tunnel get the key of its Secret, without which it refuses changes."""
     if kind == "VPNTunnel":
-        await set_password(system, word(1))
+        await set_password(system, valid_password(1))
         await asyncio.sleep(60)
 
 
@@ -101,7 +101,7 @@ async def _tunnel(system: System) -> Object:
     address = await system.admin("POST", "resources", new)
     subnet = {"name": "other-tunnel", "cidr": f"172.20.{len(rows)}.0/24"}
     place = {"vpc": {"uri": vpc["uri"]}, "publicIp": {"uri": address["uri"]}, "subnet": subnet}
-    return data("VPNTunnel").put({}) | {"ipConfigurations": place}
+    return kind_data("VPNTunnel").put({}) | {"ipConfigurations": place}
 
 
 async def properties_of(system: System, kind: str) -> Object:
@@ -128,24 +128,29 @@ async def properties_of(system: System, kind: str) -> Object:
     if kind in ("VPCPeeringRoute", "VPNRoute"):
         spec = {"localCIDR": "192.168.1.0/24", "remoteCIDR": "10.30.1.0/24"} | spec
     if kind == "ScheduledJob":
-        step = {"resourceUri": (await uris(system, "serverReference", spec["serverReference"]))[0], "httpVerb": "POST"}
-        return data(kind).put({}) | {"steps": [step | {"actionUri": "poweroff"}]}
+        step = {
+            "resourceUri": (await referenced_uris(system, "serverReference", spec["serverReference"]))[0],
+            "httpVerb": "POST",
+        }
+        return kind_data(kind).put({}) | {"steps": [step | {"actionUri": "poweroff"}]}
     if kind == "DBaaSBackup":
-        service = {"uri": (await uris(system, "dbaasReference", spec["dbaasReference"]))[0]}
+        service = {"uri": (await referenced_uris(system, "dbaasReference", spec["dbaasReference"]))[0]}
         return {"dataCenter": spec["zone"], "dbaas": service, "database": {"name": "shop"}}
     for field in kinds.KINDS[kind].fields:
         if field.at is not None and field.name in spec and field.name not in ("bootable", "image"):
             value = spec[field.name]
-            found |= laid(field.at.path, {"uri": (await uris(system, field.name, value))[0]} if field.to else value)
+            found |= nest_value(
+                field.at.path, {"uri": (await referenced_uris(system, field.name, value))[0]} if field.to else value
+            )
     return found
 
 
-async def foreign_resource(system: System, kind: str, tags: list[str]) -> str:
+async def create_foreign_resource(system: System, kind: str, tags: list[str]) -> str:
     """Creates a resource with the subject's name, in the place of the subject's, that the operator did not create."""
     project = (await system.status("Project", "shop")).get("resourceID", "")
     await allow_adoption(system, kind)
     made = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
-    if kind not in STACK or kind == "BlockStorage":  # the simulator has no defaults for these
+    if kind not in SERVER_KINDS or kind == "BlockStorage":  # the simulator has no defaults for these
         made["properties"] = await properties_of(system, kind)
     if (owner := kinds.KINDS[kind].owner) is not None and owner.to.kind in ("VPC", "VPCPeering"):
         made["parentId"] = (await system.status(owner.to.kind, "shop"))["resourceID"]

@@ -6,13 +6,13 @@ The behaviour tests and the benchmark use it.
 from __future__ import annotations
 
 from hooks.common.clock import Random, seeded_random
-from tests.support.checks import no_duplicates, no_leftovers, settled
+from tests.support.checks import assert_no_duplicates, assert_no_leftovers, is_settled
 from tests.support.manifests import name_of
 from tests.support.system import System
 from tests.support.types import Object
 
 
-def order(seed: int) -> Random:
+def seeded_rng(seed: int) -> Random:
     """Returns the random source for an order, and prints the seed for a failing test."""
     print(f"order seed {seed}")  # noqa: T201 - pytest shows it with the failure
     return seeded_random(seed)
@@ -27,7 +27,7 @@ async def apply_all(system: System, items: list[Object], chance: Random, within:
 
 
 async def all_settled(system: System) -> bool:
-    return all(settled(item) for item in await system.objects())
+    return all(is_settled(item) for item in await system.objects())
 
 
 async def delete_all(system: System, chance: Random, within: float = 180.0) -> float:
@@ -36,11 +36,11 @@ async def delete_all(system: System, chance: Random, within: float = 180.0) -> f
     chance.shuffle(items)
     for item in items:
         await system.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
-    return await ended(system, within)
+    return await until_all_deleted(system, within)
 
 
-async def ended(system: System, within: float = 180.0) -> float:
+async def until_all_deleted(system: System, within: float = 180.0) -> float:
     took = await system.seconds_until(system.all_gone, within)
-    await no_leftovers(system)
-    await no_duplicates(system)
+    await assert_no_leftovers(system)
+    await assert_no_duplicates(system)
     return took

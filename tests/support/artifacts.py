@@ -13,11 +13,11 @@ from typing import Any, NamedTuple
 
 from starlette.responses import Response
 
+from hooks.fakes.loopback import App, Loopback
 from hooks.kube.transport import MERGE_PATCH
 from hooks.server import Server
 from tests.support.component.app import AppUser
-from tests.support.component.user import definition
-from tests.support.loopback import App, Loopback
+from tests.support.component.user import crd_manifest
 from tests.support.types import Object
 
 GROUP = "source.toolkit.fluxcd.io"
@@ -36,13 +36,13 @@ def pack(files: Mapping[str, str | bytes], *more: tarfile.TarInfo, form: Any = t
     with tarfile.open(fileobj=plain, mode="w", format=form) as tar:
         for path, content in files.items():
             data = content.encode() if isinstance(content, str) else content
-            tar.addfile(entry(path, size=len(data)), io.BytesIO(data))
+            tar.addfile(tar_entry(path, size=len(data)), io.BytesIO(data))
         for item in more:
             tar.addfile(item)
     return gzip.compress(plain.getvalue(), compresslevel=1, mtime=0)
 
 
-def entry(path: str, **fields: Any) -> tarfile.TarInfo:
+def tar_entry(path: str, **fields: Any) -> tarfile.TarInfo:
     made = tarfile.TarInfo(path)
     for name, value in fields.items():
         setattr(made, name, value)
@@ -53,8 +53,8 @@ def digest_of(data: bytes) -> str:
     return f"sha256:{hashlib.sha256(data).hexdigest()}"
 
 
-class Artifacts:
-    """An HTTP server, as an ASGI app. With `net`, it is a host of that network; `listening` gives it a socket."""
+class ArtifactServer:
+    """Serves archives, as an ASGI app: as a host of `net`, or on the socket of `serving_artifacts`."""
 
     def __init__(self, net: Loopback | None = None) -> None:
         self.url = "http://artifacts.test"
@@ -76,9 +76,9 @@ class Artifacts:
 
 
 @asynccontextmanager
-async def listening() -> AsyncIterator[Artifacts]:
+async def serving_artifacts() -> AsyncIterator[ArtifactServer]:
     """Serves archives on a loopback socket, for tests in real time."""
-    artifacts = Artifacts()
+    artifacts = ArtifactServer()
     server = Server(artifacts, port=0)
     await server.start()
     try:
@@ -88,8 +88,8 @@ async def listening() -> AsyncIterator[Artifacts]:
         await server.stop()
 
 
-def minimal_definition(kind: str) -> str:
-    return definition(GROUP, kind).replace(f"{kind.lower()}s", KINDS[kind][1])
+def minimal_crd(kind: str) -> str:
+    return crd_manifest(GROUP, kind).replace(f"{kind.lower()}s", KINDS[kind][1])
 
 
 class Repository(NamedTuple):
@@ -109,7 +109,7 @@ def chart_version(tag: str) -> str:
     return f"{tag.removeprefix('v')}.0.0"
 
 
-def selection(kind: str, tag: str | None) -> Object:
+def tag_selection(kind: str, tag: str | None) -> Object:
     """Returns the fields of a spec that ask for a tag; without one, for the newest release."""
     return {
         "GitRepository": {"ref": {"tag": tag} if tag else {"branch": "main"}},
@@ -122,7 +122,7 @@ def selection(kind: str, tag: str | None) -> Object:
 Meanwhile = Callable[[], Awaitable[Any]] | None
 
 
-class Flux:
+class FakeSourceController:
     """Plays the source controller and the servers behind it. Without `definitions`, it has minimal ones.
 
     `scenarios_sources.statuses_of_flux` holds for this class and for the real controller.
@@ -130,18 +130,18 @@ class Flux:
 
     interval = "1m"
 
-    def __init__(self, user: AppUser, artifacts: Artifacts, definitions: Iterable[str] = ()) -> None:
+    def __init__(self, user: AppUser, artifacts: ArtifactServer, definitions: Iterable[str] = ()) -> None:
         self.user = user
         self.artifacts = artifacts
         self.releases: dict[Repository, dict[str, bytes]] = defaultdict(dict)
         self.down: set[Repository] = set()
         """Their servers answer with an error."""
-        self._definitions = list(definitions or map(minimal_definition, KINDS))
+        self._definitions = list(definitions or map(minimal_crd, KINDS))
         self._tags: dict[Repository, str | None] = {}
 
-    async def install(self) -> Flux:
+    async def install(self) -> FakeSourceController:
         for text in self._definitions:
-            await self.user.install(text)
+            await self.user.install_crd(text)
         return self
 
     async def publish(
@@ -165,7 +165,7 @@ class Flux:
     async def select(self, source: Repository, tag: str | None = None, meanwhile: Meanwhile = None) -> None:
         """Writes the spec of the source, and returns when Flux has tried to fetch it."""
         self._tags[source] = tag
-        await self.user.apply(self._manifest(source, {"interval": self.interval, **selection(source.kind, tag)}))
+        await self.user.apply(self._manifest(source, {"interval": self.interval, **tag_selection(source.kind, tag)}))
         await self.fetch(source, meanwhile)
 
     async def fetch(self, source: Repository, meanwhile: Meanwhile = None) -> None:

@@ -21,7 +21,7 @@ def owner_tags(row: Object) -> set[str]:
     return {tag for tag in (*row["tags"], *row.get("droppedTags", ())) if OWNER_TAG.fullmatch(tag)}
 
 
-def twins(rows: list[Object]) -> list[tuple[Object, Object]]:
+def find_duplicates(rows: list[Object]) -> list[tuple[Object, Object]]:
     """Returns pairs of resources that existed at the same time with one owner tag.
 
     Times are ISO 8601 in UTC, so they compare as text.
@@ -33,27 +33,27 @@ def _overlap(a: Object, b: Object) -> bool:
     return max(a["createdAt"], b["createdAt"]) < min(a["deletedAt"] or FOREVER, b["deletedAt"] or FOREVER)
 
 
-async def no_duplicates(system: System) -> None:
+async def assert_no_duplicates(system: System) -> None:
     rows = await system.resources(everything=True)
-    assert not twins(rows), twins(rows)
+    assert not find_duplicates(rows), find_duplicates(rows)
 
 
-async def no_leftovers(system: System) -> None:
+async def assert_no_leftovers(system: System) -> None:
     left = await system.resources()
     assert not left, left
 
 
-async def refused(system: System) -> list[Object]:
+async def rejected_writes(system: System) -> list[Object]:
     """Returns the writes that the cloud rejected."""
     return [row for row in await system.writes() if row["status"] is None or row["status"] >= 400]
 
 
-async def no_refusals(system: System) -> None:
-    found = [(row["method"], row["path"], row["status"]) for row in await refused(system)]
+async def assert_no_rejected_writes(system: System) -> None:
+    found = [(row["method"], row["path"], row["status"]) for row in await rejected_writes(system)]
     assert not found, found
 
 
-def phases(item: Object) -> dict[str, Object]:
+def phase_conditions(item: Object) -> dict[str, Object]:
     """Returns the conditions that represent phases, by type."""
     conditions = item.get("status", {}).get("conditions", [])
     return {c["type"]: c for c in conditions if c["type"] not in ("Ready", "Stalled")}
@@ -64,7 +64,7 @@ def condition(item: Object, name: str) -> Object:
     return next((c for c in conditions if c["type"] == name), {})
 
 
-def current(item: Object) -> bool:
+def is_current(item: Object) -> bool:
     """Checks that status, Ready and Stalled describe the current generation of the spec.
 
     After an edit, the old conditions stay until the next status update. A status without its object is compared with
@@ -77,9 +77,9 @@ def current(item: Object) -> bool:
     return observed == {item.get("metadata", {}).get("generation", status.get("observedGeneration"))}
 
 
-def settled(item: Object) -> bool:
+def is_settled(item: Object) -> bool:
     """Checks that the object is Active, Synchronized and Ready for the current generation."""
-    standing = {name: c["reason"] for name, c in phases(item).items() if c["status"] == "True"}
+    standing = {name: c["reason"] for name, c in phase_conditions(item).items() if c["status"] == "True"}
     active = item.get("status", {}).get("phase") == "Active" and standing == {"Active": "Synchronized"}
     ready = condition(item, "Ready").get("status") == "True" and condition(item, "Stalled").get("status") == "False"
-    return active and ready and current(item)
+    return active and ready and is_current(item)

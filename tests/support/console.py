@@ -13,38 +13,40 @@ from tests.support.manifests import TARGETS
 from tests.support.system import System
 from tests.support.types import Object
 
-FORM = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
+TOKEN_FORM = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
 
 
 async def call(system: System, method: str, path: str, body: Object) -> None:
     """Sends one request as the console does. It must succeed."""
-    token = (await system.cloud.post(token_path(), data=FORM)).json()["access_token"]
+    token = (await system.cloud.post(token_path(), data=TOKEN_FORM)).json()["access_token"]
     headers = {"authorization": f"Bearer {token}"}
     answer = await system.cloud.request(method, path, json=body, headers=headers, params={"api-version": "1.0"})
     assert answer.status_code < 300, answer.text
 
 
-async def row(system: System, kind: str, name: str) -> Object:
+async def stored_resource(system: System, kind: str, name: str) -> Object:
     """Returns the object's resource as the simulated cloud stores it."""
     resource = (await system.status(kind, name))["resourceID"]
     [found] = [item for item in await system.resources(kind) if item["id"] == resource]
     return found
 
 
-async def move(system: System, field: str, add: tuple[str, ...] = (), remove: tuple[str, ...] = ()) -> None:
+async def change_attachments(
+    system: System, field: str, add: tuple[str, ...] = (), remove: tuple[str, ...] = ()
+) -> None:
     """Attaches the resources of these objects to the server `shop`, or detaches them, and waits until it is done."""
     action, kind = ACTIONS[field], TARGETS[field]
     body = {
-        side: [{"uri": (await row(system, kind, name))["uri"]} for name in names]
+        side: [{"uri": (await stored_resource(system, kind, name))["uri"]} for name in names]
         for side, names in ((action.add, add), (action.remove, remove))
     }
-    await call(system, "POST", f"{(await row(system, 'CloudServer', 'shop'))['uri']}/{action.name}", body)
+    await call(system, "POST", f"{(await stored_resource(system, 'CloudServer', 'shop'))['uri']}/{action.name}", body)
     await asyncio.sleep(1)
 
 
-async def set_to(system: System, kind: str, field: str, value: Any) -> None:
+async def set_in_cloud(system: System, kind: str, field: str, value: Any) -> None:
     """Sets a field of the subject's resource directly in the simulated cloud, even if the API does not allow it."""
-    found = await row(system, kind, kinds.name(kind))
+    found = await stored_resource(system, kind, kinds.name(kind))
     if field == "tags":
         owner = [tag for tag in found["tags"] if OWNER_TAG.fullmatch(tag)]
         await system.admin("POST", f"resources/{found['id']}", {"metadata": {"tags": [*value, *owner]}})
@@ -58,6 +60,6 @@ async def set_to(system: System, kind: str, field: str, value: Any) -> None:
     await system.admin("POST", f"resources/{found['id']}", {"properties": {first: inner}})
 
 
-async def last_call(system: System) -> int:
+async def last_call_number(system: System) -> int:
     """Returns the number of the last call to the cloud, as a start for `system.calls(since)`."""
-    return max((row["n"] for row in await system.calls()), default=0)
+    return max((stored_resource["n"] for stored_resource in await system.calls()), default=0)

@@ -8,30 +8,30 @@ from typing import Any
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.model.marks import PASSWORD
 from tests.support import kinds
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.system import System
 from tests.support.types import Object
 
-FLAT = ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
+DBAAS_CHILD_KINDS = ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 
 
-def word(number: int = 1) -> str:
+def valid_password(number: int = 1) -> str:
     """Returns a password that the cloud accepts: 13 to 16 characters of all four classes."""
     return f"Canary-{number}-word"
 
 
 def database(name: str = "shop", namespace: str = "default", service: str = "shop", **spec: Any) -> Object:
-    return make("DBaaSDatabase", name, {"dbaasReference": ref(service), "name": "shop", **spec}, namespace)
+    return cloud_object("DBaaSDatabase", name, {"dbaasReference": ref(service), "name": "shop", **spec}, namespace)
 
 
-def user(name: str = "shop", namespace: str = "default", **spec: Any) -> Object:
+def dbaas_user(name: str = "shop", namespace: str = "default", **spec: Any) -> Object:
     password = {"secretKeyRef": {"name": "password", "key": "password"}}
     own = {"dbaasReference": ref("shop"), "username": "shop", "passwordFrom": password}
-    return make("DBaaSUser", name, own | spec, namespace)
+    return cloud_object("DBaaSUser", name, own | spec, namespace)
 
 
 def grant(name: str = "shop", **spec: Any) -> Object:
-    return make("DBaaSGrant", name, {"databaseReference": ref("shop"), "userReference": ref("shop"), **spec})
+    return cloud_object("DBaaSGrant", name, {"databaseReference": ref("shop"), "userReference": ref("shop"), **spec})
 
 
 async def set_password(system: System, text: str, namespace: str = "default", kind: str = PASSWORD) -> None:
@@ -43,26 +43,26 @@ async def set_password(system: System, text: str, namespace: str = "default", ki
     assert answer.is_success, answer.text
 
 
-async def allow_adoption(system: System) -> None:
+async def allow_any_adoption(system: System) -> None:
     change, merge = {"annotations": {ADOPTION_GRANTS: "*"}}, {"Content-Type": "application/merge-patch+json"}
     await system.kube.patch("/api/v1/namespaces/default", json={"metadata": change}, headers=merge)
 
 
-async def with_service(system: System, *items: Object) -> None:
+async def create_dbaas(system: System, *items: Object) -> None:
     """Creates the DBaaS, and then these objects. Waits until all are Active."""
-    await set_password(system, word())
-    await system.apply(*kinds.needs("DBaaS"), kinds.subject("DBaaS"), *items)
+    await set_password(system, valid_password())
+    await system.apply(*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), *items)
     await system.until(system.all_active, within=600, every=1)
 
 
-async def by_hand(system: System, kind: str, name: str = "shop", **properties: Any) -> Object:
+async def create_in_console(system: System, kind: str, name: str = "shop", **properties: Any) -> Object:
     """Creates a resource in the only DBaaS or database."""
     [project] = await system.resources("Project")
     new = {"kind": kind, "name": name, "projectId": project["id"], "properties": properties}
     return await system.admin("POST", "resources", new)
 
 
-async def drop(system: System, kind: str) -> None:
+async def delete_in_console(system: System, kind: str) -> None:
     [row] = await system.resources(kind)
     await system.admin("DELETE", f"resources/{row['id']}")
 

@@ -6,26 +6,26 @@ from copy import deepcopy
 from typing import Any, NamedTuple
 
 from hooks.common.http import Response
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.support import kinds
-from tests.support.checks import OWNER_TAG, settled
-from tests.support.manifests import TARGETS, make
+from tests.support.checks import OWNER_TAG, is_settled
+from tests.support.manifests import TARGETS, cloud_object
 from tests.support.system import System
 from tests.support.types import Object
 
 MERGE = {"Content-Type": "application/merge-patch+json"}
-MUTABLE = [(kind, field) for kind in kinds.ALL for field in sorted(kinds.KINDS[kind].mutable)]
+MUTABLE_FIELDS = [(kind, field) for kind in kinds.ALL for field in sorted(kinds.KINDS[kind].mutable)]
 """Every field of every kind that a request can change."""
-EDITS = [(kind, field) for kind, field in MUTABLE if data(kind).edits.get(field) != ()]
+EDITABLE_FIELDS = [(kind, field) for kind, field in MUTABLE_FIELDS if kind_data(kind).edits.get(field) != ()]
 """Those that have more than one valid value."""
 
 
-def values(kind: str, field: str) -> tuple[Any, ...]:
+def edit_values(kind: str, field: str) -> tuple[Any, ...]:
     """Returns values to change a field to."""
-    return deepcopy(data(kind).edits[field])
+    return deepcopy(kind_data(kind).edits[field])
 
 
-def laid(field: str, value: Any) -> Object:
+def nest_value(field: str, value: Any) -> Object:
     """Returns a spec, or part of one, with a copy of the value at a dotted field."""
     value = deepcopy(value)
     for step in reversed(field.split(".")):
@@ -33,7 +33,7 @@ def laid(field: str, value: Any) -> Object:
     return dict(value)
 
 
-def present(kind: str, field: str) -> Any:
+def initial_value(kind: str, field: str) -> Any:
     """Returns the value that the subject has at the start."""
     value: Any = kinds.subject(kind)["spec"]
     for step in field.split("."):
@@ -68,48 +68,50 @@ def _disk() -> Object:
     return spec
 
 
-def spares(kind: str, *fields: str) -> list[Object]:
+def spare_objects(kind: str, *fields: str) -> list[Object]:
     """Returns the additional objects that edits of these server fields refer to."""
     found = {
-        "subnetReferences": [make("Subnet", "next", {**kinds.subject("Subnet")["spec"], "cidr": "192.168.2.0/24"})],
-        "securityGroupReferences": [make("SecurityGroup", "next", kinds.subject("SecurityGroup")["spec"])],
-        "elasticIPReference": [make("ElasticIP", "next", kinds.subject("ElasticIP")["spec"])],
-        "dataVolumeReferences": [make("BlockStorage", name, _disk()) for name in ("next", "third")],
+        "subnetReferences": [
+            cloud_object("Subnet", "next", {**kinds.subject("Subnet")["spec"], "cidr": "192.168.2.0/24"})
+        ],
+        "securityGroupReferences": [cloud_object("SecurityGroup", "next", kinds.subject("SecurityGroup")["spec"])],
+        "elasticIPReference": [cloud_object("ElasticIP", "next", kinds.subject("ElasticIP")["spec"])],
+        "dataVolumeReferences": [cloud_object("BlockStorage", name, _disk()) for name in ("next", "third")],
     }
     return [item for field in fields if kind == "CloudServer" for item in found.get(field, ())]
 
 
-async def ready(system: System, kind: str, *fields: str) -> Object:
+async def prepare_for_edits(system: System, kind: str, *fields: str) -> Object:
     """Creates everything that the subject and edits of these fields need. Returns the subject, not yet applied."""
-    await system.apply(*kinds.needs(kind), *spares(kind, *fields))
+    await system.apply(*kinds.prerequisites(kind), *spare_objects(kind, *fields))
     await system.until(system.all_active)
     return kinds.subject(kind)
 
 
-async def up(system: System, kind: str, *fields: str) -> str:
+async def create_for_edits(system: System, kind: str, *fields: str) -> str:
     """Creates the subject and everything that edits of these fields need. Returns the ID of the subject's resource."""
-    await system.apply(await ready(system, kind, *fields))
+    await system.apply(await prepare_for_edits(system, kind, *fields))
     await system.until(system.all_active)
     return str((await system.status(kind, kinds.name(kind)))["resourceID"])
 
 
 async def edit(system: System, kind: str, field: str, value: Any) -> None:
-    await system.patch(kind, kinds.name(kind), {"spec": laid(field, value)})
+    await system.patch(kind, kinds.name(kind), {"spec": nest_value(field, value)})
 
 
-async def attempt(system: System, kind: str, spec: Object) -> Response:
+async def try_patch(system: System, kind: str, spec: Object) -> Response:
     """Patches the subject's spec and returns the API server's response, also if it rejects the patch."""
     url = f"{system.path(kinds.subject(kind))}/{kinds.name(kind)}"
     return await system.kube.patch(url, json={"spec": spec}, headers=MERGE)
 
 
-async def up_to_date(system: System, kind: str) -> bool:
+async def is_up_to_date(system: System, kind: str) -> bool:
     """Checks that the subject is Active and Ready for the current generation."""
     item = await system.get(kind, kinds.name(kind)) or {}
-    return settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"]
+    return is_settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"]
 
 
-async def uris(system: System, field: str, value: Any) -> list[str]:
+async def referenced_uris(system: System, field: str, value: Any) -> list[str]:
     """Returns the cloud paths of the referenced objects' resources, sorted."""
     target = TARGETS[field]
     ids = [(await system.status(target, item["name"]))["resourceID"] for item in as_list(value)]
@@ -122,32 +124,34 @@ def as_list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else [value]
 
 
-def cloud_has(system: System, kind: str, resource_id: str, field: str) -> Any:
+def cloud_value(system: System, kind: str, resource_id: str, field: str) -> Any:
     """Returns the value of a field as the simulated cloud stores it. Tags and references come as sorted lists."""
     system.simulator.world.settle()
-    one = system.simulator.world.store.find(resource_id)
-    assert one is not None
+    resource = system.simulator.world.store.find(resource_id)
+    assert resource is not None
     if field == "tags":
-        return sorted(tag for tag in one.tags or () if not OWNER_TAG.fullmatch(tag))
+        return sorted(tag for tag in resource.tags or () if not OWNER_TAG.fullmatch(tag))
     if field == "powerState":
-        return {"Active": "On", "Stopped": "Off"}[one.state]
+        return {"Active": "On", "Stopped": "Off"}[resource.state]
     if field in TARGETS:
-        held = one.linked(TARGETS[field])
-        return sorted(other.uri for other in held if other is not one.hidden["boot"])
+        held = resource.linked(TARGETS[field])
+        return sorted(other.uri for other in held if other is not resource.hidden["boot"])
     if field == "nodePools":
         names = ("name", "flavorName", "zone", "nodes")
-        rows = [(p["name"], p["instance"]["name"], p["dataCenter"]["name"], p["nodes"]) for p in one.properties[field]]
+        rows = [
+            (p["name"], p["instance"]["name"], p["dataCenter"]["name"], p["nodes"]) for p in resource.properties[field]
+        ]
         return [dict(zip(names, row, strict=True)) for row in rows]
     if field == "autoscaling.enabled":
-        return one.properties["autoscaling"]["status"] == "Enabled"
-    value: Any = one.properties
+        return resource.properties["autoscaling"]["status"] == "Enabled"
+    value: Any = resource.properties
     for step in kinds.KINDS[kind].by_name[field].at.path.split("."):
         value = value[step]
     return value
 
 
-async def in_cloud_words(system: System, field: str, value: Any) -> Any:
-    """Returns a value of the spec in the form that `cloud_has` returns."""
+async def as_cloud_value(system: System, field: str, value: Any) -> Any:
+    """Returns a value of the spec in the form that `cloud_value` returns."""
     if field == "tags":
         return sorted(value)
-    return await uris(system, field, value) if field in TARGETS else value
+    return await referenced_uris(system, field, value) if field in TARGETS else value

@@ -1,12 +1,12 @@
-"""Faults that make a whole tenant look empty although nothing is lost (cases 14), such as a misconfigured proxy."""
+"""Faults that make a whole tenant look empty although nothing is lost, such as a misconfigured proxy."""
 
 from __future__ import annotations
 
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.console import FORM
-from tests.support.manifests import make
+from tests.support.console import TOKEN_FORM
+from tests.support.manifests import cloud_object
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -28,14 +28,14 @@ EMPTY_TENANT: dict[str, list[Object]] = {
 REASON = {"html": "ApiUnreachable", "problem": "TenantUnreadable", "bare": "TenantUnreadable"}
 
 
-def reason(way: str) -> str:
-    return REASON.get(way, "TenantUnreadable")
+def expected_reason(variant: str) -> str:
+    return REASON.get(variant, "TenantUnreadable")
 
 
-async def only_this_project(system: System) -> list[Object]:
+async def faults_hiding_project(system: System) -> list[Object]:
     """Returns faults that hide the project `shop` and its contents, but no other project."""
     project = (await system.status("Project", "shop"))["resourceID"]
-    token = (await system.cloud.post(token_path(), data=FORM)).json()["access_token"]
+    token = (await system.cloud.post(token_path(), data=TOKEN_FORM)).json()["access_token"]
     listed = (await system.cloud.get("/projects", headers={"authorization": f"Bearer {token}"})).json()
     others = [row for row in listed["values"] if row["metadata"]["id"] != project]
     assert others != []
@@ -46,9 +46,9 @@ async def only_this_project(system: System) -> list[Object]:
     ]
 
 
-async def active_with_contents(system: System, kind: str, *more: Object) -> Object:
+async def create_with_contents(system: System, kind: str, *more: Object) -> Object:
     """Creates the subject in a project that contains something, since an empty project could really be gone."""
-    item = await kinds.prepared(system, kind)
+    item = await kinds.create_prerequisites(system, kind)
     vpc = [kinds.subject("VPC")] if kind == "Project" else []
     await system.apply(item, *vpc, *more)
     await system.until(system.all_active)
@@ -56,7 +56,7 @@ async def active_with_contents(system: System, kind: str, *more: Object) -> Obje
 
 
 def another_project() -> Object:
-    return make("Project", "other-shop", {"tenant": "ARU-000001"})
+    return cloud_object("Project", "other-shop", {"tenant": "ARU-000001"})
 
 
 async def phase_and_conditions(system: System, kind: str) -> tuple[str, str, str, str]:

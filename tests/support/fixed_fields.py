@@ -8,7 +8,7 @@ from __future__ import annotations
 from copy import deepcopy
 from typing import Any
 
-from tests.kinds.data import SECOND, data
+from tests.kinds.data import SECOND, kind_data
 from tests.support import kinds
 from tests.support.manifests import TARGETS, references
 from tests.support.system import System
@@ -18,47 +18,47 @@ IGNORED = "tenant"
 """Selects the credentials; other tests cover it (S13)."""
 
 
-def supplied(kind: str) -> list[str]:
+def supplied_fields(kind: str) -> list[str]:
     """Returns the fields that the subject cannot have, because its references give their values."""
     return [
         reference.supplies.field
         for reference in kinds.KINDS[kind].references
-        if reference.supplies and reference.name in data(kind).spec
+        if reference.supplies and reference.name in kind_data(kind).spec
     ]
 
 
-FIXED = [
+IMMUTABLE_FIELDS = [
     (kind, field.name)
     for kind in kinds.ALL
     for field in kinds.KINDS[kind].fields
     if field.name not in kinds.KINDS[kind].mutable
     and field.name not in (IGNORED, "connectionSecret.name", "resizePolicy")
     and not field.name.startswith("dhcp.")  # they must fit the range, and have tests of their own
-    and field.name not in supplied(kind)
+    and field.name not in supplied_fields(kind)
     and not (field.supplies or field.confidential or field.seed or field.on_delete)
-    and (field.name in data(kind).spec or field.name not in data(kind).paired)
+    and (field.name in kind_data(kind).spec or field.name not in kind_data(kind).paired)
 ]
 """Every field of every kind that the cloud shows and that no request can change."""
 
 
-def fixed_of(kind: str) -> list[str]:
-    return [field for of, field in FIXED if of == kind]
+def immutable_fields(kind: str) -> list[str]:
+    return [field for of, field in IMMUTABLE_FIELDS if of == kind]
 
 
-def refused_of(kind: str) -> list[str]:
+def refused_fields(kind: str) -> list[str]:
     """Returns those whose edit is refused. An edit of the others replaces the resource."""
-    return [field for field in fixed_of(kind) if field not in kinds.KINDS[kind].replace.fields]
+    return [field for field in immutable_fields(kind) if field not in kinds.KINDS[kind].replace.fields]
 
 
-def other(kind: str, field: str) -> Any:
+def other_value(kind: str, field: str) -> Any:
     """Returns another value that the schema accepts. References stay within the tenant."""
-    wrong, good = data(kind).fixed[field]
+    wrong, good = kind_data(kind).fixed[field]
     if good is not None:
         return good
     return SECOND if field in TARGETS else wrong.value
 
 
-def extras(kind: str, field: str, name: str) -> list[Object]:
+def extra_objects(kind: str, field: str, name: str) -> list[Object]:
     """Returns the objects that a reference to `elsewhere`, `second` or `plain` needs, in the order to apply them."""
     if field not in TARGETS:
         return []
@@ -96,7 +96,7 @@ async def resource_of(system: System, field: str, reference: Object) -> str:
     return str((await system.status(TARGETS[field], reference["name"]))["resourceID"])
 
 
-def spec_with(kind: str, field: str, value: Any) -> Object:
+def subject_with(kind: str, field: str, value: Any) -> Object:
     """Returns the subject with one dotted field set to a value."""
     item = kinds.subject(kind)
     place = item["spec"]

@@ -58,32 +58,32 @@ class ForeignProject:
 
 async def make_foreign_project(http: AsyncClient, *, server: bool = True) -> ForeignProject:
     """Creates the whole project. All names have capitals, which Kubernetes names do not allow."""
-    world = ForeignProject(http)
-    row = await world.make("Project", "Shop-Prod", {"description": "Web shop, production"}, tags=["shop", "prod"])
-    world.project = row["id"]
-    await world.make("VPC", "Shop-Net", {"default": True, "preset": True}, tags=["shop"])
-    vpc = {"parentId": world.id("VPC", "Shop-Net")}
+    project = ForeignProject(http)
+    row = await project.make("Project", "Shop-Prod", {"description": "Web shop, production"}, tags=["shop", "prod"])
+    project.project = row["id"]
+    await project.make("VPC", "Shop-Net", {"default": True, "preset": True}, tags=["shop"])
+    vpc = {"parentId": project.id("VPC", "Shop-Net")}
     subnet = {"type": "Advanced", "network": {"address": "10.20.1.0/24"}, "dhcp": {"enabled": True}}
-    await world.make("Subnet", "Shop-Front", subnet, tags=["shop"], **vpc)
+    await project.make("Subnet", "Shop-Front", subnet, tags=["shop"], **vpc)
     for name in ("Shop-Web", "Shop-Db"):
-        await world.make("SecurityGroup", name, tags=["shop"], **vpc)
-    await _rules(world)
-    await world.make("KeyPair", "Ops-Laptop", {"value": KEY})
-    await world.make("ElasticIP", "Shop-Ip", {"billingPlan": {"billingPeriod": "Hour"}})
-    await world.make("ElasticIP", "Spare-Ip", {"billingPlan": {"billingPeriod": "Month"}})
-    await world.make("BlockStorage", "Web1-Boot", DISK | {"bootable": True, "image": "LU24-001"})
-    await world.make("BlockStorage", "Web1-Data", {"sizeGb": 50, "billingPeriod": "Hour"})
+        await project.make("SecurityGroup", name, tags=["shop"], **vpc)
+    await _rules(project)
+    await project.make("KeyPair", "Ops-Laptop", {"value": KEY})
+    await project.make("ElasticIP", "Shop-Ip", {"billingPlan": {"billingPeriod": "Hour"}})
+    await project.make("ElasticIP", "Spare-Ip", {"billingPlan": {"billingPeriod": "Month"}})
+    await project.make("BlockStorage", "Web1-Boot", DISK | {"bootable": True, "image": "LU24-001"})
+    await project.make("BlockStorage", "Web1-Data", {"sizeGb": 50, "billingPeriod": "Hour"})
     if server:
-        await _server(world)
-        data = world.uri("BlockStorage", "Web1-Data")
-        await world.make("Snapshot", "Before-Upgrade", {"volume": data})
-        await world.make("Backup", "Year-End", {"sourceVolume": data, "retentionDays": 30})
-    return world
+        await _server(project)
+        data = project.uri("BlockStorage", "Web1-Data")
+        await project.make("Snapshot", "Before-Upgrade", {"volume": data})
+        await project.make("Backup", "Year-End", {"sourceVolume": data, "retentionDays": 30})
+    return project
 
 
-async def _rules(world: ForeignProject) -> None:
-    group = {"parentId": world.id("SecurityGroup", "Shop-Web")}
-    target = {"kind": "SecurityGroup", "value": world.made["SecurityGroup", "Shop-Db"]["uri"]}
+async def _rules(project: ForeignProject) -> None:
+    group = {"parentId": project.id("SecurityGroup", "Shop-Web")}
+    target = {"kind": "SecurityGroup", "value": project.made["SecurityGroup", "Shop-Db"]["uri"]}
     rules: dict[str, Object] = {
         "Any-Out": {"direction": "Egress", "protocol": "ANY", "target": ANYWHERE},
         "Ping-In": {"direction": "Ingress", "protocol": "ICMP", "target": ANYWHERE},
@@ -92,22 +92,22 @@ async def _rules(world: ForeignProject) -> None:
         "Db-Range": {"direction": "Egress", "protocol": "UDP", "port": "5000-5100", "target": target},
     }
     for name, properties in rules.items():
-        await world.make("SecurityRule", name, properties, **group)
+        await project.make("SecurityRule", name, properties, **group)
 
 
-async def _server(world: ForeignProject) -> None:
+async def _server(project: ForeignProject) -> None:
     properties = {
         "dataCenter": "ITBG-2",
         "flavorName": "CSO2A4",
-        "vpc": world.uri("VPC", "Shop-Net"),
-        "subnets": [world.uri("Subnet", "Shop-Front")],
-        "securityGroups": [world.uri("SecurityGroup", "Shop-Web"), world.uri("SecurityGroup", "Shop-Db")],
-        "keyPair": world.uri("KeyPair", "Ops-Laptop"),
-        "elasticIp": world.uri("ElasticIP", "Shop-Ip"),
-        "bootVolume": world.uri("BlockStorage", "Web1-Boot"),
+        "vpc": project.uri("VPC", "Shop-Net"),
+        "subnets": [project.uri("Subnet", "Shop-Front")],
+        "securityGroups": [project.uri("SecurityGroup", "Shop-Web"), project.uri("SecurityGroup", "Shop-Db")],
+        "keyPair": project.uri("KeyPair", "Ops-Laptop"),
+        "elasticIp": project.uri("ElasticIP", "Shop-Ip"),
+        "bootVolume": project.uri("BlockStorage", "Web1-Boot"),
     }
-    row = await world.make("CloudServer", "Shop-Web1", properties, tags=["shop"])
-    await world.call(
-        f"{row['uri']}/attachDetachDataVolumes", {"volumesToAttach": [world.uri("BlockStorage", "Web1-Data")]}
+    row = await project.make("CloudServer", "Shop-Web1", properties, tags=["shop"])
+    await project.call(
+        f"{row['uri']}/attachDetachDataVolumes", {"volumesToAttach": [project.uri("BlockStorage", "Web1-Data")]}
     )
     await asyncio.sleep(5)

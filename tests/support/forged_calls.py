@@ -8,7 +8,7 @@ from random import Random  # noqa: TID251 - always with a seed
 from typing import Any, NamedTuple
 
 from hooks.common.http import Request
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
 
 VALUES: tuple[Any, ...] = (
     *(None, True, False, 0, -1, 7, 1.5, 1e308, 10**30),
@@ -23,7 +23,7 @@ class HookCall(NamedTuple):
     body: bytes
 
 
-class Recorder:
+class HookCallRecorder:
     """Collects the hook calls among requests."""
 
     def __init__(self) -> None:
@@ -43,7 +43,7 @@ class Recorder:
         net.handle_async_request = recorded  # type: ignore[method-assign]
 
 
-def forged(real: Sequence[HookCall], count: int, seed: int = 0) -> Iterator[HookCall]:
+def mutated_calls(real: Sequence[HookCall], count: int, seed: int = 0) -> Iterator[HookCall]:
     """Yields calls with up to three changed values. Some have a broken text, or go to another hook."""
     chance = Random(seed)  # noqa: S311 - test data
     newest = list({call.path: call for call in real if call.path.endswith("/sync")}.values())

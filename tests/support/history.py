@@ -15,15 +15,15 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from tests.support.checks import phases
-from tests.support.loopback import App
+from hooks.fakes.loopback import App
+from tests.support.checks import phase_conditions
 from tests.support.system import API, CLOUD, System
 from tests.support.types import Object
 
 LATENCY = 0.004
 
 
-class Frame(NamedTuple):
+class ObjectVersion(NamedTuple):
     """One watch event: ADDED, MODIFIED or DELETED."""
 
     at: datetime
@@ -53,7 +53,7 @@ class Frame(NamedTuple):
     @property
     def reason(self) -> str:
         """The reason of the phase condition that is True."""
-        return next((str(c["reason"]) for c in phases(self.object).values() if c["status"] == "True"), "")
+        return next((str(c["reason"]) for c in phase_conditions(self.object).values() if c["status"] == "True"), "")
 
     @property
     def step(self) -> str:
@@ -64,22 +64,22 @@ class Frame(NamedTuple):
 class History:
     """`marks` are times noted by the recording test. `resources` include the deleted ones."""
 
-    frames: list[Frame] = field(default_factory=list)
+    frames: list[ObjectVersion] = field(default_factory=list)
     calls: list[Object] = field(default_factory=list)
     resources: list[Object] = field(default_factory=list)
     marks: dict[str, datetime] = field(default_factory=dict)
 
-    def of(self, kind: str, name: str = "") -> list[Frame]:
+    def of(self, kind: str, name: str = "") -> list[ObjectVersion]:
         return [f for f in self.frames if f.kind == kind and name in ("", f.name)]
 
-    def objects(self) -> dict[tuple[str, str], list[Frame]]:
+    def objects(self) -> dict[tuple[str, str], list[ObjectVersion]]:
         """Returns the frames by kind and name, in the order in which the objects appeared."""
-        found: dict[tuple[str, str], list[Frame]] = {}
+        found: dict[tuple[str, str], list[ObjectVersion]] = {}
         for frame in self.frames:
             found.setdefault((frame.kind, frame.name), []).append(frame)
         return found
 
-    def told(self) -> Iterator[Frame]:
+    def with_status(self) -> Iterator[ObjectVersion]:
         """Returns the frames that have a status from the operator. A new object has none yet."""
         return (f for f in self.frames if f.status.get("conditions"))
 
@@ -87,28 +87,28 @@ class History:
         return [c for c in self.calls if c["method"] == method and path in c["path"]]
 
 
-def steps(frames: list[Frame]) -> list[str]:
+def phase_steps(frames: list[ObjectVersion]) -> list[str]:
     """Returns steps such as `Creating/Synchronizing`, without repetitions."""
-    return _changes([f.step for f in frames if f.phase])
+    return _without_repetitions([f.step for f in frames if f.phase])
 
 
-def walk(frames: list[Frame]) -> list[str]:
+def phase_sequence(frames: list[ObjectVersion]) -> list[str]:
     """Returns the phases in order, without repetitions."""
-    return _changes([f.phase for f in frames if f.phase])
+    return _without_repetitions([f.phase for f in frames if f.phase])
 
 
-def _changes(words: list[str]) -> list[str]:
+def _without_repetitions(words: list[str]) -> list[str]:
     return [word for before, word in zip(["", *words], words, strict=False) if word != before]
 
 
-def first(frames: list[Frame], phase: str, reason: str = "") -> Frame:
+def first_in_phase(frames: list[ObjectVersion], phase: str, reason: str = "") -> ObjectVersion:
     """Returns the first frame in a phase. Fails if there is none."""
     found = next((f for f in frames if f.phase == phase and reason in ("", f.reason)), None)
-    assert found is not None, f"never {phase}/{reason}: {steps(frames)}"
+    assert found is not None, f"never {phase}/{reason}: {phase_steps(frames)}"
     return found
 
 
-def when(call: Object) -> datetime:
+def arrival_time(call: Object) -> datetime:
     """Returns the time at which a call arrived at the cloud."""
     return datetime.fromisoformat(call["time"])
 
@@ -116,7 +116,7 @@ def when(call: Object) -> datetime:
 @asynccontextmanager
 async def recording(system: System) -> AsyncIterator[History]:
     """Records until the end of the block. `calls` and `resources` are filled at the end."""
-    system.net.hosts[CLOUD] = _distant(system.net.hosts[CLOUD])
+    system.net.hosts[CLOUD] = _with_latency(system.net.hosts[CLOUD])
     history = History()
     tasks = [asyncio.ensure_future(_follow(system, plural, history)) for plural in system.plurals.values()]
     await asyncio.sleep(0.1)
@@ -130,7 +130,7 @@ async def recording(system: System) -> AsyncIterator[History]:
         history.resources = await system.resources(everything=True)
 
 
-def _distant(cloud: App) -> App:
+def _with_latency(cloud: App) -> App:
     async def app(*exchange: Any) -> None:
         await asyncio.sleep(LATENCY)
         await cloud(*exchange)
@@ -142,4 +142,4 @@ async def _follow(system: System, plural: str, history: History) -> None:
     async with system.kube.stream("GET", f"{API}/{plural}", params={"watch": "1"}, timeout=None) as answer:
         async for line in answer.aiter_lines():
             event = json.loads(line)
-            history.frames.append(Frame(system.clock.now(), event["type"], event["object"]))
+            history.frames.append(ObjectVersion(system.clock.now(), event["type"], event["object"]))

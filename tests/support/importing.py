@@ -21,7 +21,7 @@ from tests.support.system import System
 from tests.support.types import Object
 
 
-async def imported(
+async def run_import(
     system: System, project: str, take_over: bool = False, only: Sequence[str] = (), namespace: str = "adopted"
 ) -> tuple[ImportResult, list[Object]]:
     """Returns the manifests that the `import` command writes. With `only`, it knows the objects of the cluster."""

@@ -8,11 +8,11 @@ from copy import deepcopy
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.support import tag_in_name
 from tests.support.checks import condition
-from tests.support.manifests import make
-from tests.support.system import STACK, System
+from tests.support.manifests import cloud_object
+from tests.support.system import SERVER_KINDS, System
 from tests.support.types import Object
 
 KINDS = {kind.names.kind: kind for kind in discover()}
@@ -22,24 +22,24 @@ BY_NAME = sorted(name for name, kind in KINDS.items() if kind.collection.by_name
 """Kinds without tags. tests/behaviour/databases has their tests."""
 ALL = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and not kind.invocation)
 """Kinds with a resource that has an ID."""
-ALWAYS = sorted(name for name, kind in KINDS.items() if not kind.group)
+CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
 """The kinds of an installation without groups."""
 CHILDREN = [name for name in ALL if name != "Project"]
-STATEFUL = [name for name in ALL if data(name).rest is not None]
+STATEFUL = [name for name in ALL if kind_data(name).rest is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
-TAGGED = [name for name in ALL if "tags" in data(name).edits]
+TAGGED = [name for name in ALL if "tags" in kind_data(name).edits]
 """Kinds whose tags can be changed."""
-OF_GO = sorted(STACK)
+GO_OPERATOR_KINDS = sorted(SERVER_KINDS)
 """The kinds that the Go operator has."""
 
 
 def subject(kind: str, **spec: Any) -> Object:
     """Returns the object of this kind, with some fields of the spec replaced."""
-    own = json.loads(json.dumps(data(kind).spec))  # unlike deepcopy, this separates references that are one object
-    return make(kind, name(kind), own | spec)
+    own = json.loads(json.dumps(kind_data(kind).spec))  # unlike deepcopy, this separates references that are one object
+    return cloud_object(kind, name(kind), own | spec)
 
 
-def needs(kind: str) -> list[Object]:
+def prerequisites(kind: str) -> list[Object]:
     """Returns all objects that the subject refers to, directly or indirectly."""
     found: dict[tuple[str, str], Object] = {}
     waiting = [subject(kind)]
@@ -53,44 +53,44 @@ def needs(kind: str) -> list[Object]:
 
 
 def _referenced(item: Object) -> Iterator[Object]:
-    yield from deepcopy(data(item["kind"]).beside)
+    yield from deepcopy(kind_data(item["kind"]).beside)
     for field in KINDS[item["kind"]].references:
         value = item["spec"].get(field.name)
         for entry in value if isinstance(value, list) else [value]:
             if entry is not None and field.to is not None:
                 target = subject(field.to.kind)
-                if (changes := deepcopy(data(item["kind"]).own.get(field.name))) is not None:
+                if (changes := deepcopy(kind_data(item["kind"]).own.get(field.name))) is not None:
                     spec = {key: value for key, value in (target["spec"] | changes).items() if value is not None}
-                    target = make(field.to.kind, entry["name"], spec)
+                    target = cloud_object(field.to.kind, entry["name"], spec)
                 if field.overwrites:
                     target["metadata"]["annotations"] = {"arubacloud.com/allow-restore": item["metadata"]["name"]}
                 yield target
 
 
 def name(kind: str) -> str:
-    return data(kind).name
+    return kind_data(kind).name
 
 
-def collection(kind: str) -> str:
+def collection_pattern(kind: str) -> str:
     """Returns a pattern for the path of a kind's collection, for faults."""
     return f"/{KINDS[kind].collection.name}$"
 
 
-async def prepared(system: System, kind: str) -> Object:
+async def create_prerequisites(system: System, kind: str) -> Object:
     """Creates everything that the subject needs. Returns the subject, which is not applied yet."""
-    await system.apply(*needs(kind))
+    await system.apply(*prerequisites(kind))
     await system.until(system.all_active)
     return subject(kind)
 
 
-async def active(system: System, kind: str) -> str:
+async def create_subject(system: System, kind: str) -> str:
     """Creates the subject and waits until it is Active. Returns the ID of its resource."""
-    await system.apply(await prepared(system, kind))
+    await system.apply(await create_prerequisites(system, kind))
     await system.until(system.all_active)
     return str((await system.status(kind, name(kind)))["resourceID"])
 
 
-async def posts(system: System, kind: str) -> list[Object]:
+async def create_requests(system: System, kind: str) -> list[Object]:
     """Returns every POST for the subject's resource."""
     segment = f"/{KINDS[kind].collection.name}"
     wanted = name(kind)
@@ -98,36 +98,36 @@ async def posts(system: System, kind: str) -> list[Object]:
     return [row for row in rows if tag_in_name.metadata(row["requestBody"])["name"] == wanted]
 
 
-async def ever(system: System, kind: str) -> list[Object]:
+async def resources_ever_created(system: System, kind: str) -> list[Object]:
     """Returns all resources that the subject has or had."""
     return [row for row in await system.resources(kind, everything=True) if row["name"] == name(kind)]
 
 
-async def deletes(system: System, kind: str = "") -> list[str]:
+async def deleted_paths(system: System, kind: str = "") -> list[str]:
     """Returns the paths of all DELETE calls in order, for one kind or for all."""
     paths = [str(row["path"]) for row in await system.calls(method="DELETE")]
     return [path for path in paths if not kind or path.split("/")[-2] == KINDS[kind].collection.name]
 
 
-def rest(kind: str) -> str:
+def final_state(kind: str) -> str:
     """Returns the final state of the kind's resources in the simulated cloud."""
-    return data(kind).rest or "Active"
+    return kind_data(kind).rest or "Active"
 
 
-async def shown(system: System, kind: str) -> Object:
+async def live_subject(system: System, kind: str) -> Object:
     """Returns the live subject, or an empty object if it is gone."""
     return await system.get(kind, name(kind)) or {}
 
 
-async def absent(system: System, kind: str) -> bool:
-    return await shown(system, kind) == {}
+async def is_subject_gone(system: System, kind: str) -> bool:
+    return await live_subject(system, kind) == {}
 
 
-async def reason_is(system: System, kind: str, reason: str) -> bool:
+async def has_ready_reason(system: System, kind: str, reason: str) -> bool:
     """Whether the subject's condition Ready has this reason."""
-    return bool(condition(await shown(system, kind), "Ready").get("reason") == reason)
+    return bool(condition(await live_subject(system, kind), "Ready").get("reason") == reason)
 
 
-async def posted(system: System, kind: str) -> bool:
+async def was_create_sent(system: System, kind: str) -> bool:
     """Whether a create was sent for this kind."""
-    return bool(await posts(system, kind))
+    return bool(await create_requests(system, kind))

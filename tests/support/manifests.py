@@ -15,7 +15,7 @@ def ref(name: str, namespace: str = "default") -> Object:
     return {"name": name, "namespace": namespace}
 
 
-def make(kind: str, name: str, spec: Object, namespace: str = "default", **annotations: str) -> Object:
+def cloud_object(kind: str, name: str, spec: Object, namespace: str = "default", **annotations: str) -> Object:
     metadata: Object = {"name": name, "namespace": namespace}
     if annotations:
         metadata["annotations"] = {f"arubacloud.com/{key.replace('_', '-')}": text for key, text in annotations.items()}
@@ -23,14 +23,14 @@ def make(kind: str, name: str, spec: Object, namespace: str = "default", **annot
 
 
 def project(name: str = "prj-a", namespace: str = "default", **spec: Any) -> Object:
-    return make("Project", name, {"tenant": "t-100", **spec}, namespace)
+    return cloud_object("Project", name, {"tenant": "t-100", **spec}, namespace)
 
 
 def vpc(name: str = "net-a", namespace: str = "default", **spec: Any) -> Object:
-    return make("VPC", name, {"tenant": "t-100", "projectReference": ref("prj-a"), **spec}, namespace)
+    return cloud_object("VPC", name, {"tenant": "t-100", "projectReference": ref("prj-a"), **spec}, namespace)
 
 
-def spread(items: list[Object], namespaces: list[str]) -> list[Object]:
+def spread_over_namespaces(items: list[Object], namespaces: list[str]) -> list[Object]:
     """Distributes the objects over the Namespaces in turn and corrects all references."""
     home = {(item["kind"], name_of(item)): namespaces[i % len(namespaces)] for i, item in enumerate(items)}
     for item in items:

@@ -12,14 +12,13 @@ from typing import Any, NamedTuple
 
 from hooks.common.http import AsyncClient
 from tests.support import kinds
-from tests.support.running_system import running_system
-from tests.support.system import API, HOOKS, PLURALS, System
+from tests.support.system import API, HOOKS, PLURALS, System, running_system
 from tests.support.types import Object
 
-HAND = "hand.test"
+MANUAL_HOOKS = "hand.test"
 
 
-class Answer(NamedTuple):
+class HookResponse(NamedTuple):
     """A webhook's response. `body` is the reply of a 200, or the error of any other code."""
 
     code: int
@@ -30,7 +29,7 @@ class Answer(NamedTuple):
         return dict(self.body["status"])
 
 
-class Caller:
+class HookCaller:
     """Takes Metacontroller's place for one object."""
 
     def __init__(self, system: System, kind: str, name: str) -> None:
@@ -43,33 +42,33 @@ class Caller:
         """Returns the live object."""
         return dict((await self.system.kube.get(self._url)).json())
 
-    async def call(self, hook: str, parent: Object, host: str = HAND) -> Answer:
+    async def call(self, hook: str, parent: Object, host: str = MANUAL_HOOKS) -> HookResponse:
         url = f"http://{host}/v2/{PLURALS[self.kind]}/{hook}"
         body = {"controller": {}, "parent": parent, "children": {}, "related": await self._related()}
         answer = await self._hooks.post(url, json={**body, "finalizing": hook == "finalize"})
-        return Answer(answer.status_code, answer.json())
+        return HookResponse(answer.status_code, answer.json())
 
-    async def sync(self, host: str = HAND) -> Answer:
+    async def sync(self, host: str = MANUAL_HOOKS) -> HookResponse:
         return await self.call("sync", await self.parent(), host)
 
-    async def keep(self, status: Object) -> None:
+    async def write_status(self, status: Object) -> None:
         """Writes a status as Metacontroller does."""
         live = await self.parent()
         answer = await self.system.kube.put(f"{self._url}/status", json={**live, "status": status})
         assert answer.status_code == 200, answer.text
 
-    async def until_mark(self, text: str) -> None:
+    async def sync_until_create_pending(self, text: str) -> None:
         """Calls sync and stores the status until the create-pending annotation begins with `text`."""
         for _ in range(10):
-            if str(self.mark(await self.parent())).startswith(text):
+            if str(self.create_pending(await self.parent())).startswith(text):
                 return
             answer = await self.sync()
             if answer.code == 200:
-                await self.keep(answer.status)
+                await self.write_status(answer.status)
         raise AssertionError(json.dumps(await self.parent()))
 
     @staticmethod
-    def mark(parent: Object) -> str:
+    def create_pending(parent: Object) -> str:
         return str(parent["metadata"].get("annotations", {}).get("arubacloud.com/create-pending", ""))
 
     async def _related(self) -> dict[str, dict[str, Object]]:
@@ -84,21 +83,21 @@ class Caller:
 
 
 @asynccontextmanager
-async def manual_calls(kind: str, settled: bool = False, **options: Any) -> AsyncIterator[Caller]:
-    """Disconnects Metacontroller and yields a `Caller` for the subject.
+async def manual_calls(kind: str, settled: bool = False, **options: Any) -> AsyncIterator[HookCaller]:
+    """Disconnects Metacontroller and yields a `HookCaller` for the subject.
 
     With `settled` the subject is Active, otherwise it has only been applied.
     """
     async with running_system(**options) as system:
         if settled:
-            await kinds.active(system, kind)
+            await kinds.create_subject(system, kind)
         else:
-            await kinds.prepared(system, kind)
+            await kinds.create_prerequisites(system, kind)
         system.net.cut(HOOKS)
-        system.start_hooks(HAND)
+        system.start_hooks(MANUAL_HOOKS)
         if not settled:
             await system.apply(kinds.subject(kind))
-        yield Caller(system, kind, kinds.name(kind))
+        yield HookCaller(system, kind, kinds.name(kind))
 
 
 def kill_operator(system: System) -> None:

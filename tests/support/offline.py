@@ -19,13 +19,13 @@ def component(**spec: Any) -> dict[str, Any]:
     return {**head, "spec": {"sourceRef": {"blueprint": {"name": "app"}}, **spec}}
 
 
-async def offline(files: Files, revision: int = 1, seed: bytes = b"seed", **spec: Any) -> OfflineComponent:
+async def load_component(files: Files, revision: int = 1, seed: bytes = b"seed", **spec: Any) -> OfflineComponent:
     manifest = read_manifest(component(**spec), 1)
     assert isinstance(manifest, Manifest)
     return await load_offline([manifest], files, ClusterFacts(KUBE_VERSION, (), revision, seed, EPOCH))
 
 
-def write(folder: Path, files: Files) -> Path:
+def write_files(folder: Path, files: Files) -> Path:
     for name, content in files.items():
         path = folder / name
         path.parent.mkdir(parents=True, exist_ok=True)

@@ -10,15 +10,15 @@ from typing import Any, NamedTuple
 from hooks.common.clock import seeded_random
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from hooks.fakes.lean_client import LeanClient
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.user import User
-from tests.support.system import STACK, System, running_system
+from tests.support.system import SERVER_KINDS, System, running_system
 
-KINDS = (*STACK, "DBaaSGrant", "KaaS")
+KINDS = (*SERVER_KINDS, "DBaaSGrant", "KaaS")
 
 
-class Platform(NamedTuple):
-    cluster: RunningCluster
+class ManagedPlatform(NamedTuple):
+    cluster: ComponentSystem
     user: User
     system: System
 
@@ -42,11 +42,11 @@ class Platform(NamedTuple):
         await self.user.delete("Component", name)
         return await self.system.seconds_until(gone, within=3600, every=1)
 
-    async def change_password(self, there: User, password: str) -> float:
+    async def change_password(self, remote: User, password: str) -> float:
         """Returns the seconds until the second cluster has it."""
 
         async def arrived() -> bool:
-            return await value_of(there, "database", "password") == password
+            return await value_of(remote, "database", "password") == password
 
         await self.user.patch("Secret", "shop-password", {"stringData": {"password": password}})
         return await self.system.seconds_until(arrived, within=900, every=1)
@@ -57,9 +57,9 @@ async def value_of(user: User, secret: str, key: str) -> str:
 
 
 @asynccontextmanager
-async def running_platform(api: KubernetesApi | None = None, **options: Any) -> AsyncIterator[Platform]:
+async def running_platform(api: KubernetesApi | None = None, **options: Any) -> AsyncIterator[ManagedPlatform]:
     async with (
         running_components(api=api) as cluster,
         running_system(kubernetes=cluster.api, kinds=KINDS, **options) as system,
     ):
-        yield Platform(cluster, cluster.user(), system)
+        yield ManagedPlatform(cluster, cluster.user(), system)

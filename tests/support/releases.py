@@ -14,7 +14,7 @@ from tests.support.pages import TOP
 RELEASES = ("d35a473", "166ccbf")
 
 
-def released(commit: str, folder: Path, *paths: str) -> Path:
+def extract_release(commit: str, folder: Path, *paths: str) -> Path:
     """Writes these paths as they were released. Skips the test in a copy without that history."""
     done = subprocess.run(["git", "archive", commit, *paths], cwd=TOP, capture_output=True, check=False)
     if done.returncode:

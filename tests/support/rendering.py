@@ -38,7 +38,7 @@ def engine() -> HelmEngine:
     return HelmEngine(gateway)
 
 
-class InProcess:
+class InProcessWorker:
     """Renders as the worker process does, also in virtual time, but ends a job at each question that it cannot answer.
 
     Use it as `Pool([InProcess()])`.
@@ -58,7 +58,7 @@ class InProcess:
         pass
 
 
-def job_of(files: Files, **spec: Any) -> RenderJob:
+def build_render_job(files: Files, **spec: Any) -> RenderJob:
     """Returns the job of the Component default/app, with the usual answers."""
     component = {
         "metadata": {"name": "app", "namespace": "default"},
@@ -69,7 +69,7 @@ def job_of(files: Files, **spec: Any) -> RenderJob:
     return job._replace(answers={**ANSWERS, ("component",): (component, "")})
 
 
-def run(job: RenderJob, files: Files | None = None) -> RenderResult:
+def run_render_job(job: RenderJob, files: Files | None = None) -> RenderResult:
     """Renders a job. A lookup that it has no answer for finds nothing."""
     while True:
         result = read_reply(pipeline.run_job(marshal.dumps(tuple(job)), engine()))
@@ -87,14 +87,14 @@ def _found(files: Files, subject: str, *paths: str) -> Any:
     )
 
 
-def objects_of(files: Files, **spec: Any) -> list[dict[str, Any]]:
-    result = run(job_of(files, **spec), files)
+def render_objects(files: Files, **spec: Any) -> list[dict[str, Any]]:
+    result = run_render_job(build_render_job(files, **spec), files)
     assert not result.fault, result.fault
     return result.objects
 
 
-def fault_of(files: Files, **spec: Any) -> str:
-    return run(job_of(files, **spec), files).fault
+def render_error(files: Files, **spec: Any) -> str:
+    return run_render_job(build_render_job(files, **spec), files).fault
 
 
 def chart(name: str = "shop", meta: Mapping[str, Any] | None = None, **templates: str) -> dict[str, str]:
@@ -103,11 +103,11 @@ def chart(name: str = "shop", meta: Mapping[str, Any] | None = None, **templates
     return files | {f"templates/{file}.yaml": text for file, text in templates.items()}
 
 
-def inside(folder: str, files: Files) -> dict[str, Any]:
+def in_folder(folder: str, files: Files) -> dict[str, Any]:
     return {f"{folder}/{name}": content for name, content in files.items()}
 
 
-def showing(pipeline: str, name: str = "shown") -> str:
+def config_map_template(pipeline: str, name: str = "shown") -> str:
     """Returns the template of a ConfigMap whose `text`, in line 5, is the result of a pipeline."""
     head = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\ndata:\n"
     return f"{head}  text: {{{{ {pipeline} | toString | toJson }}}}\n"
@@ -116,13 +116,13 @@ def showing(pipeline: str, name: str = "shown") -> str:
 CHAINS = {"must": "mustLookup", "folder": "lookup", "chart": "lookup"}
 
 
-def chained(kind: str, count: int) -> dict[str, str]:
+def chained_lookups(kind: str, count: int) -> dict[str, str]:
     """Returns a source in which each lookup takes its name from the answer before. It shows the last name."""
     step = f'{{{{ $name = ({CHAINS[kind]} "v1" "Secret" "a" $name).data.next }}}}'
-    text = f'{{{{ $name := "0" }}}}{{{{ range {count} }}}}{step}{{{{ end }}}}{showing("$name")}'
+    text = f'{{{{ $name := "0" }}}}{{{{ range {count} }}}}{step}{{{{ end }}}}{config_map_template("$name")}'
     return chart(a=text) if kind == "chart" else {"a.yaml": text}
 
 
-async def next_link(question: Query) -> Answer:
-    """Answers for `chained`."""
+async def answer_chained_lookup(question: Query) -> Answer:
+    """Answers for `chained_lookups`."""
     return ANSWERS.get(question) or ({"data": {"next": str(int(question[4]) + 1)}}, "")

@@ -26,18 +26,18 @@ def stack(**spec: Any) -> list[Object]:
 
 
 @asynccontextmanager
-async def with_server(environ: dict[str, str] | None = None, **quirks: Any) -> AsyncIterator[tuple[System, str]]:
+async def running_server(environ: dict[str, str] | None = None, **quirks: Any) -> AsyncIterator[tuple[System, str]]:
     """Yields the system and the server's ID. Fails if a volume or the address was deleted or created again."""
     async with running_system(environ=environ) as system:
-        await system.quirks(**quirks)
+        await system.set_quirks(**quirks)
         await system.apply(*stack())
         await system.until(system.all_active, within=300)
-        old, kept = (await until_reason(system))["resourceID"], await data(system)
+        old, kept = (await until_reason(system))["resourceID"], await data_resource_ids(system)
         yield system, old
-        assert kept <= await data(system)
+        assert kept <= await data_resource_ids(system)
 
 
-async def data(system: System) -> set[str]:
+async def data_resource_ids(system: System) -> set[str]:
     return {row["id"] for row in await system.resources() if row["kind"] in ("BlockStorage", "ElasticIP")}
 
 

@@ -25,7 +25,7 @@ from tests.support.watch_events import Event, watching
 
 FILE = Path(__file__).with_name("results.json")
 COLLECTIONS = {kind.collection.name: kind.names.kind for kind in discover()}
-FIXED = ("Creating", "Active", "Updating", "Deleting", "Deleted", "Failed")
+COMPARED_PHASES = ("Creating", "Active", "Updating", "Deleting", "Deleted", "Failed")
 """Phases that do not depend on the pace. Pending, Provisioning and WaitingCondition can be too short to be seen."""
 LEFT_OUT = ("CloudServer", "Updating")
 
@@ -50,7 +50,7 @@ async def result(system: System, name: str) -> Object:
         "refused": sum(1 for call in writes if (call["status"] or 599) >= 400),
         "resources": sorted(f"{row['kind']} {row['name']}" for row in rows),
         "left": sorted(f"{row['kind']} {row['name']}" for row in rows if not row["deletedAt"]),
-        "objects": _walks(events),
+        "objects": _phase_sequences(events),
     }
 
 
@@ -65,17 +65,21 @@ def _write(call: Object) -> str:
     return f"POST {last}" if adds else ""
 
 
-def _walks(events: list[Event]) -> dict[str, list[str]]:
+def _phase_sequences(events: list[Event]) -> dict[str, list[str]]:
     """Groups the objects by the phases that they passed."""
     phases: dict[str, list[str]] = {}
     for event in events:
-        walk = phases.setdefault(event.key, [])
-        if event.phase in FIXED and (event.item["kind"], event.phase) != LEFT_OUT and walk[-1:] != [event.phase]:
-            walk.append(event.phase)
-    ways: dict[str, list[str]] = {}
+        sequence = phases.setdefault(event.key, [])
+        if (
+            event.phase in COMPARED_PHASES
+            and (event.item["kind"], event.phase) != LEFT_OUT
+            and sequence[-1:] != [event.phase]
+        ):
+            sequence.append(event.phase)
+    keys_by_sequence: dict[str, list[str]] = {}
     for key in sorted(phases):
-        ways.setdefault(" ".join(phases[key]), []).append(key)
-    return ways
+        keys_by_sequence.setdefault(" ".join(phases[key]), []).append(key)
+    return keys_by_sequence
 
 
 async def _all() -> dict[str, Object]:
@@ -91,11 +95,11 @@ def main() -> None:
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
         found = runner.run(_all())
     if "--write" in sys.argv[1:]:
-        lives = (
-            f' "{name}": {{\n' + ",\n".join(f'  "{k}": {json.dumps(v)}' for k, v in one.items()) + "\n }"
-            for name, one in found.items()
+        entries = (
+            f' "{name}": {{\n' + ",\n".join(f'  "{k}": {json.dumps(v)}' for k, v in summary.items()) + "\n }"
+            for name, summary in found.items()
         )
-        FILE.write_text("{\n" + ",\n".join(lives) + "\n}\n")
+        FILE.write_text("{\n" + ",\n".join(entries) + "\n}\n")
     sys.exit(found != expected())
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import yaml
 
-from tests.support.databases import PASSWORD, word
+from tests.support.databases import PASSWORD, valid_password
 from tests.support.types import Object
 
 FOLDER = Path(__file__).parents[2] / "docs" / "reference" / "samples"
@@ -18,10 +18,10 @@ def all_samples() -> list[Object]:
     return [yaml.safe_load(file.read_text()) for file in sorted(FOLDER.glob("*.yaml"))]
 
 
-def their_secrets() -> list[Object]:
+def sample_secrets() -> list[Object]:
     keys = {key["name"]: key["key"] for item in all_samples() for key in _secret_keys(item["spec"])}
     base = {"apiVersion": "v1", "kind": "Secret", "type": PASSWORD}
-    value = b64encode(word().encode()).decode()
+    value = b64encode(valid_password().encode()).decode()
     return [base | {"metadata": {"name": name}, "data": {key: value}} for name, key in keys.items()]
 
 

@@ -6,7 +6,7 @@ import asyncio
 from datetime import datetime
 
 from tests.support import kinds
-from tests.support.manifests import make, name_of
+from tests.support.manifests import cloud_object, name_of
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -20,13 +20,13 @@ RESYNC = 330
 def schedule(name: str = "nightly", kind: str = "Backup", copy: Object | None = None, **spec) -> Object:
     source = "databaseReference" if kind == "DBaaSBackup" else "volumeReference"
     template = {"kind": kind, "spec": {source: {"name": "shop"}} | (copy or {})}
-    return make(SCHEDULE, name, {"schedule": "30 2 * * *", "keep": 2, "template": template} | spec)
+    return cloud_object(SCHEDULE, name, {"schedule": "30 2 * * *", "keep": 2, "template": template} | spec)
 
 
-async def start(system: System, item: Object | None = None) -> None:
+async def create_schedule(system: System, item: Object | None = None) -> None:
     """Creates the source, and then the schedule."""
     item = item or schedule()
-    await system.apply(*kinds.needs(item["spec"]["template"]["kind"]))
+    await system.apply(*kinds.prerequisites(item["spec"]["template"]["kind"]))
     await system.until(system.all_active, within=600)
     await system.apply(item)
     await asyncio.sleep(2)
@@ -37,22 +37,22 @@ def skip_to(system: System, time: datetime | str) -> None:
     system.clock.skipped += (datetime.fromisoformat(time) if isinstance(time, str) else time) - system.clock.now()
 
 
-async def nights(system: System, *days: int) -> None:
+async def run_nights(system: System, *days: int) -> None:
     """Lets the runs at 02:30 UTC of these days of July 2026 happen."""
     for day in days:
         skip_to(system, f"2026-07-{day:02}T02:24:00Z")
         await asyncio.sleep(2 * RESYNC)
 
 
-async def copies(system: System, kind: str = "Backup") -> list[str]:
+async def copy_names(system: System, kind: str = "Backup") -> list[str]:
     return sorted(map(name_of, await system.list(kind)))
 
 
-def named(*days: int, stem: str = "nightly") -> list[str]:
+def copy_names_of_days(*days: int, stem: str = "nightly") -> list[str]:
     return [f"{stem}-202607{day:02}-0230" for day in days]
 
 
-async def ready(system: System, name: str = "nightly") -> tuple[str, str]:
+async def reason_and_message(system: System, name: str = "nightly") -> tuple[str, str]:
     """Returns the reason of the condition Ready, and the message of the status."""
     status = await system.status(SCHEDULE, name)
     return next(item["reason"] for item in status["conditions"] if item["type"] == "Ready"), status.get("message", "")

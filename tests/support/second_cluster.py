@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from tests.support import system as whole
-from tests.support.system import CLOUD, PLURALS, System
+from tests.support.system import CLOUD, PLURALS, System, running_system
 from tests.support.types import Object
 
 GROUP = "arubacloud.com"
@@ -15,7 +14,7 @@ GROUP = "arubacloud.com"
 @asynccontextmanager
 async def second_cluster(first: System, **environ: str) -> AsyncIterator[System]:
     """Starts another cluster with its own operator, the same cloud and the same API key."""
-    async with whole.running_system(seed=first.seed + 7, environ=environ) as other:
+    async with running_system(seed=first.seed + 7, environ=environ) as other:
         other.simulator = first.simulator
         other.net.hosts[CLOUD] = first.simulator.app
         yield other

@@ -10,10 +10,10 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 from hooks.common.clock import seeded_random
-from tests.support.apply_and_delete import apply_all, delete_all, ended
-from tests.support.checks import no_refusals, settled
+from tests.support.apply_and_delete import apply_all, delete_all, until_all_deleted
+from tests.support.checks import assert_no_rejected_writes, is_settled
 from tests.support.go_samples import sample_sets, samples
-from tests.support.manifests import TARGETS, name_of, references, spread
+from tests.support.manifests import TARGETS, name_of, references, spread_over_namespaces
 from tests.support.stacks import stack_of
 from tests.support.system import System
 from tests.support.types import Object
@@ -36,7 +36,7 @@ ONE_BY_ONE = ("01-ProjectOnly", "02-NetworkBasic", "03-NetworkWithSecurity", "04
 TOGETHER = ("05-StorageMulti", "07-Compute", "08-ComputeWithDataVolumes")
 
 
-async def ids_are_right(system: System) -> None:
+async def assert_status_ids(system: System) -> None:
     """Checks that the status has the IDs of go §4.1 and that each is the resourceID of the referenced object."""
     items = await system.objects()
     known = {(i["kind"], i["metadata"]["namespace"], name_of(i)): i["status"]["resourceID"] for i in items}
@@ -54,84 +54,84 @@ def _as_set(value: Any) -> set[str]:
     return set(value) if isinstance(value, list) else {value}
 
 
-async def whole(system: System, items: list[Object], seed: int) -> None:
+async def create_and_delete_shuffled(system: System, items: list[Object], seed: int) -> None:
     """Applies everything in random order, then deletes everything in random order."""
     chance = seeded_random(seed)
     await apply_all(system, items, chance)
-    await ids_are_right(system)
+    await assert_status_ids(system)
     assert len(await system.resources()) == len(items)
     await delete_all(system, chance)
-    await no_refusals(system)
+    await assert_no_rejected_writes(system)
     posts = [c for c in await system.writes() if c["method"] == "POST" and not c["path"].endswith("Volumes")]
     assert len(posts) == len(items), "one POST each, and none more"
 
 
 def acceptance_test(name: str) -> list[Object]:
     """Returns the manifests of one of the Go operator's end-to-end tests, in the Namespace that the test uses."""
-    space = "default" if name in ("07-Compute", "08-ComputeWithDataVolumes") else "aruba-system"
-    return samples(sample_sets("e2e")[name], "aruba-test", space)
+    namespace = "default" if name in ("07-Compute", "08-ComputeWithDataVolumes") else "aruba-system"
+    return samples(sample_sets("e2e")[name], "aruba-test", namespace)
 
 
 async def one_by_one(system: System, items: list[Object]) -> None:
     """Applies the objects one after the other, and deletes them one after the other in reverse order."""
     for item in items:
         await system.apply(item)
-        await _active(system, item)
+        await _until_active(system, item)
     for item in reversed(items):
         await system.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
-        await system.until(lambda item=item: _gone(system, item), within=120)
-    await ended(system)
+        await system.until(lambda item=item: _is_gone(system, item), within=120)
+    await until_all_deleted(system)
 
 
 async def together(system: System, items: list[Object]) -> None:
     """Applies all objects at once and deletes them in reverse order without waiting."""
     await system.apply(*items)
     for item in items:
-        await _active(system, item)
-    await ids_are_right(system)
+        await _until_active(system, item)
+    await assert_status_ids(system)
     for item in reversed(items):
         await system.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
-    await ended(system)
+    await until_all_deleted(system)
 
 
-async def _active(system: System, item: Object) -> None:
-    space = item["metadata"]["namespace"]
+async def _until_active(system: System, item: Object) -> None:
+    namespace = item["metadata"]["namespace"]
 
     async def active() -> bool:
-        return settled(await system.get(item["kind"], name_of(item), space) or {})
+        return is_settled(await system.get(item["kind"], name_of(item), namespace) or {})
 
     await system.until(active, within=120)
-    assert (await system.status(item["kind"], name_of(item), space))["resourceID"]
+    assert (await system.status(item["kind"], name_of(item), namespace))["resourceID"]
 
 
-async def _gone(system: System, item: Object) -> bool:
+async def _is_gone(system: System, item: Object) -> bool:
     return await system.get(item["kind"], name_of(item), item["metadata"]["namespace"]) is None
 
 
 async def full_stack(system: System) -> None:
-    await whole(system, stack_of("full"), 10)
+    await create_and_delete_shuffled(system, stack_of("full"), 10)
 
 
 async def three_namespaces(system: System) -> None:
-    await whole(system, spread(stack_of("full"), ["net", "apps", "keys"]), 4)
+    await create_and_delete_shuffled(system, spread_over_namespaces(stack_of("full"), ["net", "apps", "keys"]), 4)
 
 
-async def project_alone(system: System) -> None:
-    """S21: deleting the Project deletes all its children first, in two Namespaces."""
-    await apply_all(system, spread(stack_of("full"), ["net", "apps"]), seeded_random(21))
+async def delete_only_the_project(system: System) -> None:
+    """Deleting the Project deletes all its children first, in two Namespaces."""
+    await apply_all(system, spread_over_namespaces(stack_of("full"), ["net", "apps"]), seeded_random(21))
     project = next(item for item in await system.objects() if item["kind"] == "Project")
     await system.delete("Project", name_of(project), project["metadata"]["namespace"])
-    await ended(system)
-    await no_refusals(system)
+    await until_all_deleted(system)
+    await assert_no_rejected_writes(system)
 
 
-async def namespace_alone(system: System) -> None:
-    """Cases 10, 61: deleting the Namespace deletes all its objects. It is gone when the cloud resources are gone."""
-    items = spread(stack_of("network"), ["team-a"])
+async def delete_only_the_namespace(system: System) -> None:
+    """Deleting the Namespace deletes all its objects. It is gone when the cloud resources are gone."""
+    items = spread_over_namespaces(stack_of("network"), ["team-a"])
     await apply_all(system, items, seeded_random(61))
     answer = await system.kube.delete("/api/v1/namespaces/team-a")
     assert answer.status_code in (200, 202), answer.text
-    await ended(system)
+    await until_all_deleted(system)
 
     async def no_namespace() -> bool:
         return (await system.kube.get("/api/v1/namespaces/team-a")).status_code == 404
@@ -139,7 +139,7 @@ async def namespace_alone(system: System) -> None:
     await system.until(no_namespace, within=60)
 
 
-async def changes(system: System) -> None:
+async def edit_specs(system: System) -> None:
     """An edit reaches the cloud and the object is Active again. An edit of an immutable field is rejected."""
     await apply_all(system, stack_of("network-and-volume"), seeded_random(16))
     before = len(await system.writes())
@@ -147,7 +147,7 @@ async def changes(system: System) -> None:
 
     async def edited() -> bool:
         item = await system.get("VPC", "shop") or {}
-        return settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"] == 2
+        return is_settled(item) and item["status"]["observedGeneration"] == item["metadata"]["generation"] == 2
 
     await system.until(edited, within=60)
     (write,) = (await system.writes())[before:]
@@ -165,8 +165,8 @@ SCENARIOS: dict[str, Scenario] = {
     **{name: (lambda system, name=name: together(system, acceptance_test(name))) for name in TOGETHER},
     "full stack": full_stack,
     "three namespaces": three_namespaces,
-    "project alone": project_alone,
-    "namespace alone": namespace_alone,
-    "changes": changes,
+    "project alone": delete_only_the_project,
+    "namespace alone": delete_only_the_namespace,
+    "changes": edit_specs,
 }
 """By name, for the test of each backend."""

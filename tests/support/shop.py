@@ -8,51 +8,51 @@ from copy import deepcopy
 from typing import Any
 
 from tests.support.checks import condition
-from tests.support.databases import database, grant, password_in_cloud, set_password, user, word
-from tests.support.manifests import TARGETS, make, ref
+from tests.support.databases import database, dbaas_user, grant, password_in_cloud, set_password, valid_password
+from tests.support.manifests import TARGETS, cloud_object, ref
 from tests.support.system import GROUP, System
 from tests.support.types import Object
 
 KINDS = ("DBaaSGrant", "KMSKey", "Backup", "Snapshot")
 """With the kinds that these refer to, all that `shop` has."""
-DATA = ("DBaaS", "DBaaSDatabase", "KMS", "KMSKey", "BlockStorage", "Backup")
+DATA_KINDS = ("DBaaS", "DBaaSDatabase", "KMS", "KMSKey", "BlockStorage", "Backup")
 MERGE = {"Content-Type": "application/merge-patch+json"}
 PROTECTED, ORPHAN = {"deletion_protection": "true"}, {"delete_policy": "orphan"}
 
 
 def network() -> list[Object]:
     return [
-        make("Project", "shop", {}),
-        make("VPC", "shop", {"projectReference": ref("shop")}),
-        make("Subnet", "shop", {"vpcReference": ref("shop"), "cidr": "10.1.0.0/24"}),
-        make("SecurityGroup", "shop", {"vpcReference": ref("shop")}),
+        cloud_object("Project", "shop", {}),
+        cloud_object("VPC", "shop", {"projectReference": ref("shop")}),
+        cloud_object("Subnet", "shop", {"vpcReference": ref("shop"), "cidr": "10.1.0.0/24"}),
+        cloud_object("SecurityGroup", "shop", {"vpcReference": ref("shop")}),
     ]
 
 
-def server(**annotations: str) -> list[Object]:
+def database_server(**annotations: str) -> list[Object]:
     """Returns a DBaaS with these annotations, and its database, user and grant."""
     used = {f"{name}Reference": ref("shop") for name in ("vpc", "subnet", "securityGroup")}
-    own = make("DBaaS", "shop", {"engine": "mysql-8.0", "flavorName": "DBO2A4", **used}, **annotations)
-    return [own, database(), user(), grant(connectionSecret={"name": "conn"})]
+    own = cloud_object("DBaaS", "shop", {"engine": "mysql-8.0", "flavorName": "DBO2A4", **used}, **annotations)
+    return [own, database(), dbaas_user(), grant(connectionSecret={"name": "conn"})]
 
 
-def vault(**annotations: str) -> list[Object]:
-    own = make("KMS", "shop", {"projectReference": ref("shop")}, **annotations)
-    return [own, make("KMSKey", "shop", {"kmsReference": ref("shop"), "algorithm": "Aes"})]
+def key_store(**annotations: str) -> list[Object]:
+    own = cloud_object("KMS", "shop", {"projectReference": ref("shop")}, **annotations)
+    return [own, cloud_object("KMSKey", "shop", {"kmsReference": ref("shop"), "algorithm": "Aes"})]
 
 
 def volume() -> list[Object]:
-    own = make("BlockStorage", "shop", {"projectReference": ref("shop")})
-    return [own, make("Backup", "shop", {"volumeReference": ref("shop")})]
+    own = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")})
+    return [own, cloud_object("Backup", "shop", {"volumeReference": ref("shop")})]
 
 
 def shop() -> list[Object]:
-    return [*network(), *server(), *vault(), *volume()]
+    return [*network(), *database_server(), *key_store(), *volume()]
 
 
-async def start(system: System, *items: Object) -> None:
-    await system.namespace("default")
-    await set_password(system, word())
+async def apply_and_wait(system: System, *items: Object) -> None:
+    await system.ensure_namespace("default")
+    await set_password(system, valid_password())
     await system.apply(*deepcopy(items))
     await until_ready(system)
 
@@ -76,7 +76,7 @@ async def until_gone(system: System, kind: str, name: str = "shop", namespace: s
     await system.until(gone, within=600, every=1)
 
 
-async def prune(system: System, items: list[Object], pause: float = 0.0) -> None:
+async def delete_objects(system: System, items: list[Object], pause: float = 0.0) -> None:
     """Deletes the objects in this order, without waiting for their end."""
     for item in items:
         await system.kube.delete(f"{system.path(item)}/{item['metadata']['name']}")
@@ -86,7 +86,7 @@ async def prune(system: System, items: list[Object], pause: float = 0.0) -> None
 async def annotate(system: System, kind: str, name: str, namespace: str = "default", **values: str | None) -> None:
     change = {"metadata": {"annotations": {f"{GROUP}/{key.replace('_', '-')}": text for key, text in values.items()}}}
     if kind == "Namespace":
-        await system.namespace(name)
+        await system.ensure_namespace(name)
         (await system.kube.patch(f"/api/v1/namespaces/{name}", json=change, headers=MERGE)).raise_for_status()
     else:
         await system.patch(kind, name, change, namespace)
@@ -105,7 +105,7 @@ async def can_log_in(system: System, cloud: System | None = None, name: str = "c
 
 def renamed(item: Object, name: str, namespace: str = "", **annotations: str) -> Object:
     """Returns the manifest under another name, with these annotations."""
-    return make(
+    return cloud_object(
         item["kind"],
         name,
         deepcopy(item["spec"]),

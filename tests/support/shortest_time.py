@@ -22,7 +22,7 @@ def key(item: Object) -> Key:
     return item["kind"], item["metadata"].get("namespace", "default"), name_of(item)
 
 
-def needs(item: Object, late: bool = False) -> set[Key]:
+def dependencies(item: Object, late: bool = False) -> set[Key]:
     """Returns what must exist before the object is created or, with `late`, what is attached afterwards."""
     return {
         (TARGETS[field], ref["namespace"], ref["name"])
@@ -31,38 +31,40 @@ def needs(item: Object, late: bool = False) -> set[Key]:
     }
 
 
-def to_active(items: list[Object], timings: Timings) -> float:
+def seconds_to_active(items: list[Object], timings: Timings) -> float:
     """Returns the shortest time until all objects are Active.
 
     An object is created when everything it needs is Active. A volume is attached when both sides are Active.
     """
     known = {key(item): item for item in items}
-    made: dict[Key, float] = {}
+    active_at: dict[Key, float] = {}
 
-    def at(one: Key) -> float:
-        if one not in made:
-            item = known[one]
+    def at(item_key: Key) -> float:
+        if item_key not in active_at:
+            item = known[item_key]
             operation = "createBootable" if item["spec"].get("bootable") else "create"
-            made[one] = max(map(at, needs(item)), default=0.0) + seconds(timings, one[0], operation)
-        return made[one]
+            active_at[item_key] = max(map(at, dependencies(item)), default=0.0) + seconds(
+                timings, item_key[0], operation
+            )
+        return active_at[item_key]
 
-    def whole(one: Key) -> float:
-        late = needs(known[one], late=True)
-        attach = seconds(timings, one[0], "attach") if late else 0.0
-        return max([at(one), *map(at, late)]) + attach
+    def with_attachments(item_key: Key) -> float:
+        late = dependencies(known[item_key], late=True)
+        attach = seconds(timings, item_key[0], "attach") if late else 0.0
+        return max([at(item_key), *map(at, late)]) + attach
 
-    return max(map(whole, known))
+    return max(map(with_attachments, known))
 
 
-def to_gone(items: list[Object], timings: Timings) -> float:
+def seconds_to_gone(items: list[Object], timings: Timings) -> float:
     """Returns the shortest time until all objects are gone. Each waits for all that need it."""
     known = {key(item): item for item in items}
     gone: dict[Key, float] = {}
 
-    def at(one: Key) -> float:
-        if one not in gone:
-            users = [k for k, item in known.items() if one in needs(item) | needs(item, late=True)]
-            gone[one] = max(map(at, users), default=0.0) + seconds(timings, one[0], "delete")
-        return gone[one]
+    def at(item_key: Key) -> float:
+        if item_key not in gone:
+            users = [k for k, item in known.items() if item_key in dependencies(item) | dependencies(item, late=True)]
+            gone[item_key] = max(map(at, users), default=0.0) + seconds(timings, item_key[0], "delete")
+        return gone[item_key]
 
     return max(map(at, known))

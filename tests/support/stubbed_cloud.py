@@ -14,28 +14,28 @@ from starlette.responses import JSONResponse, Response
 
 from tests.support import kinds, tag_in_name
 from tests.support.checks import condition
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
 WRITES = ("POST", "PUT", "DELETE")
 
 
-class Cut(Exception):
+class DroppedConnectionError(Exception):
     """Ends the connection without a response."""
 
 
 class StubbedCloud:
     """`answers` maps an object, by cloud name or ID, to the response for its writes.
 
-    A response has the form of an admin fault's `then`; `bytes` sets a raw body. `met` records the times of these
-    writes. `reads` is the response to every GET, if set. All other requests reach the simulated cloud.
+    A response has the form of an admin fault's `then`; `bytes` sets a raw body. `request_times` records the times of
+    these writes. `reads` is the response to every GET, if set. All other requests reach the simulated cloud.
     """
 
     def __init__(self, system: System) -> None:
         self.answers: dict[str, Object] = {}
         self.reads: Object | None = None
-        self.met: dict[str, list[float]] = defaultdict(list)
+        self.request_times: dict[str, list[float]] = defaultdict(list)
         self._cloud = system.net.hosts[CLOUD]
         system.net.hosts[CLOUD] = self
 
@@ -46,30 +46,30 @@ class StubbedCloud:
             return {"type": "http.request", "body": body, "more_body": False}
 
         then = self._replaced(scope, body) if scope["method"] in WRITES else self.reads
-        answer = self._cloud if then is None else answer_of(then)
-        await answer(scope, again, send)
+        case = self._cloud if then is None else build_response(then)
+        await case(scope, again, send)
 
     def _replaced(self, scope: Any, body: bytes) -> Object | None:
-        found = {*scope["path"].split("/"), named(body)} & self.answers.keys()
+        found = {*scope["path"].split("/"), name_in_body(body)} & self.answers.keys()
         for name in found:
-            self.met[name].append(asyncio.get_running_loop().time())
+            self.request_times[name].append(asyncio.get_running_loop().time())
             return self.answers[name]
         return None
 
 
-def named(body: bytes) -> str:
+def name_in_body(body: bytes) -> str:
     """Returns the resource name in a request body."""
     try:
         request = json.loads(body)
     except ValueError:
         return ""
-    named = isinstance(request, dict) and {"metadata", "name"} & request.keys()
-    return str(tag_in_name.metadata(request).get("name")) if named else ""
+    name_in_body = isinstance(request, dict) and {"metadata", "name"} & request.keys()
+    return str(tag_in_name.metadata(request).get("name")) if name_in_body else ""
 
 
-def answer_of(then: Object) -> Response:
+def build_response(then: Object) -> Response:
     if "drop" in then:
-        raise Cut
+        raise DroppedConnectionError
     status, headers = then["status"], then.get("headers", {})
     if "body" in then:
         return JSONResponse(then["body"], status, headers)
@@ -83,49 +83,49 @@ class ObjectPerResponse:
     def __init__(self, system: System, kind: str, answers: dict[str, Object]) -> None:
         self.system, self.kind, self.answers = system, kind, answers
         self.front = StubbedCloud(system)
-        self.names = {answer: f"case-{number:02}" for number, answer in enumerate(answers)}
+        self.names = {case: f"case-{number:02}" for number, case in enumerate(answers)}
 
-    async def shown(self, answer: str) -> Object:
-        name = self.names[answer]
+    async def shown(self, case: str) -> Object:
+        name = self.names[case]
         found = [x for x in await self.system.objects() if (x["kind"], x["metadata"]["name"]) == (self.kind, name)]
         return found[0] if found else {}
 
-    async def id(self, answer: str) -> str:
-        return str((await self.shown(answer)).get("status", {}).get("resourceID", ""))
+    async def id(self, case: str) -> str:
+        return str((await self.shown(case)).get("status", {}).get("resourceID", ""))
 
-    async def ready(self, answer: str) -> Object:
-        return condition(await self.shown(answer), "Ready")
+    async def ready(self, case: str) -> Object:
+        return condition(await self.shown(case), "Ready")
 
     async def apply(self) -> None:
-        await self.system.apply(*of_registries(self.kind, len(self.names)))
-        await kinds.prepared(self.system, self.kind)
+        await self.system.apply(*registry_prerequisites(self.kind, len(self.names)))
+        await kinds.create_prerequisites(self.system, self.kind)
         await self.system.apply(*addresses(self.kind, len(self.names)))
         if self.kind == "CloudServer":
             await self.system.apply(another_subnet(), *map(boot_volume, range(len(self.names))))
         await self.system.until(self.system.all_active)
-        await self.system.apply(*(one_of_many(self.kind, number) for number in range(len(self.names))))
+        await self.system.apply(*(numbered_subject(self.kind, number) for number in range(len(self.names))))
 
-    async def meet(self, by_id: bool) -> None:
+    async def start_responding(self, by_id: bool) -> None:
         """Starts to send each object its response."""
-        for answer, name in self.names.items():
-            self.front.answers[await self.id(answer) if by_id else name] = self.answers[answer]
+        for case, name in self.names.items():
+            self.front.answers[await self.id(case) if by_id else name] = self.answers[case]
 
-    async def edit(self, answer: str, text: str = "first") -> None:
+    async def edit(self, case: str, text: str = "first") -> None:
         """Changes the spec in a way that the cloud would accept. For a server that is an action."""
         refs = kinds.subject("CloudServer")["spec"]["subnetReferences"]
         more = [*refs, {**refs[0], "name": "shop-two"}] if text == "first" else refs
         spec = {"subnetReferences": more} if self.kind == "CloudServer" else {"tags": [text]}
-        await self.system.patch(self.kind, self.names[answer], {"spec": spec})
+        await self.system.patch(self.kind, self.names[case], {"spec": spec})
 
-    async def delete(self, answer: str) -> None:
-        await self.system.delete(self.kind, self.names[answer])
+    async def delete(self, case: str) -> None:
+        await self.system.delete(self.kind, self.names[case])
 
-    async def tries(self, answer: str) -> list[float]:
+    async def attempt_times(self, case: str) -> list[float]:
         """Returns the times of all requests that got this response."""
-        return self.front.met.get(self.names[answer]) or self.front.met[await self.id(answer)]
+        return self.front.request_times.get(self.names[case]) or self.front.request_times[await self.id(case)]
 
 
-def one_of_many(kind: str, number: int) -> Object:
+def numbered_subject(kind: str, number: int) -> Object:
     """Returns the subject with another name, and with its own copy of what it cannot share."""
     item = kinds.subject(kind)
     item["metadata"]["name"] = f"case-{number:02}"
@@ -147,9 +147,9 @@ def one_of_many(kind: str, number: int) -> Object:
 
 
 def addresses(kind: str, count: int) -> list[Object]:
-    """Returns the addresses of so many objects from `one_of_many`."""
+    """Returns the addresses of so many objects from `numbered_subject`."""
     names = [f"address-{number:02}" for number in range(count if kind == "VPNTunnel" else 0)]
-    return [make("ElasticIP", name, kinds.subject("ElasticIP")["spec"]) for name in names]
+    return [cloud_object("ElasticIP", name, kinds.subject("ElasticIP")["spec"]) for name in names]
 
 
 def boot_volume(number: int) -> Object:
@@ -158,9 +158,9 @@ def boot_volume(number: int) -> Object:
     return volume
 
 
-def of_registries(kind: str, count: int) -> list[Object]:
-    """Returns the addresses and volumes of so many registries from `one_of_many`."""
-    own = [need for need in kinds.needs(kind) if need["metadata"]["name"] == "registry"]
+def registry_prerequisites(kind: str, count: int) -> list[Object]:
+    """Returns the addresses and volumes of so many registries from `numbered_subject`."""
+    own = [need for need in kinds.prerequisites(kind) if need["metadata"]["name"] == "registry"]
     return [item | {"metadata": item["metadata"] | {"name": f"registry-{n:02}"}} for item in own for n in range(count)]
 
 

@@ -25,7 +25,7 @@ from hooks.aruba.operator import assemble
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
 from hooks.common.clock import seeded_random
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, ConnectError, Request, Response
 from hooks.common.telemetry import Telemetry
 from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
@@ -33,26 +33,26 @@ from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator, Timings, token_
 from hooks.fakes.aruba_cloud.quirks import Quirks, TagLoss
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.loopback import Loopback
 from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.server import assembly
 from tests.support import tag_in_name
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 from tests.support.types import Object
 from tests.support.waiting import Waiting
 
 CLOUD, KUBE, HOOKS = "cloud.test", "kube.test", "hooks.test"
-BEHIND = "behind.cloud.test"
+DIRECT_CLOUD = "behind.cloud.test"
 """A second host name of the simulated cloud, for the tests. It stays reachable when `CLOUD` is cut."""
 GROUP = "arubacloud.com"
 API = f"/apis/{GROUP}/v1alpha1"
 _ALL = discover()
 PLURALS = {kind.names.kind: kind.names.plural for kind in _ALL}
 _WITH_SCHEDULE = PLURALS | {SCHEDULE.kind: SCHEDULE.plural}
-STACK = tuple("Project VPC Subnet SecurityGroup SecurityRule KeyPair ElasticIP BlockStorage CloudServer".split())
+SERVER_KINDS = tuple("Project VPC Subnet SecurityGroup SecurityRule KeyPair ElasticIP BlockStorage CloudServer".split())
 """The kinds of a server and its network. A new kind does not join them, so it costs other tests nothing."""
-NEEDED: ContextVar[Iterable[str]] = ContextVar("NEEDED", default=STACK)
+DEFAULT_KINDS: ContextVar[Iterable[str]] = ContextVar("NEEDED", default=SERVER_KINDS)
 """The kinds that a system starts by default. tests/conftest.py sets them for each test."""
 ALL_EVENTS = {"ARUBA_EVENTS": "all"}
 
@@ -74,7 +74,7 @@ class System(Waiting):
         kubernetes: KubernetesApi | None = None,
         kinds: Iterable[str] | None = None,
     ) -> None:
-        self.catalog = _catalog(with_referenced(kinds or NEEDED.get()))
+        self.catalog = _catalog(with_referenced(kinds or DEFAULT_KINDS.get()))
         self.clock = LoopClock()
         self.vault = vault
         self.seed = seed
@@ -83,9 +83,9 @@ class System(Waiting):
         # A cloud that refuses a second resource with the same name would hide a create that was sent twice.
         self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, unique_names=False, drops_tags=no_rule_tags))
         self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded_random(seed))
-        self.net = Loopback({CLOUD: self.simulator.app, BEHIND: self.simulator.app, KUBE: self.kubernetes.app})
+        self.net = Loopback({CLOUD: self.simulator.app, DIRECT_CLOUD: self.simulator.app, KUBE: self.kubernetes.app})
         self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
-        self.cloud = LeanClient(transport=self.net, base_url=f"http://{BEHIND}", timeout=30)
+        self.cloud = LeanClient(transport=self.net, base_url=f"http://{DIRECT_CLOUD}", timeout=30)
         self.log = io.StringIO()
         self.environ = {
             "ARUBA_API_GATEWAY": f"http://{CLOUD}",
@@ -116,7 +116,7 @@ class System(Waiting):
             rng=seeded_random(self.seed),
             telemetry=telemetry,
             catalog=self.catalog,
-            vault=VaultPort(self.vault, _at_once) if self.vault is not None else None,
+            vault=VaultPort(self.vault, _read_without_thread) if self.vault is not None else None,
         )
         self.net.hosts[host] = operator.app
         return operator
@@ -144,7 +144,7 @@ class System(Waiting):
             assert item["kind"] in (*self.plurals, SCHEDULE.kind), (
                 f"{item['kind']} is not started: name it in the marker `kinds`"
             )
-            await self.namespace(item["metadata"].setdefault("namespace", "default"))
+            await self.ensure_namespace(item["metadata"].setdefault("namespace", "default"))
             if item["kind"] == "VPNTunnel":
                 await self._tunnel_key(item)
             answer = await self.kube.post(_path(item["kind"], item["metadata"]["namespace"]), json=item)
@@ -158,7 +158,7 @@ class System(Waiting):
             path = f"/api/v1/namespaces/{tunnel['metadata']['namespace']}/secrets"
             await self.kube.post(path, json=secret | {"type": PASSWORD})
 
-    async def namespace(self, name: str) -> None:
+    async def ensure_namespace(self, name: str) -> None:
         if (await self.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404:
             body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
             answer = await self.kube.post("/api/v1/namespaces", json=body)
@@ -203,7 +203,7 @@ class System(Waiting):
     async def all_active(self) -> bool:
         """Checks that every object is Active for its current generation."""
         found = [(item["metadata"]["generation"], item.get("status", {})) for item in await self.objects()]
-        return all((told.get("phase"), told.get("observedGeneration")) == ("Active", now) for now, told in found)
+        return all((status.get("phase"), status.get("observedGeneration")) == ("Active", now) for now, status in found)
 
     async def all_gone(self) -> bool:
         return not await self.objects()
@@ -253,17 +253,19 @@ class System(Waiting):
         assert answer.status_code < 300, answer.text
         return answer.json() if answer.content else None
 
-    async def faults(self, *faults: Object) -> None:
+    async def inject_faults(self, *faults: Object) -> None:
+        """Adds rules to the simulated cloud: `match` selects requests, and `then` is the response to them."""
         await self.admin("POST", "faults", list(faults))
 
-    async def quirks(self, **quirks: Any) -> None:
+    async def set_quirks(self, **quirks: Any) -> None:
+        """Changes lasting behaviour of the simulated cloud, such as a delay of its lists."""
         await self.admin("POST", "quirks", quirks)
 
     async def events(self) -> list[Object]:
         return (await self.kube.get("/api/v1/events")).json()["items"]
 
 
-async def _at_once(read: Callable[[str], Any], tenant: str) -> Any:
+async def _read_without_thread(read: Callable[[str], Any], tenant: str) -> Any:
     """Replaces the worker threads, which do not follow virtual time."""
     return read(tenant)
 
@@ -288,10 +290,36 @@ def _path(kind: str, namespace: str) -> str:
     return f"{API}/namespaces/{namespace}/{_WITH_SCHEDULE[kind]}"
 
 
+class _LoopGuard:
+    """Rejects webhook calls when too many arrive at one moment.
+
+    In virtual time a loop of status writes takes no time, so the test would hang instead of failing.
+    """
+
+    CALLS_PER_OBJECT = 15
+    """Objects need less than half of this. Fewer than ten objects count as ten."""
+
+    def __init__(self, system: System) -> None:
+        self.first_rejection = ""
+        self._system, self._send = system, system.net.handle_async_request
+        self._moment, self._count = -1.0, 0
+
+    async def __call__(self, request: Request) -> Response:
+        if request.url.host == HOOKS:
+            now = self._system.clock.monotonic()
+            self._moment, self._count = now, self._count + 1 if now == self._moment else 1
+            needed_objects = self._count / self.CALLS_PER_OBJECT
+            if self.first_rejection or (needed_objects > 10 and needed_objects > len(await self._system.objects())):
+                self.first_rejection = self.first_rejection or f"{request.url} at {self._system.clock.now()}"
+                raise ConnectError("too many hook calls at one moment", request=request)
+        return await self._send(request)
+
+
 @asynccontextmanager
 async def running_system(**options: Any) -> AsyncIterator[System]:
-    """Starts a complete system and stops it in order at the end."""
+    """Starts a complete system and stops it at the end. Fails if the webhooks are called in an endless loop."""
     system = System(**options)
+    guard = system.net.handle_async_request = _LoopGuard(system)  # type: ignore[method-assign]
     await system.prepare()
     running = asyncio.ensure_future(system.metacontroller.run())
     try:
@@ -304,3 +332,4 @@ async def running_system(**options: Any) -> AsyncIterator[System]:
         await system.kubernetes.aclose()
         system.operator.limiter.cancel_all()
         await asyncio.sleep(0)
+        assert not guard.first_rejection, f"endless passes: {guard.first_rejection}\n{await system.describe()}"

@@ -9,10 +9,9 @@ from typing import Any
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.running_system import running_system
-from tests.support.system import GROUP, PLURALS, System
+from tests.support.system import GROUP, PLURALS, System, running_system
 from tests.support.types import Object
-from tests.support.vault import FakeVault, of_vault
+from tests.support.vault import FakeVault, vault_options
 
 OWN, OTHER = "ARU-000001", "t-200"
 """The tenant of the subjects in `kinds`, and another one."""
@@ -25,75 +24,77 @@ TENANTS, GRANTED = "arubacloud.com/tenants", "arubacloud.com/allow-references-fr
 async def two_tenants(**environ: str) -> AsyncIterator[System]:
     """Starts a system in Vault mode. Client `one` belongs to OWN, `two` to OTHER; neither sees the other's projects."""
     vault = FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})
-    async with running_system(**of_vault(vault, **environ)) as system:
+    async with running_system(**vault_options(vault, **environ)) as system:
         await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
         yield system
 
 
-async def say(system: System, namespace: str, **annotations: str | None) -> None:
+async def annotate_namespace(system: System, namespace: str, **annotations: str | None) -> None:
     """Annotates a Namespace: `tenants` it may use, `allow_references_from` other Namespaces."""
-    await system.namespace(namespace)
+    await system.ensure_namespace(namespace)
     named = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
     patch = {"metadata": {"annotations": named}}
     answer = await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE)
     assert answer.status_code == 200, answer.text
 
 
-async def tell(system: System, kind: str, **annotations: str | None) -> None:
+async def annotate_subject(system: System, kind: str, **annotations: str | None) -> None:
     """Annotates the subject, as everybody with write access to it can."""
     named = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
     await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": named}})
 
 
-async def ready(system: System, kind: str, namespace: str = "default") -> str:
+async def ready_reason(system: System, kind: str, namespace: str = "default") -> str:
     """Returns the reason of the subject's Ready condition."""
     item = await system.get(kind, kinds.name(kind), namespace) or {}
     return str(condition(item, "Ready").get("reason"))
 
 
-async def until_ready(system: System, kind: str, reason: str, namespace: str = "default", within: float = 40) -> Object:
+async def until_ready_reason(
+    system: System, kind: str, reason: str, namespace: str = "default", within: float = 40
+) -> Object:
     """Waits until Ready has this reason and returns the object."""
 
-    async def is_so() -> bool:
-        return await ready(system, kind, namespace) == reason
+    async def has_reason() -> bool:
+        return await ready_reason(system, kind, namespace) == reason
 
-    await system.until(is_so, within=within)
+    await system.until(has_reason, within=within)
     return await system.get(kind, kinds.name(kind), namespace) or {}
 
 
-async def last(system: System) -> int:
+async def last_request_number(system: System) -> int:
     """Returns the number of the last call to the cloud, including token requests."""
     rows = await system.admin("GET", "calls")
     return int(rows[-1]["n"]) if rows else 0
 
 
-async def everything_since(system: System, n: int) -> list[Object]:
+async def requests_since(system: System, n: int) -> list[Object]:
     """Returns all later calls, including token requests."""
     return list(await system.admin("GET", f"calls?since={n}"))
 
 
-def refused(item: Object, reason: str) -> None:
+def assert_refused(item: Object, reason: str) -> None:
     """Checks that the operator refused the spec before any request and that a person must act.
 
     Only an object without a resource fails.
     """
     phase = "Active" if item["status"].get("resourceID") else "Failed"
     assert item["status"]["phase"] == phase
-    told = condition(item, phase)
-    assert (told["status"], told["reason"]) == ("True", "IntentionValidationFailed")
+    phase_condition = condition(item, phase)
+    assert (phase_condition["status"], phase_condition["reason"]) == ("True", "IntentionValidationFailed")
     found = condition(item, "Ready")
     assert (found["status"], found["reason"]) == ("False", reason)
     assert condition(item, "Stalled")["status"] == "True"
 
 
-def moved(item: Object, namespace: str) -> Object:
+def in_namespace(item: Object, namespace: str) -> Object:
     """Returns the object in another Namespace. Its references stay the same."""
     item = deepcopy(item)
     item["metadata"]["namespace"] = namespace
     return item
 
 
-def past_the_schema(system: System, item: Object, **spec: Any) -> None:
+def store_without_validation(system: System, item: Object, **spec: Any) -> None:
     """Stores values that the API server would reject, as an older schema might have accepted them."""
     changed = deepcopy(item)
     changed["spec"] |= spec

@@ -71,6 +71,6 @@ class FakeVault:
             raise VaultDownError(self.down)
 
 
-def of_vault(vault: FakeVault, **environ: str) -> dict[str, Any]:
+def vault_options(vault: FakeVault, **environ: str) -> dict[str, Any]:
     """Returns options for `running_system`. The test must register the clients of the secrets in the simulator."""
     return {"vault": vault, "environ": {**ENVIRON, **environ}}

@@ -11,7 +11,7 @@ import pytest
 
 from hooks.aruba import model
 from tests.support.pages import TOP
-from tests.support.releases import released
+from tests.support.releases import extract_release
 
 DECLARATIONS = """
     Accepted Action Added At AtLeast AtMeta BaseSpec ByName CaseInsensitive Check Collection Column CommonSpec
@@ -35,7 +35,7 @@ def test_every_class_of_the_declaration_modules_is_exported():
 
 
 def test_every_released_import_path_into_the_model_still_works(tmp_path):
-    files = sorted((released("dc96a66", tmp_path, "hooks/aruba/model") / "hooks/aruba/model").glob("[a-z]*.py"))
+    files = sorted((extract_release("dc96a66", tmp_path, "hooks/aruba/model") / "hooks/aruba/model").glob("[a-z]*.py"))
     paths = [(f"hooks.aruba.model.{file.stem}", name) for file in files for name in importable(file)]
     assert len(paths) > 300
     assert [path for path in paths if not hasattr(import_module(path[0]), path[1])] == []

@@ -27,11 +27,11 @@ from tests.docs import situations_adopting_and_policies as adopting
 from tests.docs import situations_creating as creating
 from tests.docs import situations_deleting as deleting
 from tests.support import databases, kinds, resizing, schedules, shop
-from tests.support.adoption import adopted_subject, foreign_resource, orphaned_resources
+from tests.support.adoption import adopt_subject, create_foreign_resource, create_orphaned_resources
 from tests.support.checks import condition
-from tests.support.importing import imported
-from tests.support.kubernetes_faults import FaultyKubernetes, refused
-from tests.support.manifests import make, ref
+from tests.support.faults import FaultyKubernetes, respond_with_status
+from tests.support.importing import run_import
+from tests.support.manifests import cloud_object, ref
 from tests.support.shop import PROTECTED, annotate, renamed
 
 SOON = creating.SOON["environ"]
@@ -146,37 +146,39 @@ async def downloads_lost_database(problem: CloudProblem, line: str) -> None:
 
 
 async def restore_into_new_server(system):
-    await kinds.active(system, "DBaaSBackup")
-    await databases.drop(system, "DBaaS")
+    await kinds.create_subject(system, "DBaaSBackup")
+    await databases.delete_in_console(system, "DBaaS")
     for kind in ("DBaaS", "DBaaSDatabase"):
         await annotate(system, kind, "shop", on_external_delete="recreate")
     await system.until(lambda: system.resources("DBaaSDatabase"), within=900, every=2)
-    await system.apply(make("DBaaSRestore", "undo", {"backupReference": ref("shop"), "databaseReference": ref("shop")}))
+    await system.apply(
+        cloud_object("DBaaSRestore", "undo", {"backupReference": ref("shop"), "databaseReference": ref("shop")})
+    )
     return "DBaaSRestore", "undo"
 
 
 async def database_of_protected_server(system):
-    await shop.start(system, *shop.network(), *shop.server(**PROTECTED))
+    await shop.apply_and_wait(system, *shop.network(), *shop.database_server(**PROTECTED))
     await system.delete("DBaaSDatabase", "shop")
     return "DBaaSDatabase"
 
 
 async def protected_by_namespace(system):
-    await kinds.active(system, "BlockStorage")
+    await kinds.create_subject(system, "BlockStorage")
     await annotate(system, "Namespace", "default", **PROTECTED)
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
 
 async def database_without_object(system):
-    await shop.start(system, *shop.network(), shop.server()[0])
-    await databases.by_hand(system, "DBaaSDatabase", "legacy")
+    await shop.apply_and_wait(system, *shop.network(), shop.database_server()[0])
+    await databases.create_in_console(system, "DBaaSDatabase", "legacy")
     await system.delete("DBaaS", "shop")
     return "DBaaS"
 
 
 async def suspended_by_namespace(system):
-    await kinds.active(system, "BlockStorage")
+    await kinds.create_subject(system, "BlockStorage")
     await annotate(system, "Namespace", "default", suspend="true")
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
@@ -197,7 +199,7 @@ async def ambiguous_deletion(system):
 
 
 async def copy_of_deleted_volume(system):
-    await kinds.active(system, "BlockStorage")
+    await kinds.create_subject(system, "BlockStorage")
     await annotate(system, "BlockStorage", "shop", **PROTECTED)
     await system.delete("BlockStorage", "shop")
     await system.apply(shop.volume()[1])
@@ -205,14 +207,14 @@ async def copy_of_deleted_volume(system):
 
 
 async def rule_without_tags(system):
-    rule = await kinds.prepared(system, "SecurityRule")
-    await foreign_resource(system, "SecurityRule", [])
+    rule = await kinds.create_prerequisites(system, "SecurityRule")
+    await create_foreign_resource(system, "SecurityRule", [])
     await system.apply(rule)
     return "SecurityRule"
 
 
 async def late_move(system):
-    await kinds.active(system, "BlockStorage")
+    await kinds.create_subject(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files"))
     await shop.until_ready(system)
     await annotate(system, "BlockStorage", "files", moved_from="shop")
@@ -243,7 +245,7 @@ async def old_volume_still_waits(problem: CloudProblem) -> bool:
 
 
 async def lost_server_with_deleted_volume(system):
-    server = await kinds.active(system, "CloudServer")
+    server = await kinds.create_subject(system, "CloudServer")
     await system.admin("DELETE", f"resources/{server}")
     await annotate(system, "CloudServer", "shop", reconcile_at="1")
     await databases.until_reason(system, "CloudServer", "ExternallyDeleted")
@@ -259,7 +261,7 @@ async def can_get_new_server(problem: CloudProblem) -> bool:
 
 
 async def move_to_other_namespace(system):
-    await kinds.active(system, "BlockStorage")
+    await kinds.create_subject(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files", "other", moved_from="default/shop"))
     return "BlockStorage", "files", "other"
 
@@ -274,22 +276,22 @@ async def successor_is_gone(system):
 
 
 async def renamed_subnet(system):
-    await kinds.active(system, "Subnet")
+    await kinds.create_subject(system, "Subnet")
     await system.apply(renamed(kinds.subject("Subnet"), "front"))
     return "Subnet", "front"
 
 
 async def restored_under_other_name(system):
-    await orphaned_resources(system, *kinds.needs("BlockStorage"), kinds.subject("BlockStorage"))
+    await create_orphaned_resources(system, *kinds.prerequisites("BlockStorage"), kinds.subject("BlockStorage"))
     await system.apply(renamed(kinds.subject("Project"), "shop", adoption_policy="restore"))
     await system.apply(renamed(kinds.subject("BlockStorage"), "files", adoption_policy="restore"))
     return "BlockStorage", "files"
 
 
 async def tags_are_refused(system):
-    vpc = await kinds.prepared(system, "VPC")
+    vpc = await kinds.create_prerequisites(system, "VPC")
     refusal = {"status": 400, "body": {"title": "Bad", "errors": [{"field": "Tag", "message": "not allowed"}]}}
-    await system.faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": None, "then": refusal})
+    await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": None, "then": refusal})
     await system.apply(vpc | {"spec": {name: value for name, value in vpc["spec"].items() if name != "tags"}})
     return "VPC"
 
@@ -300,13 +302,13 @@ async def create_by_hand(problem: CloudProblem) -> None:
 
 
 async def invalid_name(system):
-    await system.apply(renamed(await kinds.prepared(system, "VPC"), "net.a"))
+    await system.apply(renamed(await kinds.create_prerequisites(system, "VPC"), "net.a"))
     return "VPC", "net.a"
 
 
 def server_with(flavor: str = resizing.NEW, **annotations: str):
     async def produce(system):
-        await shop.start(system, *resizing.stack())
+        await shop.apply_and_wait(system, *resizing.stack())
         await annotate(system, *resizing.SERVER, **annotations)
         await resizing.resize(system, flavor)
         return resizing.SERVER
@@ -315,31 +317,31 @@ def server_with(flavor: str = resizing.NEW, **annotations: str):
 
 
 async def server_name_is_taken(system):
-    await shop.start(system, *resizing.stack())
-    await foreign_resource(system, "CloudServer", [])
+    await shop.apply_and_wait(system, *resizing.stack())
+    await create_foreign_resource(system, "CloudServer", [])
     await resizing.resize(system)
     return resizing.SERVER
 
 
 async def edited_adopted_rule(system):
-    await adopted_subject(system, "SecurityRule")
+    await adopt_subject(system, "SecurityRule")
     await system.patch("SecurityRule", kinds.name("SecurityRule"), {"spec": {"port": "8443"}})
     return "SecurityRule"
 
 
 async def replaced_without_proof(system):
     """Somebody has written the path of another rule into the annotation."""
-    await kinds.active(system, "SecurityRule")
-    other = await foreign_resource(system, "SecurityRule", [])
+    await kinds.create_subject(system, "SecurityRule")
+    other = await create_foreign_resource(system, "SecurityRule", [])
     await system.admin("POST", f"resources/{other}", {"metadata": {"name": "of-somebody"}})
-    meta = (await kinds.shown(system, "SecurityRule"))["metadata"]
+    meta = (await kinds.live_subject(system, "SecurityRule"))["metadata"]
     path = meta["annotations"]["arubacloud.com/resource-path"].split()[0]
     await annotate(system, "SecurityRule", meta["name"], replaced=f"{path}/{other} {meta['uid']}")
     return "SecurityRule"
 
 
 async def failed_copy(system):
-    await schedules.start(system)
+    await schedules.create_schedule(system)
     await annotate(system, schedules.SCHEDULE, "nightly", run_at="1")
     await system.until(lambda: system.resources("Backup"))
     [row] = await system.resources("Backup")
@@ -348,9 +350,9 @@ async def failed_copy(system):
 
 
 async def scheduled_copy(system) -> str:
-    await schedules.start(system)
-    await schedules.nights(system, 2)
-    return schedules.named(2)[0]
+    await schedules.create_schedule(system)
+    await schedules.run_nights(system, 2)
+    return schedules.copy_names_of_days(2)[0]
 
 
 async def copy_without_object(system, name="nightly"):
@@ -372,7 +374,7 @@ async def copy_of_deleted_schedule(system):
 async def import_and_apply(problem: CloudProblem, line: str) -> None:
     usage_of("import").add_arguments(parser := ArgumentParser())
     args = parser.parse_args(shlex.split(line)[3:])
-    _, manifests = await imported(problem.system, args.project, args.take_over, args.resource, args.namespace)
+    _, manifests = await run_import(problem.system, args.project, args.take_over, args.resource, args.namespace)
     await problem.system.apply(*manifests)
 
 
@@ -386,7 +388,7 @@ async def has_complete_copy(problem: CloudProblem) -> bool:
 
 async def tenant_is_not_listed(system):
     await annotate(system, "Namespace", "default", tenants="ARU-000002")
-    await system.apply(make("Project", "shop", {"tenant": "ARU-000001"}))
+    await system.apply(cloud_object("Project", "shop", {"tenant": "ARU-000001"}))
     return "Project"
 
 
@@ -401,7 +403,8 @@ async def may_not_adopt(system):
 
 async def reference_is_not_granted(system):
     await system.apply(
-        make("Project", "shop", {}, "team-blue"), make("VPC", "shop", {"projectReference": ref("shop", "team-blue")})
+        cloud_object("Project", "shop", {}, "team-blue"),
+        cloud_object("VPC", "shop", {"projectReference": ref("shop", "team-blue")}),
     )
     return "VPC"
 
@@ -411,15 +414,15 @@ async def grant_references(problem: CloudProblem) -> None:
 
 
 async def secret_of_other_type(system):
-    await system.namespace("default")
-    await databases.set_password(system, databases.word(), kind="Opaque")
-    await system.apply(*shop.network(), *shop.server())
+    await system.ensure_namespace("default")
+    await databases.set_password(system, databases.valid_password(), kind="Opaque")
+    await system.apply(*shop.network(), *shop.database_server())
     return "DBaaSUser"
 
 
 async def secrets_are_forbidden(system):
     """The operator may read Secrets once the RoleBinding for its ServiceAccount exists."""
-    await shop.start(system, *shop.network(), shop.server()[0])
+    await shop.apply_and_wait(system, *shop.network(), shop.database_server()[0])
     binding = f"/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings/{remedies.SECRETS_ROLE}"
     text = 'secrets "password" is forbidden: User "system:serviceaccount:aruba-system:hooks" cannot get resource'
 
@@ -429,19 +432,21 @@ async def secrets_are_forbidden(system):
             subjects is None or {"kind": "ServiceAccount", "name": "hooks", "namespace": "aruba-system"} in subjects
         )
         await (
-            app(scope, receive, send) if allowed else refused(403, "Forbidden", said=text)(app, scope, receive, send)
+            app(scope, receive, send)
+            if allowed
+            else respond_with_status(403, "Forbidden", message=text)(app, scope, receive, send)
         )
 
     FaultyKubernetes(system).begin(authorize)
-    await system.apply(databases.user())
+    await system.apply(databases.dbaas_user())
     return "DBaaSUser"
 
 
 async def adopted_user(system):
-    await shop.start(system, *shop.network(), *shop.server()[:2])
-    await databases.allow_adoption(system)
-    await databases.by_hand(system, "DBaaSUser")
-    user, grant = deepcopy(shop.server()[2:])
+    await shop.apply_and_wait(system, *shop.network(), *shop.database_server()[:2])
+    await databases.allow_any_adoption(system)
+    await databases.create_in_console(system, "DBaaSUser")
+    user, grant = deepcopy(shop.database_server()[2:])
     await system.apply(renamed(user, "shop", adoption_policy="if-unowned"), grant)
     await asyncio.sleep(30)
     return "DBaaSGrant"

@@ -49,8 +49,8 @@ from tests.support.component.commands import Commands
 from tests.support.component.running import HOOKS, running_components
 from tests.support.component.runs import hook_job
 from tests.support.component.user import User, blueprint, component, config_map
-from tests.support.manifests import make, project, vpc
-from tests.support.running_system import running_system
+from tests.support.manifests import cloud_object, project, vpc
+from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import plan
 
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
@@ -123,7 +123,7 @@ async def suspended_in_manifest(problem: Problem) -> None:
 async def suspended_by_command(problem: Problem) -> None:
     await problem.install(OLD)
     await problem.kubectl("component suspend app")
-    await problem.provide(NEW)
+    await problem.set_manifests(NEW)
 
 
 async def edited(problem: Problem) -> None:
@@ -142,7 +142,7 @@ async def failed_hook(problem: Problem) -> None:
     problem.has_chart = True
     await problem.deploy(hook_job("migrate", "pre-install", takes="failed"), OLD)
     await problem.user.until_state("Error", "app")
-    status = pod_states.placed("Failed", pod_states.container(pod_states.ended(3)))
+    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))
     await add_pod(problem.user, await problem.user.live("Job", "migrate"), status)
 
 
@@ -154,12 +154,12 @@ async def read_log(problem: Problem, line: str) -> None:
         return await problem.user.client.request(method, path, **options)
 
     await run_line(f"{line} | grep 'no such table'", SimpleNamespace(request=request))
-    await problem.provide(OLD)
+    await problem.set_manifests(OLD)
 
 
 async def stuck_upgrade(problem: Problem) -> None:
     await problem.install(OLD, **HISTORY)
-    await problem.provide(NEW, deployment("web", ready_after="never"))
+    await problem.set_manifests(NEW, deployment("web", ready_after="never"))
 
 
 async def is_rolled_back(problem: Problem) -> bool:
@@ -299,7 +299,7 @@ ROWS = [
         lambda problem: problem.edit({"spec": {"dependencies": None}}),
         base_is_gone,
     ),
-    Row(why.DESCRIBE, unready_workload, run=shows("Replicas:", lambda problem: problem.provide(OLD))),
+    Row(why.DESCRIBE, unready_workload, run=shows("Replicas:", lambda problem: problem.set_manifests(OLD))),
     Row(why.RESUME_ROLLOUT, paused_deployment, solved=is_not_paused),
     Row(why.REPLACE_POD, outdated_pod, solved=lacks("Pod", "pod-0")),
     Row(why.DROP_FINALIZER, finalizer_of("ConfigMap", "a"), solved=Problem.is_gone),
@@ -341,7 +341,7 @@ async def is_ready(problem: cloud.CloudProblem) -> bool:
 
 
 async def suspended_vpc(system):
-    await kinds.active(system, "VPC")
+    await kinds.create_subject(system, "VPC")
     await shop.annotate(system, "VPC", "shop", suspend="true")
     return "VPC"
 
@@ -352,14 +352,14 @@ async def remove_suspension(problem: cloud.CloudProblem) -> None:
 
 
 async def refused_create(system):
-    item = await kinds.prepared(system, "VPC")
-    await system.faults({"match": {"method": "POST", "path": "vpcs"}, "times": 1, "then": {"status": 403}})
+    item = await kinds.create_prerequisites(system, "VPC")
+    await system.inject_faults({"match": {"method": "POST", "path": "vpcs"}, "times": 1, "then": {"status": 403}})
     await system.apply(item)
     return "VPC"
 
 
 async def project_with_protected_volume(system):
-    await kinds.active(system, "BlockStorage")
+    await kinds.create_subject(system, "BlockStorage")
     await shop.annotate(system, "BlockStorage", "shop", **shop.PROTECTED)
     await system.delete("BlockStorage", "shop")
     await system.delete("Project", "shop")
@@ -367,8 +367,8 @@ async def project_with_protected_volume(system):
 
 
 async def volume_in_deleted_namespace(system):
-    volume = make("BlockStorage", "shop", {"projectReference": {"name": "shop"}}, "team", **shop.PROTECTED)
-    await system.apply(make("Project", "shop", {}, "team"), volume)
+    volume = cloud_object("BlockStorage", "shop", {"projectReference": {"name": "shop"}}, "team", **shop.PROTECTED)
+    await system.apply(cloud_object("Project", "shop", {}, "team"), volume)
     await shop.until_ready(system)
     await system.kube.delete("/api/v1/namespaces/team")
     await asyncio.sleep(30)
@@ -377,7 +377,7 @@ async def volume_in_deleted_namespace(system):
 
 
 async def volume_in_use_below_project(system):
-    await kinds.active(system, "CloudServer")
+    await kinds.create_subject(system, "CloudServer")
     await system.delete("BlockStorage", "shop")
     await asyncio.sleep(30)
     said = await Commands(User(system.kube, system.clock))("aruba why project/shop")
@@ -495,7 +495,10 @@ async def renamed_server(_tool: Tool) -> AsyncIterator[Scripted]:
 @asynccontextmanager
 async def orphaned_volume(_tool: Tool) -> AsyncIterator[Scripted]:
     async with running_system() as system:
-        volume_id, kubectl = await kinds.active(system, "BlockStorage"), Commands(User(system.kube, system.clock))
+        volume_id, kubectl = (
+            await kinds.create_subject(system, "BlockStorage"),
+            Commands(User(system.kube, system.clock)),
+        )
         finalizers = (await system.get("BlockStorage", "shop"))["metadata"]["finalizers"]
         await system.patch("BlockStorage", "shop", {"metadata": {"finalizers": [*finalizers, FINALIZER]}})
         await shop.annotate(system, "BlockStorage", "shop", delete_policy="orphan")
@@ -522,7 +525,7 @@ async def orphaned_volume(_tool: Tool) -> AsyncIterator[Scripted]:
 async def renamed_volume(_tool: Tool) -> AsyncIterator[Scripted]:
     async with running_system() as system:
         owner, old = shop.network()[0], shop.volume()[0]
-        await shop.start(system, owner, old)
+        await shop.apply_and_wait(system, owner, old)
         new = shop.renamed(old, "files")
 
         async def message() -> Message:

@@ -22,17 +22,17 @@ from tests.advice.catalog import TOP
 from tests.advice.component import FAR, ComponentProblem, Row, as_cases
 from tests.advice.harness import follow, parameters
 from tests.advice.shell import run_line
-from tests.support.artifacts import Artifacts, Flux, pack
+from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component import deploying
 from tests.support.component.app import GROUP, deployment, job, manifest, widget
-from tests.support.component.cloud_objects import cloud
+from tests.support.component.cloud_objects import cloud_manifest
 from tests.support.component.commands import Commands
 from tests.support.component.flux_objects import flux_object, installed_by_flux
-from tests.support.component.runs import helm, hook_job
+from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.scenarios_protection import namespace
-from tests.support.component.scenarios_transitions import as_flux, lose_lease, marked
+from tests.support.component.scenarios_transitions import apply_as_flux, lose_lease, with_metadata
 from tests.support.component.upgrades import PVC, changed_database, claim_spec, database, scale, size_of, workload
-from tests.support.component.user import User, blueprint, component, config_map, definition, secret
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
 from tests.support.shop import MERGE
 
 Problem = ComponentProblem
@@ -51,7 +51,7 @@ def _journal_of_undelete(tmp_path, monkeypatch):
 
 
 def provides(*manifests: str):
-    return lambda problem: problem.provide(*manifests)
+    return lambda problem: problem.set_manifests(*manifests)
 
 
 def has_text(text: str):
@@ -80,7 +80,7 @@ def with_wave(kind: str, order: int):
 
 def crd_with(**rule: str) -> str:
     """Returns the CRD of Widgets with a rule for their spec."""
-    crd = yaml.safe_load(definition(GROUP))
+    crd = yaml.safe_load(crd_manifest(GROUP))
     spec = {"type": "object", "properties": {name: {"type": "integer"} for name in ("size", "limit")}}
     properties = {"spec": spec | {"x-kubernetes-validations": [rule]}}
     crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"] = properties
@@ -92,7 +92,7 @@ def crd_with(**rule: str) -> str:
 
 async def changed_job(problem: Problem) -> None:
     await problem.install(job("migrate"))
-    await problem.provide(job("migrate", "example.org/job:2"))
+    await problem.set_manifests(job("migrate", "example.org/job:2"))
 
 
 async def changed_job_after_deploy(problem: Problem) -> None:
@@ -117,28 +117,28 @@ async def duplicate_keys_in_another_namespace(problem: Problem) -> None:
 
 
 async def leftover_field(problem: Problem) -> None:
-    await problem.user.install(crd_with(rule="!has(self.limit) || self.size <= self.limit", message="too large"))
+    await problem.user.install_crd(crd_with(rule="!has(self.limit) || self.size <= self.limit", message="too large"))
     await problem.install(widget("w"))
     await User(problem.user.client, problem.user.clock, manager="other").patch("Widget", "w", {"spec": {"limit": 1}})
-    await problem.provide(widget("w", 2))
+    await problem.set_manifests(widget("w", 2))
 
 
 async def recreated_namespace(problem: Problem) -> None:
     problem.has_chart = False
     await problem.install(namespace("shop", update_policy="recreate"))
     await problem.user.apply(config_map("data", "shop", delete_policy="orphan"))
-    await problem.provide(namespace("shop", "b", update_policy="recreate"))
+    await problem.set_manifests(namespace("shop", "b", update_policy="recreate"))
 
 
 async def changed_selector_in_another_cluster(problem: Problem) -> None:
     await problem.install(workload("web"), **await problem.use_other_cluster())
-    await problem.provide(workload("web").replace("app: web", "app: new"))
+    await problem.set_manifests(workload("web").replace("app: web", "app: new"))
 
 
 async def shrinking_widget(problem: Problem) -> None:
-    await problem.user.install(crd_with(rule="self.size >= oldSelf.size", message="it only grows"))
+    await problem.user.install_crd(crd_with(rule="self.size >= oldSelf.size", message="it only grows"))
     await problem.install(widget("w", 2))
-    await problem.provide(widget("w", 1))
+    await problem.set_manifests(widget("w", 1))
 
 
 def disk(size: int) -> str:
@@ -157,8 +157,8 @@ async def shrinking_cloud_disk(problem: Problem) -> None:
     await problem.user.until_live("BlockStorage", "data")
     path = "/apis/arubacloud.com/v1alpha1/namespaces/default/blockstorages/data/status"
     await problem.user.client.patch(path, json={"status": {"resourceID": "1", "sizeGB": 30}}, headers=MERGE)
-    await problem.provide(disk(20))
-    await problem.user.until_shown("Error")
+    await problem.set_manifests(disk(20))
+    await problem.user.until_status("Error")
     assert [advice.name for advice in (await problem.message()).advice] == [remedies.KEEP_LIVE_VALUE.name]
 
 
@@ -176,7 +176,7 @@ async def scaled_database(problem: Problem, **spec: object) -> None:
 
 async def changed_service_name(problem: Problem) -> None:
     await scaled_database(problem)
-    await problem.provide(database(**DELETES_CLAIMS, serviceName="other"))
+    await problem.set_manifests(database(**DELETES_CLAIMS, serviceName="other"))
 
 
 async def refused_database(problem: Problem, text: str, changed: str) -> list[str]:
@@ -184,8 +184,8 @@ async def refused_database(problem: Problem, text: str, changed: str) -> list[st
     await scaled_database(problem)
     pod = {"containers": [{"name": "main", "image": "db:1"}]}
     await problem.user.apply(*(manifest("Pod", f"db-{number}", spec=pod) for number in range(2)))
-    await problem.provide(changed)
-    await problem.user.until_shown("Error", text)
+    await problem.set_manifests(changed)
+    await problem.user.until_status("Error", text)
     return [advice.name for advice in (await problem.message()).advice]
 
 
@@ -234,11 +234,11 @@ def has_replicas(count: int):
 
 async def kept_replicas(problem: Problem) -> None:
     await scaled_database(problem, replicas=1)
-    await problem.provide(database(**DELETES_CLAIMS, replicas=1, minReadySeconds=1))
+    await problem.set_manifests(database(**DELETES_CLAIMS, replicas=1, minReadySeconds=1))
 
 
 def with_versions(*names: str) -> str:
-    crd = yaml.safe_load(definition(GROUP))
+    crd = yaml.safe_load(crd_manifest(GROUP))
     (version,) = crd["spec"]["versions"]
     crd["spec"]["versions"] = [version | {"name": name, "storage": name == names[-1]} for name in names]
     return yaml.safe_dump(crd)
@@ -247,12 +247,12 @@ def with_versions(*names: str) -> str:
 async def dropped_version_in_crds(problem: Problem) -> None:
     await problem.install(OLD, files={"crds/widgets.yaml": with_versions("v1")})
     await problem.user.apply(widget("w"))
-    await problem.provide(NEW, files={"crds/widgets.yaml": with_versions("v2")})
+    await problem.set_manifests(NEW, files={"crds/widgets.yaml": with_versions("v2")})
 
 
 async def dropped_version(problem: Problem) -> None:
     await problem.install(with_versions("v1"))
-    await problem.provide(with_versions("v2"))
+    await problem.set_manifests(with_versions("v2"))
 
 
 async def missing_namespace(problem: Problem) -> None:
@@ -269,19 +269,19 @@ async def object_before_its_namespace(problem: Problem) -> None:
 
 async def argo_hook(problem: Problem) -> None:
     problem.has_chart = False
-    await problem.deploy(marked(job("migrate"), **{"argocd.argoproj.io/hook": "PreSync"}))
+    await problem.deploy(with_metadata(job("migrate"), **{"argocd.argoproj.io/hook": "PreSync"}))
 
 
 async def unknown_kind(problem: Problem) -> None:
     await problem.deploy(widget("a"), widget("b"))
-    assert (await problem.user.until_shown("Error")).count("the cluster has no Widget") == 1
+    assert (await problem.user.until_status("Error")).count("the cluster has no Widget") == 1
 
 
 async def disabled_cloud_kind(problem: Problem) -> None:
     await problem.user.apply((TOP / "crds" / "projects.yaml").read_text())
     await problem.user.until_served("Project")
-    await problem.deploy(cloud("KMS", projectReference="shop"))
-    await problem.user.until_shown("Error", "enableGroups.keys=true")
+    await problem.deploy(cloud_manifest("KMS", projectReference="shop"))
+    await problem.user.until_status("Error", "enableGroups.keys=true")
 
 
 async def install_key_kind(problem: Problem) -> None:
@@ -294,14 +294,14 @@ async def has_key_service(problem: Problem) -> bool:
 
 async def protected_widget(problem: Problem) -> None:
     description = json.dumps({"data": True, "protectedBy": [{"annotation": "things.example/protected"}]})
-    await problem.user.install(definition(GROUP, kind_description=description))
+    await problem.user.install_crd(crd_manifest(GROUP, kind_description=description))
     await problem.install(OLD, widget("w"))
     await problem.user.patch("Widget", "w", {"metadata": {"annotations": {"things.example/protected": "yes"}}})
 
 
 async def pruned_protected_widget(problem: Problem) -> None:
     await protected_widget(problem)
-    await problem.provide(OLD)
+    await problem.set_manifests(OLD)
 
 
 async def deleted_protected_widget(problem: Problem) -> None:
@@ -311,13 +311,13 @@ async def deleted_protected_widget(problem: Problem) -> None:
 
 async def dropped_own_namespace(problem: Problem) -> None:
     await problem.install(namespace("default"), OLD)
-    await problem.provide(OLD)
+    await problem.set_manifests(OLD)
 
 
 async def can_drop_namespace(problem: Problem) -> bool:
     if not await problem.is_ready():
         return False
-    await problem.provide(NEW)
+    await problem.set_manifests(NEW)
     return await has_text("new")(problem)
 
 
@@ -327,14 +327,16 @@ async def shell_script(problem: Problem) -> None:
 
 async def empty_source(problem: Problem) -> None:
     await problem.install(VOLUME)
-    await problem.provide()
+    await problem.set_manifests()
 
 
 # Waits
 
 
 async def server_that_needs_a_hook(problem: Problem, timeout: str = "1h") -> None:
-    await problem.deploy(deployment("web"), helm(config_map("key"), hook="post-install"), timeout=timeout)
+    await problem.deploy(
+        deployment("web"), with_helm_annotations(config_map("key"), hook="post-install"), timeout=timeout
+    )
 
 
 async def overdue_server_that_needs_a_hook(problem: Problem) -> None:
@@ -342,7 +344,7 @@ async def overdue_server_that_needs_a_hook(problem: Problem) -> None:
 
 
 async def server_that_needs_a_widget(problem: Problem) -> None:
-    await problem.deploy(deployment("web"), definition(GROUP), widget("key"), timeout="5s")
+    await problem.deploy(deployment("web"), crd_manifest(GROUP), widget("key"), timeout="5s")
 
 
 async def server_starts(problem: Problem) -> bool:
@@ -384,16 +386,16 @@ async def object_of_a_deleted_component(problem: Problem) -> None:
     await problem.user.delete("Component", "other")
     await problem.user.until_gone("Component", "other")
     await problem.deploy(NEW)
-    assert "To move" not in await problem.user.until_shown("Error")
+    assert "To move" not in await problem.user.until_status("Error")
 
 
 async def takeover(problem: Problem) -> None:
-    await as_flux(problem.user, OLD)
+    await apply_as_flux(problem.user, OLD)
     await problem.deploy(NEW)
 
 
 async def kustomization_that_keeps_objects(problem: Problem) -> None:
-    flux = await Flux(problem.user, Artifacts(problem.cluster.net)).install()
+    flux = await FakeSourceController(problem.user, ArtifactServer(problem.cluster.net)).install()
     source = await flux.publish("apps", pack({"a.yaml": OLD}))
     await installed_by_flux(problem.user, "Kustomization", OLD, prune=False)
     await problem.edit({"spec": {"sourceRef": source | {"blueprint": None}}})
@@ -406,7 +408,7 @@ async def resumed_kustomization(problem: Problem) -> None:
     await user.until_state("Ready", "child")
     await problem.install(config_map("b"), json.dumps(flux_object("Kustomization", "child")))
     await user.patch("Kustomization", "child", {"spec": {"suspend": False}})
-    await problem.provide(config_map("b"))
+    await problem.set_manifests(config_map("b"))
 
 
 async def apply_output(problem: Problem, line: str) -> None:
@@ -420,7 +422,7 @@ async def lost_key(problem: Problem) -> None:
     await problem.install(GENERATED)
     problem.saved = (await problem.user.live("Secret", KEY_SECRET, NAMESPACE))["data"]
     await problem.user.delete("Secret", KEY_SECRET, NAMESPACE)
-    await problem.provide(GENERATED, OLD)
+    await problem.set_manifests(GENERATED, OLD)
 
 
 async def restore_key(problem: Problem) -> None:
@@ -435,9 +437,9 @@ async def existing_password(problem: Problem) -> None:
 
 async def password_of_flux(problem: Problem) -> None:
     """One pass needs two confirmations, and the second must not replace the first."""
-    await as_flux(problem.user, yaml.safe_dump(secret("word", word="an-old-word")))
+    await apply_as_flux(problem.user, yaml.safe_dump(secret("word", word="an-old-word")))
     await problem.deploy(GENERATED.replace("name: data", "name: word"))
-    await problem.user.until_shown("Error", "would overwrite")
+    await problem.user.until_status("Error", "would overwrite")
     await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
 
 
@@ -463,7 +465,7 @@ async def set_fingerprint(problem: Problem) -> None:
 
 async def rolled_back(problem: Problem, *manifests: str) -> None:
     await problem.install(OLD, *manifests, **HISTORY)
-    await problem.provide(NEW)
+    await problem.set_manifests(NEW)
     await problem.until(lambda: has_text("new")(problem))
     await Commands(problem.user)("component rollback app --no-wait")
 
@@ -475,13 +477,13 @@ async def failed_rollback_hook(problem: Problem) -> None:
 async def job_of_an_older_revision(problem: Problem) -> None:
     """The stored revision lacks the patch with which the upgrade has replaced the Job."""
     await problem.install(job("migrate"), **HISTORY)
-    await problem.provide(job("migrate", "example.org/job:2"))
-    await problem.user.until_shown("Error", "update-policy")
+    await problem.set_manifests(job("migrate", "example.org/job:2"))
+    await problem.user.until_status("Error", "update-policy")
     await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
     await problem.until(problem.is_ready)
     problem.manifest, line = None, "component rollback app --to-revision 1"
     assert "until you delete it" in await Commands(problem.user)(f"{line} --no-wait")
-    await problem.user.until_shown("Error", "Rolling back")
+    await problem.user.until_status("Error", "Rolling back")
     assert [advice.name for advice in (await problem.message()).advice] == [remedies.REPLACE_OBJECT.name]
     assert "until you delete it" in await Commands(problem.user)(f"{line} --dry-run")
 
@@ -496,19 +498,19 @@ async def job_of_a_rolled_back_parent(problem: Problem) -> None:
     await deploy_parent(job("migrate"))
     await deploy_parent(job("migrate", "example.org/job:2", update_policy="recreate"))
     await Commands(problem.user)("component rollback parent --no-wait")
-    await problem.user.until_shown("Error")
+    await problem.user.until_status("Error")
     assert [advice.name for advice in (await problem.message()).advice] == [remedies.REPLACE_OBJECT.name]
 
 
 async def volume_of_an_older_revision(problem: Problem) -> None:
     """No step lets this rollback finish."""
     await problem.install(OLD, VOLUME, **HISTORY)
-    await problem.provide(OLD)
+    await problem.set_manifests(OLD)
     await problem.user.until_gone(PVC, "files")
-    await problem.provide(NEW, manifest(PVC, "files", spec=claim_spec() | {"accessModes": ["ReadWriteMany"]}))
+    await problem.set_manifests(NEW, manifest(PVC, "files", spec=claim_spec() | {"accessModes": ["ReadWriteMany"]}))
     await problem.until(lambda: has_text("new")(problem))
     await Commands(problem.user)("component rollback app --to-revision 1 --no-wait")
-    await problem.user.until_shown("Error", "Rolling back")
+    await problem.user.until_status("Error", "Rolling back")
 
 
 async def unknown_revision(problem: Problem) -> None:
@@ -548,30 +550,32 @@ async def store_output(problem: Problem, line: str) -> None:
 async def dropped_volume(problem: Problem) -> None:
     await problem.install(OLD, VOLUME)
     await problem.edit({"metadata": {"annotations": {PRUNE: "confirm-data"}}})
-    await problem.provide(OLD)
+    await problem.set_manifests(OLD)
 
 
 async def recreated_database(problem: Problem) -> None:
     await problem.install(
         database(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}), updatePolicy="Recreate"
     )
-    await problem.provide(database(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}, serviceName="other"))
+    await problem.set_manifests(
+        database(persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}, serviceName="other")
+    )
 
 
 async def dropped_crd_in_another_cluster(problem: Problem) -> None:
-    await problem.install(OLD, definition(GROUP), **await problem.use_other_cluster())
+    await problem.install(OLD, crd_manifest(GROUP), **await problem.use_other_cluster())
     await problem.target.apply(widget("w"))
-    await problem.provide(OLD)
+    await problem.set_manifests(OLD)
 
 
 async def foreign_widget(problem: Problem) -> None:
-    await problem.install(definition(GROUP))
+    await problem.install(crd_manifest(GROUP))
     await problem.user.apply(widget("w"))
     await problem.delete()
 
 
 async def widget_of_a_managed_type(problem: Problem) -> None:
-    await problem.user.install(definition(GROUP))
+    await problem.user.install_crd(crd_manifest(GROUP))
     await problem.install(OLD, additionalManagedTypes=[{"group": GROUP, "kind": "*"}])
     await problem.user.apply(widget("w"))
     await problem.delete()
@@ -629,7 +633,7 @@ CASES = as_cases(
             lambda problem: problem.edit({"spec": {"postBuild": with_wave("ConfigMap", 0)}}),
             server_starts,
         ),
-        Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install(definition(GROUP))),
+        Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install_crd(crd_manifest(GROUP))),
         Row(remedies.ENABLE_KINDS, disabled_cloud_kind, install_key_kind, has_key_service),
         Row(remedies.RESTORE_MANIFESTS, pruned_protected_widget, provides(OLD, widget("w"))),
         Row(remedies.KEEP_NEEDED, pruned_protected_widget),
@@ -642,7 +646,7 @@ CASES = as_cases(
         Row(
             ESCAPE_VARIABLE,
             shell_script,
-            provides(marked(config_map("a", text="${!x}"), **{DISABLE_SUBSTITUTION: "true"})),
+            provides(with_metadata(config_map("a", text="${!x}"), **{DISABLE_SUBSTITUTION: "true"})),
         ),
         Row(remedies.RESTORE_FILES, empty_source, provides(VOLUME)),
         Row(remedies.RETRY, failed_hook, lambda problem: problem.user.apply(config_map("fixed"))),

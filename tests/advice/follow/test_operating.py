@@ -34,9 +34,9 @@ from tests.advice.scripted import Scripted, read_printed
 from tests.advice.shell import run_line
 from tests.advice.sources import Source, put
 from tests.behaviour.commands.test_probe import Cloud
-from tests.support.component.runs import counted, hook_job
+from tests.support.component.runs import hook_job, running_with_recorder
 from tests.support.component.user import config_map
-from tests.support.releases import released
+from tests.support.releases import extract_release
 from tests.unit.cli.test_release import system_without_operator, vpc_with_traces
 
 CHART = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
@@ -97,8 +97,8 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[Scripted]:
 async def upgraded_chart(_tool: Tool) -> AsyncIterator[Scripted]:
     with TemporaryDirectory() as folder:
         # This release runs hooks as waves.
-        older = _read_older_crds(str(released("166ccbf", Path(folder), "component-operator/crds")))
-    async with counted() as (user, _):
+        older = _read_older_crds(str(extract_release("166ccbf", Path(folder), "component-operator/crds")))
+    async with running_with_recorder() as (user, _):
         await user.deploy_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.until_ready()
         await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
@@ -113,7 +113,7 @@ async def upgraded_chart(_tool: Tool) -> AsyncIterator[Scripted]:
 
 @asynccontextmanager
 async def stuck_component(_tool: Tool) -> AsyncIterator[Scripted]:
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         await user.deploy_files({"a.yaml": config_map("a").replace("ConfigMap", "ConfigMop")})
         cluster = ApiClient(user.client, user.clock)
 

@@ -1,4 +1,4 @@
-"""Adoption of existing resources, by ID and by name, and when the operator must not adopt (cases 20)."""
+"""Adoption of existing resources, by ID and by name, and when the operator must not adopt."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ import pytest
 
 from tests.support import kinds
 from tests.support.adoption import (
-    adopted_subject,
+    adopt_subject,
     annotations_patch,
-    confirm_key,
-    foreign_resource,
-    key,
-    orphaned_resources,
+    create_foreign_resource,
+    create_orphaned_resources,
+    kind_and_name,
+    set_tunnel_key,
     with_resource_id,
 )
 from tests.support.checks import condition
-from tests.support.console import last_call
-from tests.support.kinds import absent
+from tests.support.console import last_call_number
+from tests.support.kinds import is_subject_gone
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -38,18 +38,19 @@ async def refused(system: System, kind: str, reason: str, namespace: str = "defa
 
 
 @pytest.mark.quick
-async def test_case_20_a_whole_set_is_adopted_and_released_without_a_write() -> None:
+@pytest.mark.field_case(20)
+async def test_a_whole_set_is_adopted_and_released_without_a_write() -> None:
     """Adopted resources are managed without any write. They stay in the cloud when their objects are deleted."""
     async with running_system() as system:
-        ids = await orphaned_resources(system)
-        since = await last_call(system)
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in stack_of("full")))
+        ids = await create_orphaned_resources(system)
+        since = await last_call_number(system)
+        await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in stack_of("full")))
         await system.until(system.all_active)
-        assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
+        assert {kind_and_name(item): item["status"]["resourceID"] for item in await system.objects()} == ids
         assert {item["status"]["origin"] for item in await system.objects()} == {"Adopted"}
         await system.delete("Project", "shop")
         for item in await system.objects():
-            await system.delete(*key(item))
+            await system.delete(*kind_and_name(item))
         await system.until(system.all_gone)
         assert await system.writes(since) == []
         assert {row["id"] for row in await system.resources()} == set(ids.values())
@@ -57,23 +58,24 @@ async def test_case_20_a_whole_set_is_adopted_and_released_without_a_write() -> 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_20_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kind: str) -> None:
+@pytest.mark.field_case(20)
+async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kind: str) -> None:
     """An adopted resource stays when its object is deleted, unless the object has `delete-policy: delete`."""
     async with running_system() as system:
-        resource = await adopted_subject(system, kind)
+        resource = await adopt_subject(system, kind)
         await system.patch(kind, kinds.name(kind), annotations_patch(delete_policy="delete"))
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind))
-        assert [path.rpartition("/")[2] for path in await kinds.deletes(system, kind)] == [resource]
+        await system.until(lambda: is_subject_gone(system, kind))
+        assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)] == [resource]
 
 
 @pytest.mark.parametrize("kind", kinds.TAGGED)
 async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -> None:
     """An edit of the spec changes the adopted resource like any other. The operator does not add its owner tag."""
     async with running_system() as system:
-        resource = await adopted_subject(system, kind)
-        await confirm_key(system, kind)
-        since = await last_call(system)
+        resource = await adopt_subject(system, kind)
+        await set_tunnel_key(system, kind)
+        since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["adopted"]}})
         await system.until(lambda: _tags(system, resource, ["adopted"]))
         assert [row["method"] for row in await system.writes(since)] == ["PUT"]
@@ -87,13 +89,13 @@ async def _tags(system: System, resource: str, tags: list[str]) -> bool:
 async def test_an_adopted_object_survives_kubectl_replace(kind: str) -> None:
     """`kubectl replace` removes all annotations. The operator restores them and does not delete the resource."""
     async with running_system() as system:
-        resource = await adopted_subject(system, kind)
-        since = await last_call(system)
+        resource = await adopt_subject(system, kind)
+        since = await last_call_number(system)
         assert await system.replace(kinds.subject(kind)) == 200
         await system.until(lambda: _named(system, kind, resource), within=10)
         assert await system.replace(kinds.subject(kind)) == 200
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind))
+        await system.until(lambda: is_subject_gone(system, kind))
         assert await system.writes(since) == []
         assert resource in {row["id"] for row in await system.resources()}
 
@@ -109,14 +111,14 @@ async def _named(system: System, kind: str, resource: str) -> bool:
 async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(kind: str, policy: str) -> None:
     """A resource with the same name and without an owner is adopted. Nothing is written or created."""
     async with running_system() as system:
-        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
-        since = await last_call(system)
-        items = [*kinds.needs(kind), kinds.subject(kind)]
+        ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
+        since = await last_call_number(system)
+        items = [*kinds.prerequisites(kind), kinds.subject(kind)]
         for item in items:
             item["metadata"]["annotations"] = annotations_patch(adoption_policy=policy)["metadata"]["annotations"]
         await system.apply(*items)
         await system.until(system.all_active)
-        assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
+        assert {kind_and_name(item): item["status"]["resourceID"] for item in await system.objects()} == ids
         assert await system.writes(since) == []
         reasons = {event["reason"] for event in await system.events() if event["involvedObject"]["kind"] == kind}
         assert "Adopted" in reasons
@@ -128,11 +130,13 @@ async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(ki
 async def test_a_resource_with_the_owner_tag_of_a_deleted_object(kind: str, policy: str) -> None:
     """Only the policy `always` adopts it. Otherwise the message names the annotations to set."""
     async with running_system() as system:
-        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind), tags=True)
-        items = kinds.needs(kind)
-        await system.apply(*(with_resource_id(item, ids[key(item)], adoption_policy="always") for item in items))
+        ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind), tags=True)
+        items = kinds.prerequisites(kind)
+        await system.apply(
+            *(with_resource_id(item, ids[kind_and_name(item)], adoption_policy="always") for item in items)
+        )
         await system.until(system.all_active)
-        since = await last_call(system)
+        since = await last_call_number(system)
         item = kinds.subject(kind)
         item["metadata"]["annotations"] = annotations_patch(adoption_policy=policy)["metadata"]["annotations"]
         await system.apply(item)
@@ -149,13 +153,14 @@ async def test_a_resource_with_the_owner_tag_of_a_deleted_object(kind: str, poli
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_20_the_id_to_adopt_does_not_exist(kind: str) -> None:
+@pytest.mark.field_case(20)
+async def test_the_id_to_adopt_does_not_exist(kind: str) -> None:
     """The operator creates nothing and the message names the annotation. A correct ID is adopted at once."""
     async with running_system() as system:
-        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
+        ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
+        await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in kinds.prerequisites(kind)))
         await system.until(system.all_active)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.apply(with_resource_id(kinds.subject(kind), "0" * 24))
         if kind == "Project":
             await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
@@ -170,16 +175,17 @@ async def test_case_20_the_id_to_adopt_does_not_exist(kind: str) -> None:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_grants
-async def test_case_20_a_second_object_with_the_same_id_is_rejected(kind: str) -> None:
+@pytest.mark.field_case(20)
+async def test_a_second_object_with_the_same_id_is_rejected(kind: str) -> None:
     """A second object with the same ID, such as a copied manifest, is rejected and the message names the first object.
 
     Deleting the second object changes nothing.
     """
     async with running_system() as system:
-        resource = await adopted_subject(system, kind)
+        resource = await adopt_subject(system, kind)
         first = await shown(system, kind)
-        await system.namespace("team-b")
-        since = await last_call(system)
+        await system.ensure_namespace("team-b")
+        since = await last_call_number(system)
         copied = {"name": first["metadata"]["name"], "namespace": "team-b"}
         copied |= {part: first["metadata"].get(part, {}) for part in ("annotations", "labels")}
         await system.apply({**kinds.subject(kind), "metadata": copied})
@@ -202,11 +208,11 @@ async def _gone_from(system: System, kind: str, namespace: str) -> bool:
 async def test_two_objects_adopt_one_resource_at_the_same_time(kind: str) -> None:
     """One object gets the resource. The other fails and names the first. Nothing is written."""
     async with running_system() as system:
-        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
+        ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
+        await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in kinds.prerequisites(kind)))
         await system.until(system.all_active)
-        await system.namespace("team-b")
-        since = await last_call(system)
+        await system.ensure_namespace("team-b")
+        since = await last_call_number(system)
         resource = ids[kind, kinds.name(kind)]
         one, other = (with_resource_id(kinds.subject(kind), resource) for _ in range(2))
         other["metadata"]["namespace"] = "team-b"
@@ -227,11 +233,11 @@ async def test_two_objects_adopt_one_resource_at_the_same_time(kind: str) -> Non
 async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
     async with running_system() as system:
-        ids = await orphaned_resources(system, *kinds.needs(kind), kinds.subject(kind))
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in kinds.needs(kind)))
+        ids = await create_orphaned_resources(system, *kinds.prerequisites(kind), kinds.subject(kind))
+        await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in kinds.prerequisites(kind)))
         await system.until(system.all_active)
-        twin = await foreign_resource(system, kind, [])
-        since = await last_call(system)
+        twin = await create_foreign_resource(system, kind, [])
+        since = await last_call_number(system)
         item = kinds.subject(kind)
         item["metadata"]["annotations"] = annotations_patch(adoption_policy="always")["metadata"]["annotations"]
         await system.apply(item)
@@ -253,12 +259,12 @@ async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -
     Deleting one object deletes only its own resource.
     """
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         other = kinds.subject(kind)
         other["metadata"]["namespace"] = "team-b"
-        await system.namespace("team-b")
-        slow = {"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 2, "then": {"delay": 1.0}}
-        await system.faults(slow)
+        await system.ensure_namespace("team-b")
+        slow = {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "times": 2, "then": {"delay": 1.0}}
+        await system.inject_faults(slow)
         await asyncio.gather(system.apply(item), system.apply(other))
         await asyncio.sleep(90)
         status = [(await shown(system, kind, space))["status"] for space in ("default", "team-b")]
@@ -283,10 +289,10 @@ async def test_two_objects_of_one_name_are_created_at_the_same_time(kind: str) -
 async def test_a_later_object_of_the_same_name_is_rejected(kind: str) -> None:
     """The second object creates nothing, writes nothing, and names the first."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         other = kinds.subject(kind)
         other["metadata"]["namespace"] = "team-b"
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.apply(other)
         await system.until(lambda: refused(system, kind, "AlreadyExists", "team-b"))
         message = (await shown(system, kind, "team-b"))["status"]["message"]
@@ -303,9 +309,9 @@ async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it
     """The operator reports the loss. With `on-external-delete: recreate` it creates a new resource for the object."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
-        resource = await adopted_subject(system, kind)
+        resource = await adopt_subject(system, kind)
         await system.admin("DELETE", f"resources/{resource}")
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.until(lambda: refused(system, kind, "ExternallyDeleted"), within=60)
         await asyncio.sleep(300)
         assert await refused(system, kind, "ExternallyDeleted")
@@ -316,7 +322,7 @@ async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it
         assert item["status"]["origin"] == "Created"
         assert "arubacloud.com/resource-id" not in item["metadata"]["annotations"]
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind))
+        await system.until(lambda: is_subject_gone(system, kind))
         assert item["status"]["resourceID"] not in {row["id"] for row in await system.resources()}
 
 

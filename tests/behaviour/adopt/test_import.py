@@ -5,17 +5,17 @@ from __future__ import annotations
 import pytest
 
 from tests.support.foreign_project import make_foreign_project
-from tests.support.importing import check_adoption, imported
+from tests.support.importing import check_adoption, run_import
 from tests.support.stacks import stack_of
-from tests.support.system import BEHIND, CLOUD, STACK, running_system
+from tests.support.system import CLOUD, DIRECT_CLOUD, SERVER_KINDS, running_system
 
 
 @pytest.mark.quick
-@pytest.mark.kinds(*STACK, "Snapshot", "Backup")
+@pytest.mark.kinds(*SERVER_KINDS, "Snapshot", "Backup")
 async def test_an_imported_project_is_adopted_without_a_write() -> None:
     async with running_system() as system:
         foreign = await make_foreign_project(system.cloud)
-        made, items = await imported(system, foreign.project)
+        made, items = await run_import(system, foreign.project)
         assert made.skipped == ()
         assert {item["kind"] for item in items} == set(system.plurals)
         assert len(items) == len(await system.resources())
@@ -28,11 +28,11 @@ async def test_an_import_takes_over_resources_of_a_lost_cluster() -> None:
         await lost.apply(*stack_of("server"))
         await lost.until(lost.all_active)
     async with running_system(seed=7) as system:  # other UIDs
-        system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
+        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
         (project,) = await system.resources("Project")
-        made, items = await imported(system, project["id"])
+        made, items = await run_import(system, project["id"])
         assert (len(made.skipped), items) == (len(await system.resources()), [])
-        made, items = await imported(system, project["id"], take_over=True)
+        made, items = await run_import(system, project["id"], take_over=True)
         assert made.skipped == ()
         assert not any("k8s-" in tag for item in items for tag in item["spec"].get("tags", ()))
         await check_adoption(system, items)

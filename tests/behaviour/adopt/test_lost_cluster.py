@@ -8,27 +8,26 @@ from copy import deepcopy
 import pytest
 
 from tests.support import kinds
-from tests.support.console import last_call
-from tests.support.databases import set_password, until_reason, word
-from tests.support.running_system import running_system
-from tests.support.samples import all_samples, their_secrets
+from tests.support.console import last_call_number
+from tests.support.databases import set_password, until_reason, valid_password
+from tests.support.samples import all_samples, sample_secrets
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.shop import (
     KINDS,
     MERGE,
     annotate,
+    apply_and_wait,
     can_log_in,
+    database_server,
+    delete_objects,
     network,
-    prune,
     renamed,
     resource_ids,
-    server,
-    start,
     until_gone,
     until_ready,
     volume,
 )
-from tests.support.system import System
+from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
 WAYS = ("git", "saved", "status")
@@ -59,16 +58,16 @@ async def restore(target: System, way: str, manifests: list[dict], saved: list[d
 @pytest.mark.parametrize("way", WAYS)
 async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(way):
     async with running_system() as first:
-        await first.namespace("default")
-        for secret in their_secrets():
+        await first.ensure_namespace("default")
+        for secret in sample_secrets():
             (await first.kube.post(SECRETS, json=secret)).raise_for_status()
         samples = [item for item in all_samples() if item["kind"] != "DBaaSRestore"]  # it has nothing to adopt
-        await start(first, *samples)
+        await apply_and_wait(first, *samples)
         keys = {item["metadata"]["name"]: item["data"] for item in (await first.kube.get(SECRETS)).json()["items"]}
-        saved, ids, since = await lose(first), await resource_ids(first), await last_call(first)
+        saved, ids, since = await lose(first), await resource_ids(first), await last_call_number(first)
         async with second_cluster(first) as second:
-            await second.namespace("default")
-            for secret in their_secrets():
+            await second.ensure_namespace("default")
+            for secret in sample_secrets():
                 (await second.kube.post(SECRETS, json=secret)).raise_for_status()
             await restore(second, way, samples, saved)
             await asyncio.sleep(60)
@@ -78,7 +77,7 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(way)
             for secret in (await second.kube.get(SECRETS)).json()["items"]:
                 assert secret["data"].keys() == keys.pop(secret["metadata"]["name"]).keys()
             assert keys.keys() == {"password"}
-            await prune(second, await second.list("Project"))
+            await delete_objects(second, await second.list("Project"))
             await second.until(second.all_gone, within=7200, every=1)
         assert await first.resources() == []
 
@@ -87,15 +86,15 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(way)
 @pytest.mark.parametrize("way", [*WAYS[:2], pytest.param(WAYS[2], marks=pytest.mark.quick)])
 async def test_the_application_can_log_in_and_its_access_can_be_revoked(way, policy):
     async with running_system() as first:
-        manifests = [*network(), *server()]
-        await start(first, *manifests)
+        manifests = [*network(), *database_server()]
+        await apply_and_wait(first, *manifests)
         saved = await lose(first)
         async with second_cluster(first) as second:
-            await second.namespace("default")
-            await set_password(second, word())
+            await second.ensure_namespace("default")
+            await set_password(second, valid_password())
             await restore(second, way, manifests, saved, policy)
             assert await can_log_in(second, first)
-            await prune(second, manifests[-2:])
+            await delete_objects(second, manifests[-2:])
             await until_gone(second, "DBaaSUser")
         adopted = (way, policy) == ("git", "always")  # as published: such an object keeps its resource
         assert len(await resource_ids(first, "DBaaSUser", "DBaaSGrant")) == (2 if adopted else 0)
@@ -103,12 +102,12 @@ async def test_the_application_can_log_in_and_its_access_can_be_revoked(way, pol
 
 async def test_a_restored_connection_secret_is_taken_over():
     async with running_system() as first:
-        manifests = [*network(), *server()]
-        await start(first, *manifests)
+        manifests = [*network(), *database_server()]
+        await apply_and_wait(first, *manifests)
         secret, saved = (await first.kube.get(f"{SECRETS}/conn")).json(), await lose(first)
         async with second_cluster(first) as second:
-            await second.namespace("default")
-            await set_password(second, word())
+            await second.ensure_namespace("default")
+            await set_password(second, valid_password())
             (await second.kube.post(SECRETS, json=secret | {"metadata": {"name": "conn"}})).raise_for_status()
             await restore(second, "saved", manifests, saved)
             assert await can_log_in(second, first)
@@ -120,12 +119,12 @@ async def test_a_restored_connection_secret_is_taken_over():
 async def test_a_renamed_volume_comes_back_with_its_backup(way):
     """The cloud still has the old name, and so does the reference of the Backup."""
     async with running_system() as first:
-        await start(first, network()[0], *volume())
+        await apply_and_wait(first, network()[0], *volume())
         manifests = [network()[0], renamed(volume()[0], "files", moved_from="shop"), volume()[1]]
         await first.apply(manifests[1])
         await first.delete("BlockStorage", "shop")
         await until_ready(first)
-        saved, since = await lose(first), await last_call(first)
+        saved, since = await lose(first), await last_call_number(first)
         async with second_cluster(first) as second:
             await restore(second, way, manifests, saved)
         assert await first.writes(since) == []
@@ -133,7 +132,7 @@ async def test_a_renamed_volume_comes_back_with_its_backup(way):
 
 async def test_what_was_adopted_stays_adopted():
     async with running_system() as first:
-        await start(first, network()[0])
+        await apply_and_wait(first, network()[0])
         [project] = await first.resources("Project")
         await first.admin("POST", "resources", {"kind": "BlockStorage", "name": "shop", "projectId": project["id"]})
         async with second_cluster(first) as second:
@@ -146,8 +145,8 @@ async def test_what_was_adopted_stays_adopted():
 @pytest.mark.parametrize("way", WAYS)
 async def test_each_message_names_the_way_that_keeps_the_data_first(way):
     async with running_system() as first:
-        manifests = [*network(), *server()[:1]]
-        await start(first, *manifests)
+        manifests = [*network(), *database_server()[:1]]
+        await apply_and_wait(first, *manifests)
         saved = await lose(first)
         async with second_cluster(first) as second:
             await (second.apply(*manifests) if way == "git" else apply_backup(saved, second))
@@ -166,9 +165,9 @@ async def test_each_message_names_the_way_that_keeps_the_data_first(way):
 
 async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_the_cloud_name():
     async with running_system() as first:
-        await start(first, network()[0], volume()[0])
+        await apply_and_wait(first, network()[0], volume()[0])
         await lose(first)
-        since = await last_call(first)
+        since = await last_call_number(first)
         async with second_cluster(first) as second:
             await annotate(second, "Namespace", "default", adoption_policy="restore")
             await second.apply(network()[0], renamed(volume()[0], "files"))
@@ -181,10 +180,10 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
 @pytest.mark.parametrize("new_first", [False, True])
 async def test_a_backup_from_between_a_rename_and_its_prune(new_first):
     async with running_system() as first:
-        await start(first, network()[0], *volume())
+        await apply_and_wait(first, network()[0], *volume())
         await first.apply(renamed(volume()[0], "files", moved_from="shop"))
         await until_reason(first, "BlockStorage", "Available", "files")
-        saved, since = await lose(first), await last_call(first)
+        saved, since = await lose(first), await last_call_number(first)
         late = [
             item
             for item in saved

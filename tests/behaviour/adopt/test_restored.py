@@ -10,13 +10,12 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.adoption import adopted_subject, annotations_patch
+from tests.support.adoption import adopt_subject, annotations_patch
 from tests.support.checks import condition
-from tests.support.console import last_call
-from tests.support.running_system import running_system
+from tests.support.console import last_call_number
 from tests.support.second_cluster import GROUP, apply_backup, restore_database, second_cluster
 from tests.support.stacks import stack_of
-from tests.support.system import System
+from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind("VPC")
 
@@ -44,7 +43,7 @@ async def test_a_restored_database_in_a_second_cluster_changes_nothing(names: di
     async with running_system(environ={"ARUBA_CLUSTER_NAME": "prod"} if names else {}) as first:
         await first.apply(*stack_of("full"))
         await first.until(first.all_active)
-        since = await last_call(first)
+        since = await last_call_number(first)
         async with second_cluster(first, **names) as second:
             await restore_database(first, second)
             await second.until(lambda: all_have(second, "ManagedElsewhere"), within=100)
@@ -62,12 +61,12 @@ async def test_a_restored_database_in_a_second_cluster_changes_nothing(names: di
 async def test_a_copy_stays_one_when_its_objects_are_replaced() -> None:
     """`kubectl replace` removes all annotations, also in the second cluster, for example by a GitOps tool."""
     async with running_system() as first:
-        await first.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
+        await first.apply(*kinds.prerequisites("Subnet"), kinds.subject("Subnet"))
         await first.until(first.all_active)
-        since = await last_call(first)
+        since = await last_call_number(first)
         async with second_cluster(first) as second:
             await restore_database(first, second)
-            for item in (*kinds.needs("Subnet"), kinds.subject("Subnet")):
+            for item in (*kinds.prerequisites("Subnet"), kinds.subject("Subnet")):
                 assert await second.replace(item) == 200
             await second.until(lambda: all_have(second, "ManagedElsewhere"), within=100)
             await second.delete("Project", "shop")
@@ -82,15 +81,15 @@ async def test_a_copy_stays_one_when_its_objects_are_replaced() -> None:
 async def test_a_new_object_creates_nothing_below_a_copy(kind: str) -> None:
     """It refers to objects that another installation manages. When they are handed over, it continues."""
     async with running_system() as first:
-        await first.apply(*kinds.needs(kind))
+        await first.apply(*kinds.prerequisites(kind))
         await first.until(first.all_active)
-        since = await last_call(first)
+        since = await last_call_number(first)
         async with second_cluster(first) as second:
             await restore_database(first, second)
             await second.apply(kinds.subject(kind))
             await asyncio.sleep(60)
             assert await first.writes(since) == []
-            message = (await kinds.shown(second, kind))["status"]["message"]
+            message = (await kinds.live_subject(second, kind))["status"]["message"]
             assert "Project default/shop is managed by another installation" in message
             await annotate_all(second, installation="this")
             await second.until(second.all_active, within=100)
@@ -116,7 +115,7 @@ async def test_a_backup_of_manifests_is_applied_to_a_new_cluster() -> None:
     async with running_system() as first:
         await first.apply(*stack_of("full"))
         await first.until(first.all_active)
-        since = await last_call(first)
+        since = await last_call_number(first)
         async with second_cluster(first) as second:
             await apply_backup(await first.objects(), second)
             await second.until(lambda: _project_says(second, "AlreadyExists"), within=60)
@@ -143,9 +142,9 @@ async def test_the_manifest_of_an_adopted_object_is_copied_to_a_second_cluster(k
     Namespace allows it.
     """
     async with running_system() as first:
-        resource = await adopted_subject(first, kind)
+        resource = await adopt_subject(first, kind)
         await annotate_all(first, adoption_policy="always")
-        since = await last_call(first)
+        since = await last_call_number(first)
         async with second_cluster(first) as second:
             await apply_backup(await first.objects(), second)
             await second.until(lambda: _project_says(second, "AlreadyExists"), within=60)
@@ -153,5 +152,5 @@ async def test_the_manifest_of_an_adopted_object_is_copied_to_a_second_cluster(k
             await second.until(second.all_active, within=200)
             assert (await second.status(kind, kinds.name(kind)))["resourceID"] == resource
             await second.delete(kind, kinds.name(kind))
-            await second.until(lambda: kinds.absent(second, kind), within=60)
+            await second.until(lambda: kinds.is_subject_gone(second, kind), within=60)
             assert await first.writes(since) == []

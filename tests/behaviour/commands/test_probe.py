@@ -20,9 +20,9 @@ from hooks.cli.probe.optional_trials import TRIALS
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient, Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator
+from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
-from tests.support.loopback import Loopback
-from tests.support.plausible import plausible_quirks
+from tests.support.plausible_quirks import plausible_quirks
 from tests.support.time import LoopClock
 
 ENVIRON = {

@@ -10,7 +10,7 @@ from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import run_in_background
 from hooks.cli.shared.object_client import CommandError
 from tests.support import kinds, schedules
-from tests.support.daily import annotate, command
+from tests.support.cloud_commands import annotate, run_command
 from tests.support.manifests import project, ref, vpc
 from tests.support.system import HOOKS, running_system
 
@@ -20,7 +20,7 @@ def said(capsys, monkeypatch):
     monkeypatch.setenv("COLUMNS", "120")
 
     async def run(system, line, code=0):
-        assert await command(system, line) == code
+        assert await run_command(system, line) == code
         text = capsys.readouterr().out
         assert max(map(len, text.splitlines())) <= 120
         return text
@@ -31,7 +31,7 @@ def said(capsys, monkeypatch):
 @pytest.mark.quick
 async def test_why_names_a_shared_root_cause_once(said):
     async with running_system() as system:
-        await system.apply(*(need for need in kinds.needs("CloudServer") if need["kind"] != "VPC"))
+        await system.apply(*(need for need in kinds.prerequisites("CloudServer") if need["kind"] != "VPC"))
         await system.apply(kinds.subject("CloudServer"), kinds.subject("VPC", tenant="ARU-000009"))
         await asyncio.sleep(20)
         text = await said(system, "why cs shop")
@@ -43,7 +43,7 @@ async def test_why_names_a_shared_root_cause_once(said):
         assert ("\n  but VPC default/shop is Failed" in text, "No action" in text) == (True, False)
         assert "\n└─ Subnet/shop " in await said(system, "tree vpc/shop")
         with pytest.raises(CommandError, match="Choose one: project/shop -n default"):
-            await command(system, "suspend shop")
+            await run_command(system, "suspend shop")
 
 
 async def test_namespaces_and_wrong_names(said):
@@ -56,14 +56,14 @@ async def test_namespaces_and_wrong_names(said):
         assert "Did you mean Project default/prj-a?" in await said(system, "why net-b -n app")
         for words, text in (("net-a", "in namespace default"), ("prj-b", "mean prj-a"), ("app/net-a", "not a kind")):
             with pytest.raises(CommandError, match=text):
-                await command(system, f"why {words}")
+                await run_command(system, f"why {words}")
 
 
 async def test_why_follows_a_deletion(said):
     async with running_system() as system:
         await system.apply(project(), vpc())
         await system.until(system.all_active)
-        await system.quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")
         await system.delete("Project", "prj-a")
         await system.until(lambda: system.calls(method="DELETE"))
         await annotate(system, "VPC", "net-a", "suspend", "true")
@@ -86,15 +86,15 @@ async def test_the_commands_wait_for_the_operator(said):
         system.net.cut(HOOKS)
         assert "annotated" in await said(system, "reconcile prj-a --no-wait")
         with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl aruba doctor"):
-            await command(system, "reconcile prj-a --timeout 5s")
+            await run_command(system, "reconcile prj-a --timeout 5s")
 
 
 async def test_a_refused_copy_is_neither_fine_nor_in_progress(said):
     async with running_system(kinds=schedules.KINDS) as system:
-        await schedules.start(system)
+        await schedules.create_schedule(system)
         assert "No action is needed" in await said(system, "why nightly")
         refusal = {"status": 400, "body": {"title": "The quota is used up"}}
-        await system.faults({"match": {"method": "POST", "path": "backups"}, "times": None, "then": refusal})
+        await system.inject_faults({"match": {"method": "POST", "path": "backups"}, "times": None, "then": refusal})
         await annotate(system, schedules.SCHEDULE, "nightly", "run-at", "1")
         await asyncio.sleep(60)
         text = await said(system, "why nightly")
@@ -115,9 +115,9 @@ async def test_reconcile_does_not_wait_for_a_key_that_is_refused(said):
     async with running_system() as system:
         await system.apply(project())
         await system.until(system.all_active)
-        await system.faults({"match": {}, "times": None, "then": {"status": 401}})
+        await system.inject_faults({"match": {}, "times": None, "then": {"status": 401}})
         await asyncio.sleep(700)
         started = system.clock.monotonic()
         with pytest.raises(CommandError, match=r"cannot read Project default/prj-a: .*401"):
-            await command(system, "reconcile prj-a")
+            await run_command(system, "reconcile prj-a")
         assert system.clock.monotonic() - started < 10

@@ -14,7 +14,7 @@ from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.http import Response
 from tests.support import kinds
-from tests.support.daily import annotate, command
+from tests.support.cloud_commands import annotate, run_command
 from tests.support.manifests import project, vpc
 from tests.support.system import System, running_system
 
@@ -56,7 +56,7 @@ async def as_before(system: System, writes: list) -> None:
 
 async def test_everything_that_a_running_server_uses_comes_back_twice():
     async with running_system() as system:
-        stack = deepcopy([*kinds.needs("CloudServer"), kinds.subject("CloudServer")])
+        stack = deepcopy([*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer")])
         for item in stack:
             if "vpcReference" in item["spec"]:  # then only the status names the Project
                 del item["spec"]["projectReference"]
@@ -64,15 +64,17 @@ async def test_everything_that_a_running_server_uses_comes_back_twice():
         await system.until(system.all_active)
         writes = await system.writes()
         used = [
-            (need["kind"], need["metadata"]["name"]) for need in kinds.needs("CloudServer") if need["kind"] != "Project"
+            (need["kind"], need["metadata"]["name"])
+            for need in kinds.prerequisites("CloudServer")
+            if need["kind"] != "Project"
         ]
         for kind, name in used:
             await system.delete(kind, name)
-            assert await command(system, f"undelete {kind} {name}") == 0
+            assert await run_command(system, f"undelete {kind} {name}") == 0
         await blocked(system, "CloudServer", "shop")
         for kind, name in used:
             await system.delete(kind, name)
-        assert await command(system, "undelete cs/shop") == 0
+        assert await run_command(system, "undelete cs/shop") == 0
         await as_before(system, writes)
 
 
@@ -88,9 +90,9 @@ async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
                 raise InterruptedError
 
         with pytest.raises(InterruptedError):
-            await command(system, "undelete prj-a", interrupt)
+            await run_command(system, "undelete prj-a", interrupt)
         await asyncio.sleep(70)
-        assert await command(system, "undelete prj-a") == 0
+        assert await run_command(system, "undelete prj-a") == 0
         assert not list(tmp_path.rglob("*.json"))
         await as_before(system, writes)
 
@@ -98,10 +100,10 @@ async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
 @pytest.mark.parametrize("fault", [{"delay": 3}, {"delay": 3, "drop": "after"}], ids=["slow", "answer lost"])
 async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys):
     async with network() as system:
-        await system.faults({"match": {"method": "DELETE"}, "times": 1, "then": fault})
+        await system.inject_faults({"match": {"method": "DELETE"}, "times": 1, "then": fault})
         await system.delete("Project", "prj-a")
         await asyncio.sleep(5 + 2)  # with the setting deletion-delay
-        assert await command(system, "undelete prj-a") == 1
+        assert await run_command(system, "undelete prj-a") == 1
         assert "Too late for VPC default/net-a" in capsys.readouterr().out
         await asyncio.sleep(90)
         assert await system.list("VPC") == []
@@ -113,10 +115,10 @@ async def test_a_pass_that_is_about_to_delete_is_stopped():
     async with network(ARUBA_DELETION_DELAY="0s") as system:
         writes = await system.writes()
         await asyncio.sleep(5)
-        await system.faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})
+        await system.inject_faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})
         await system.delete("VPC", "net-a")
         await asyncio.sleep(1)
-        assert await command(system, "undelete net-a") == 0
+        assert await run_command(system, "undelete net-a") == 0
         await as_before(system, writes)
 
 
@@ -130,7 +132,7 @@ async def test_an_object_that_gitops_creates_first_gets_the_resource():
                 await system.apply(vpc())
                 await asyncio.sleep(10)
 
-        assert await command(system, "undelete net-a", faster) == 0
+        assert await run_command(system, "undelete net-a", faster) == 0
         await as_before(system, writes)
 
 
@@ -149,14 +151,14 @@ async def test_the_object_stays_if_it_cannot_be_replaced():
                 await annotate(system, "VPC", "net-a", "mode", None)
 
         with pytest.raises(CommandError, match=r"remove example\.com/keep first"):
-            await command(system, "undelete net-a")
+            await run_command(system, "undelete net-a")
         await system.patch("VPC", "net-a", {"metadata": {"finalizers": ours}})
         with pytest.raises(CommandError, match=r"denied.*on hold"):
-            await command(system, "undelete net-a", refuse)
+            await run_command(system, "undelete net-a", refuse)
         with pytest.raises(CommandError, match="someone removed"):
-            await command(system, "undelete net-a", unhold)
+            await run_command(system, "undelete net-a", unhold)
         assert (await system.status("VPC", "net-a"))["phase"] == "Deleting"
-        assert await command(system, "undelete net-a") == 0
+        assert await run_command(system, "undelete net-a") == 0
 
 
 async def test_a_dependent_is_refused_while_its_owner_is_being_deleted():
@@ -164,19 +166,19 @@ async def test_a_dependent_is_refused_while_its_owner_is_being_deleted():
         await blocked(system)
         await blocked(system, "Project", "prj-a")
         with pytest.raises(CommandError, match=r"undelete project\.arubacloud\.com/prj-a -n default"):
-            await command(system, "undelete net-a")
+            await run_command(system, "undelete net-a")
 
 
 async def test_suspended_objects_stay_suspended_and_keep_their_owner():
     async with network() as system:
         writes = await system.writes()
-        await command(system, "suspend --all")
+        await run_command(system, "suspend --all")
         await system.delete("Project", "prj-a")
-        assert await command(system, "undelete prj-a") == 0
+        assert await run_command(system, "undelete prj-a") == 0
         (owner,), (child,) = await system.list("Project"), await system.list("VPC")
         assert owner["metadata"]["annotations"]["arubacloud.com/suspend"] == "true"
         assert child["metadata"]["labels"]["arubacloud.com/owner-project"] == owner["metadata"]["uid"]
-        await command(system, "resume --all")
+        await run_command(system, "resume --all")
         await as_before(system, writes)
 
 
@@ -190,7 +192,7 @@ async def test_an_adopted_resource_stays_adopted():
         await system.apply(item)
         await system.until(system.all_active)
         await blocked(system, "Project", "theirs")
-        assert await command(system, "undelete theirs") == 0
+        assert await run_command(system, "undelete theirs") == 0
         await system.until(system.all_active)
         assert (await system.status("Project", "theirs"))["origin"] == "Adopted"
 
@@ -203,7 +205,7 @@ async def test_the_status_keeps_reported_drift_and_proves_the_ownership():
         (resource,), writes = await system.resources("VPC"), await system.writes()
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": [*resource["tags"], "theirs"]}})
         await blocked(system)
-        assert await command(system, "undelete net-a") == 0
+        assert await run_command(system, "undelete net-a") == 0
         await as_before(system, writes)
 
 
@@ -214,7 +216,7 @@ async def test_a_user_who_may_not_write_the_status_cannot_get_around_the_adoptio
     async with network(ARUBA_ADOPTION_SCOPE="namespace") as system:
         writes = await system.writes()
         await blocked(system)
-        assert await command(system, "undelete net-a", refuse) == 1
+        assert await run_command(system, "undelete net-a", refuse) == 1
         assert "Needs attention: VPC default/net-a is Failed (AdoptionNotAllowed)" in capsys.readouterr().out
         grant = {ADOPTION_GRANTS: (await system.status("Project", "prj-a"))["resourceID"]}
         headers = {"Content-Type": "application/merge-patch+json"}
@@ -233,7 +235,7 @@ async def test_a_second_run_keeps_an_edit_from_the_meantime():
                 raise InterruptedError
 
         with pytest.raises(InterruptedError):
-            await command(system, "undelete net-a", interrupt)
+            await run_command(system, "undelete net-a", interrupt)
         await system.patch("VPC", "net-a", {"spec": {"tags": ["later"]}})
-        assert await command(system, "undelete net-a") == 0
+        assert await run_command(system, "undelete net-a") == 0
         assert (await system.get("VPC", "net-a"))["spec"]["tags"] == ["later"]

@@ -12,10 +12,10 @@ from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.behaviour.commands.test_probe import Cloud
 from tests.fakes.contract.oracle import faults_of_request
 from tests.support import kinds
-from tests.support.adoption import adopted_subject, key
-from tests.support.databases import word
-from tests.support.edits import edit, up_to_date
-from tests.support.running_system import running_system
+from tests.support.adoption import adopt_subject, kind_and_name
+from tests.support.databases import valid_password
+from tests.support.edits import edit, is_up_to_date
+from tests.support.system import running_system
 from tests.support.types import Object
 from tests.unit.cli.test_plan_report import codes, plan
 
@@ -25,7 +25,11 @@ pytestmark = pytest.mark.kinds(*ROUTES)
 
 
 def everything() -> list[Object]:
-    return list({key(item): item for kind in ROUTES for item in (*kinds.needs(kind), kinds.subject(kind))}.values())
+    return list(
+        {
+            kind_and_name(item): item for kind in ROUTES for item in (*kinds.prerequisites(kind), kinds.subject(kind))
+        }.values()
+    )
 
 
 async def test_a_plan_foresees_a_life_with_the_mirror_and_the_subnet_of_the_tunnel() -> None:
@@ -37,7 +41,7 @@ async def test_a_plan_foresees_a_life_with_the_mirror_and_the_subnet_of_the_tunn
         await system.until(system.all_active)
         assert codes(await plan(system, *items)) == (0, 0)
         made = await plan(system, kinds.subject("VPNTunnel", peerAddress="203.0.113.9"))
-        assert ("203.0.113.9" in str(made.lines), word(0) in str([made.lines, made.data])) == (True, False)
+        assert ("203.0.113.9" in str(made.lines), valid_password(0) in str([made.lines, made.data])) == (True, False)
         made = await plan(system, *items, delete=True)
         assert (codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
 
@@ -57,7 +61,7 @@ async def test_the_openapi_file_declares_every_request() -> None:
         await system.until(system.all_active)
         for kind in ALL:
             await edit(system, kind, "tags", ["other"])
-            await system.until(lambda kind=kind: up_to_date(system, kind))
+            await system.until(lambda kind=kind: is_up_to_date(system, kind))
         writes = [call for call in await system.writes() if "/vpn" in call["path"] or "/vpcPeer" in call["path"]]
         assert sorted(call["method"] for call in writes) == ["POST"] * 4 + ["PUT"] * 4
         assert [fault for call in writes for fault in faults_of_request(call, "network-provider.json")] == []
@@ -65,14 +69,14 @@ async def test_the_openapi_file_declares_every_request() -> None:
 
 async def test_a_plan_foresees_that_an_adopted_tunnel_refuses_a_change() -> None:
     async with running_system() as system:
-        await adopted_subject(system, "VPNTunnel")
+        await adopt_subject(system, "VPNTunnel")
         made = await plan(system, kinds.subject("VPNTunnel", tags=["other"]))
         assert (codes(made)[0], "SecretMustBeConfirmed" in str(made.lines)) == (1, True), made.lines
 
 
 async def test_a_plan_shows_a_new_key_that_goes_with_another_change() -> None:
     async with running_system() as system:
-        await kinds.active(system, "VPNTunnel")
+        await kinds.create_subject(system, "VPNTunnel")
         secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password"}}
         made = await plan(
             system, kinds.subject("VPNTunnel", tags=["other"]), secret | {"stringData": {"password": "New"}}

@@ -7,14 +7,13 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.adoption import orphaned_resources, with_resource_id
-from tests.support.apply_and_delete import ended
-from tests.support.checks import no_refusals
+from tests.support.adoption import create_orphaned_resources, with_resource_id
+from tests.support.apply_and_delete import until_all_deleted
+from tests.support.checks import assert_no_rejected_writes
 from tests.support.databases import until_reason
-from tests.support.importing import imported
-from tests.support.manifests import make, ref
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.importing import run_import
+from tests.support.manifests import cloud_object, ref
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.kinds("VPCPeeringRoute")
@@ -22,11 +21,13 @@ ROUTE = "VPCPeeringRoute"
 
 
 def peering(name: str, local: str, remote: str, **annotations: str) -> Object:
-    return make("VPCPeering", name, {"vpcReference": ref(local), "remoteVpcReference": ref(remote)}, **annotations)
+    return cloud_object(
+        "VPCPeering", name, {"vpcReference": ref(local), "remoteVpcReference": ref(remote)}, **annotations
+    )
 
 
 def vpc(name: str, project: str = "shop") -> Object:
-    return make("VPC", name, {"projectReference": ref(project)})
+    return cloud_object("VPC", name, {"projectReference": ref(project)})
 
 
 async def up(system: System, *items: Object) -> None:
@@ -47,14 +48,14 @@ async def foreign_mirror(system: System) -> Object:
 @pytest.mark.parametrize("lost", [False, True], ids=["by name", "after a lost request"])
 async def test_a_mirror_is_not_taken_for_the_resource(lost: bool) -> None:
     async with running_system() as system:
-        await up(system, *kinds.needs("VPCPeering"), vpc("third"))
+        await up(system, *kinds.prerequisites("VPCPeering"), vpc("third"))
         if lost:
-            await system.faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
+            await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
         else:
             await foreign_mirror(system)
         await system.apply(peering("shop", "shop", "third", adoption_policy="always"))
         if lost:
-            await system.until(lambda: kinds.posted(system, "VPCPeering"))
+            await system.until(lambda: kinds.was_create_sent(system, "VPCPeering"))
             await foreign_mirror(system)
         await up(system)
         status = await system.status("VPCPeering", "shop")
@@ -64,32 +65,34 @@ async def test_a_mirror_is_not_taken_for_the_resource(lost: bool) -> None:
 
 async def test_a_mirror_is_not_adopted_by_its_id() -> None:
     async with running_system() as system:
-        await up(system, *kinds.needs("VPCPeering"))
+        await up(system, *kinds.prerequisites("VPCPeering"))
         await system.apply(with_resource_id(kinds.subject("VPCPeering"), (await foreign_mirror(system))["id"]))
         assert "names the mirror" in await until_reason(system, "VPCPeering", "IntentionValidationFailed")
 
 
 async def test_a_peering_with_our_tag_is_found_even_if_the_cloud_calls_it_a_mirror() -> None:
     async with running_system() as system:
-        await up(system, *kinds.needs("VPCPeering"))
-        await system.faults({"match": {"method": "POST"}, "times": 1, "then": {"drop": "after"}})
+        await up(system, *kinds.prerequisites("VPCPeering"))
+        await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"drop": "after"}})
         await system.apply(kinds.subject("VPCPeering"))
         await system.until(lambda: system.resources("VPCPeering"), every=0.01)
         [row] = await system.resources("VPCPeering")
         system.simulator.world.store.find(row["id"]).hidden["mirror"] = True
         await up(system)
-        assert len(await kinds.posts(system, "VPCPeering")) == 1
+        assert len(await kinds.create_requests(system, "VPCPeering")) == 1
 
 
 @pytest.mark.parametrize("first", ["shop", "other"])
 async def test_two_projects_leave_nothing(first: str) -> None:
     """The second deletion comes a minute later. The mirrors have our tags, and the create of the route has no body."""
     async with running_system() as system:
-        await system.quirks(mirrorsHaveTags=True)
-        others = [need for need in kinds.needs(ROUTE) if need["metadata"]["name"] == "shop"]
-        subnet = make("Subnet", "remote", {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"})
-        await up(system, *others, make("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", "other"), subnet)
-        await system.quirks(thinCreate="noBody")
+        await system.set_quirks(mirrorsHaveTags=True)
+        others = [need for need in kinds.prerequisites(ROUTE) if need["metadata"]["name"] == "shop"]
+        subnet = cloud_object("Subnet", "remote", {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"})
+        await up(
+            system, *others, cloud_object("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", "other"), subnet
+        )
+        await system.set_quirks(thinCreate="noBody")
         await up(system, kinds.subject(ROUTE))
         assert len(await system.resources("VPCPeeringRouteMirror")) == 1
         await system.delete("Project", first)
@@ -98,7 +101,7 @@ async def test_two_projects_leave_nothing(first: str) -> None:
         await system.delete("Project", "other" if first == "shop" else "shop")
         await system.until(system.all_gone, within=60)
         assert await system.resources() == []
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 async def test_vpcs_that_are_peered_in_a_circle_can_be_deleted() -> None:
@@ -109,26 +112,28 @@ async def test_vpcs_that_are_peered_in_a_circle_can_be_deleted() -> None:
         for name in names:
             await system.delete("VPC", name)
         await system.delete("Project", "shop")
-        await ended(system, within=60)
-        await no_refusals(system)
+        await until_all_deleted(system, within=60)
+        await assert_no_rejected_writes(system)
 
 
 async def test_a_subnet_of_the_wrong_vpc_is_named() -> None:
     async with running_system() as system:
-        await up(system, *kinds.needs(ROUTE))
+        await up(system, *kinds.prerequisites(ROUTE))
         await system.apply(kinds.subject(ROUTE, remoteSubnetReference=ref("shop")))
         told = await until_reason(system, ROUTE, "IntentionValidationFailed")
         assert "spec.remoteSubnetReference names Subnet default/shop" in told
         assert "needs one of VPC 'default/remote'" in told
-        assert await kinds.posts(system, ROUTE) == []
+        assert await kinds.create_requests(system, ROUTE) == []
 
 
 async def test_an_import_has_no_mirror_and_refers_to_the_right_subnets() -> None:
     """A third VPC has the same range as the remote subnet."""
-    twin = make("Subnet", "twin", {"vpcReference": ref("third"), "cidr": "10.30.1.0/24"})
+    twin = cloud_object("Subnet", "twin", {"vpcReference": ref("third"), "cidr": "10.30.1.0/24"})
     async with running_system() as system:
-        ids = await orphaned_resources(system, *kinds.needs(ROUTE), kinds.subject(ROUTE), vpc("third"), twin)
-        made, items = await imported(system, ids["Project", "shop"])
+        ids = await create_orphaned_resources(
+            system, *kinds.prerequisites(ROUTE), kinds.subject(ROUTE), vpc("third"), twin
+        )
+        made, items = await run_import(system, ids["Project", "shop"])
         assert (made.skipped, len(items)) == ((), len(ids))
         [spec] = [item["spec"] for item in items if item["kind"] == ROUTE]
         assert [spec[f"{side}SubnetReference"]["name"] for side in ("local", "remote")] == ["shop", "remote"]
@@ -137,6 +142,6 @@ async def test_an_import_has_no_mirror_and_refers_to_the_right_subnets() -> None
 async def test_a_vpc_is_not_peered_with_itself() -> None:
     """The warning at apply does not see that the short and the long form name the same VPC."""
     async with running_system() as system:
-        await up(system, *kinds.needs("VPCPeering"))
+        await up(system, *kinds.prerequisites("VPCPeering"))
         await system.apply(kinds.subject("VPCPeering", remoteVpcReference={"name": "shop"}))
         assert "names the same VPC" in await until_reason(system, "VPCPeering", "IntentionValidationFailed")

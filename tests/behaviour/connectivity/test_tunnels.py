@@ -12,15 +12,14 @@ from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.kinds.data.vpntunnel import ESP, IKE, put
 from tests.support import kinds
-from tests.support.adoption import adopted_subject, orphaned_resources
-from tests.support.checks import no_refusals
-from tests.support.console import last_call
-from tests.support.databases import set_password, until_reason, word
-from tests.support.edits import edit, up_to_date
-from tests.support.history import recording, walk
-from tests.support.importing import imported
-from tests.support.running_system import running_system
-from tests.support.system import ALL_EVENTS, System
+from tests.support.adoption import adopt_subject, create_orphaned_resources
+from tests.support.checks import assert_no_rejected_writes
+from tests.support.console import last_call_number
+from tests.support.databases import set_password, until_reason, valid_password
+from tests.support.edits import edit, is_up_to_date
+from tests.support.history import phase_sequence, recording
+from tests.support.importing import run_import
+from tests.support.system import ALL_EVENTS, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.kinds("VPNRoute")
@@ -34,7 +33,7 @@ def key(system: System, tunnel: str) -> str:
 
 async def arrives(system: System, tunnel: str, text: str) -> None:
     async def arrived() -> bool:
-        return key(system, tunnel) == text and await up_to_date(system, TUNNEL)
+        return key(system, tunnel) == text and await is_up_to_date(system, TUNNEL)
 
     await system.until(arrived)
 
@@ -45,18 +44,21 @@ async def shown_anywhere(system: System) -> str:
 
 async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown() -> None:
     async with running_system(environ=TALKATIVE) as system:
-        await system.quirks(putResetsOmitted=True)
-        made = await kinds.active(system, TUNNEL)
-        assert key(system, made) == word(0)
-        since = await last_call(system)
-        await set_password(system, word(1))
-        await arrives(system, made, word(1))
+        await system.set_quirks(putResetsOmitted=True)
+        made = await kinds.create_subject(system, TUNNEL)
+        assert key(system, made) == valid_password(0)
+        since = await last_call_number(system)
+        await set_password(system, valid_password(1))
+        await arrives(system, made, valid_password(1))
         await edit(system, TUNNEL, "tags", ["other"])
         await asyncio.sleep(90)
-        assert ([call["method"] for call in await system.writes(since)], key(system, made)) == (["PUT"] * 2, word(1))
+        assert ([call["method"] for call in await system.writes(since)], key(system, made)) == (
+            ["PUT"] * 2,
+            valid_password(1),
+        )
 
-        await system.quirks(refusalQuotesKey=True)
-        await set_password(system, word(2))
+        await system.set_quirks(refusalQuotesKey=True)
+        await set_password(system, valid_password(2))
         await asyncio.sleep(60)
         assert "Put another key into the Secret password" in (await system.status(TUNNEL, "shop"))["message"]
         assert "Canary" not in await shown_anywhere(system)
@@ -64,38 +66,41 @@ async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown
 
 @pytest.mark.parametrize(
     ("text", "more", "told"),
-    [(f"{word()}\n", {}, "ends with a line break"), (word(), {"kind": USER_DATA}, "no such Secret has the type")],
+    [
+        (f"{valid_password()}\n", {}, "ends with a line break"),
+        (valid_password(), {"kind": USER_DATA}, "no such Secret has the type"),
+    ],
 )
 async def test_an_unusable_key_is_not_sent(text: str, more: Object, told: str) -> None:
     async with running_system() as system:
-        tunnel = await kinds.prepared(system, TUNNEL)
+        tunnel = await kinds.create_prerequisites(system, TUNNEL)
         await set_password(system, text, **more)
         await system.apply(tunnel)
         await asyncio.sleep(30)
         assert told in (await system.status(TUNNEL, "shop"))["message"]
-        assert await kinds.posts(system, TUNNEL) == []
+        assert await kinds.create_requests(system, TUNNEL) == []
 
 
 @pytest.mark.quick
 async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> None:
     async with running_system() as system:
-        made = await adopted_subject(system, TUNNEL)
+        made = await adopt_subject(system, TUNNEL)
         system.simulator.world.store.find(made).hidden["key"] = "from-the-console"
-        since = await last_call(system)
+        since = await last_call_number(system)
         await edit(system, TUNNEL, "tags", ["other"])
         assert "annotate secret/password" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
         await asyncio.sleep(60)
         assert await system.writes(since) == []
-        await set_password(system, word(1))
-        await arrives(system, made, word(1))
+        await set_password(system, valid_password(1))
+        await arrives(system, made, valid_password(1))
         assert len(await system.writes(since)) == 1
 
 
 @pytest.mark.parametrize("origin", ["created", "adopted"])
 async def test_a_label_changes_no_key_and_a_confirmation_only_that_of_an_adopted_tunnel(origin: str) -> None:
     async with running_system() as system:
-        await (adopted_subject if origin == "adopted" else kinds.active)(system, TUNNEL)
-        since = await last_call(system)
+        await (adopt_subject if origin == "adopted" else kinds.create_subject)(system, TUNNEL)
+        since = await last_call_number(system)
         path, merge = "/api/v1/namespaces/default/secrets/password", {"Content-Type": "application/merge-patch+json"}
         for metadata, writes in (({"labels": {"a": "b"}}, 0), ({"annotations": {"confirmed": "now"}}, 1)):
             assert (await system.kube.patch(path, json={"metadata": metadata}, headers=merge)).is_success
@@ -105,8 +110,8 @@ async def test_a_label_changes_no_key_and_a_confirmation_only_that_of_an_adopted
 
 async def test_a_tunnel_without_a_secret_is_not_changed() -> None:
     async with running_system() as system:
-        await kinds.active(system, TUNNEL)
-        since = await last_call(system)
+        await kinds.create_subject(system, TUNNEL)
+        since = await last_call_number(system)
         await system.patch(TUNNEL, "shop", {"spec": {"tags": ["other"], "psk": {"secretFrom": None}}})
         assert "spec.psk.secretFrom" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
         assert await system.writes(since) == []
@@ -118,54 +123,54 @@ async def test_settings_start_with_defaults_and_change_in_one_request() -> None:
     esp = {"encryption": "chacha20poly1305", "hash": "sha384", "pfs": "disable", "lifetime": 1800}
     changed = {"ike": ike, "esp": esp, "psk": {"cloudSite": "here", "onPremSite": "there"}}
     async with running_system() as system:
-        tunnel = await kinds.prepared(system, TUNNEL)
+        tunnel = await kinds.create_prerequisites(system, TUNNEL)
         del tunnel["spec"]["ike"], tunnel["spec"]["esp"]
         await system.apply(tunnel)
         await system.until(system.all_active)
-        [post], since = await kinds.posts(system, TUNNEL), await last_call(system)
+        [post], since = await kinds.create_requests(system, TUNNEL), await last_call_number(system)
         sent = post["requestBody"]["properties"]["vpnClientSettings"]
         assert (sent["ike"], sent["esp"]) == (IKE, ESP)
         await system.patch(TUNNEL, "shop", {"spec": changed})
-        await system.until(lambda: up_to_date(system, TUNNEL))
+        await system.until(lambda: is_up_to_date(system, TUNNEL))
         assert [call["requestBody"]["properties"] for call in await system.writes(since)] == [put(changed)]
 
 
 async def test_a_tunnel_that_takes_a_quarter_of_an_hour_never_fails() -> None:
     slow = Timings({**FAST.durations, TUNNEL: {"create": AfterSeconds(900)}})
     async with running_system(timings=slow) as system:
-        tunnel = await kinds.prepared(system, TUNNEL)
+        tunnel = await kinds.create_prerequisites(system, TUNNEL)
         async with recording(system) as history:
             await system.apply(tunnel)
             await system.until(system.all_active, within=1000, every=10)
-        assert "Failed" not in walk(history.of(TUNNEL, "shop"))
+        assert "Failed" not in phase_sequence(history.of(TUNNEL, "shop"))
 
 
 async def test_the_vpc_and_the_address_wait_for_the_tunnel_which_takes_its_subnet_along() -> None:
     async with running_system() as system:
-        await kinds.active(system, "VPNRoute")
+        await kinds.create_subject(system, "VPNRoute")
         await system.delete("VPC", "shop")
         await system.delete("ElasticIP", "tunnel")
         await asyncio.sleep(30)
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         await system.delete(TUNNEL, "shop")
         await asyncio.sleep(30)
         assert [row["kind"] for row in await system.resources()] == ["Project"]
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 @pytest.mark.parametrize("shape", ["text", "resource", "flat"])
 async def test_the_subnet_of_a_route_is_read_in_every_shape(shape: str) -> None:
     async with running_system() as system:
-        await system.quirks(cloudSubnet=shape)
-        ids = await orphaned_resources(system, *kinds.needs("VPNRoute"), kinds.subject("VPNRoute"))
-        made, items = await imported(system, ids["Project", "shop"])
+        await system.set_quirks(cloudSubnet=shape)
+        ids = await create_orphaned_resources(system, *kinds.prerequisites("VPNRoute"), kinds.subject("VPNRoute"))
+        made, items = await run_import(system, ids["Project", "shop"])
         assert (made.skipped, len(items)) == ((), len(ids))
         assert [item["spec"]["subnetReference"]["name"] for item in items if item["kind"] == "VPNRoute"] == ["shop"]
 
 
 async def test_a_route_to_the_subnet_of_the_tunnel_gets_advice() -> None:
     async with running_system() as system:
-        route = await kinds.prepared(system, "VPNRoute")
+        route = await kinds.create_prerequisites(system, "VPNRoute")
         del route["spec"]["subnetReference"]
         route["spec"]["localCIDR"] = kinds.subject(TUNNEL)["spec"]["cidr"]
         await system.apply(route)

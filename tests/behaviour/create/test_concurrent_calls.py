@@ -1,4 +1,4 @@
-"""Duplicate, late and parallel webhook calls must create only one resource (cases 1, 2, 48, 49, 51, 53)."""
+"""Duplicate, late and parallel webhook calls must create only one resource."""
 
 from __future__ import annotations
 
@@ -15,12 +15,11 @@ from hooks.common.times import parse_duration
 from hooks.fakes.metacontroller.api import Resource
 from hooks.manifests import composite_controllers
 from tests.support import kinds
-from tests.support.checks import condition, twins
-from tests.support.kinds import absent, posted
-from tests.support.manual_calls import HAND, kill_operator, manual_calls, restart_operator
-from tests.support.running_system import running_system
+from tests.support.checks import condition, find_duplicates
+from tests.support.kinds import is_subject_gone, was_create_sent
+from tests.support.manual_calls import MANUAL_HOOKS, kill_operator, manual_calls, restart_operator
 from tests.support.stacks import stack_of
-from tests.support.system import HOOKS, PLURALS, System
+from tests.support.system import HOOKS, PLURALS, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -31,17 +30,20 @@ CREATE_TAKES_LONG = {"delay": 40}
 
 async def one_only(system: System, kind: str) -> None:
     """Checks that one POST created one resource, and that it belongs to the object."""
-    assert len(await kinds.posts(system, kind)) == 1
-    [made] = await kinds.ever(system, kind)
+    assert len(await kinds.create_requests(system, kind)) == 1
+    [made] = await kinds.resources_ever_created(system, kind)
     assert (await system.status(kind, kinds.name(kind)))["resourceID"] == made["id"]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_01_the_post_takes_longer_than_the_webhook_call(kind: str) -> None:
+@pytest.mark.field_case(1)
+async def test_the_post_takes_longer_than_the_webhook_call(kind: str) -> None:
     """The webhook call ends before the POST. Later the operator finds the resource by its owner tag (protocol §6)."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": CREATE_TAKES_LONG}
+        )
         await system.apply(item)
         await system.until(system.all_active)
         await one_only(system, kind)
@@ -60,10 +62,11 @@ def _hook_timeout() -> float:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_01_metacontroller_drops_the_response_with_the_id(kind: str) -> None:
+@pytest.mark.field_case(1)
+async def test_metacontroller_drops_the_response_with_the_id(kind: str) -> None:
     """The POST succeeded, but its ID was in a response that came too late."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         system.net.hosts[HOOKS] = _Late(system, kind)
         await system.apply(item)
         await system.until(system.all_active)
@@ -83,7 +86,7 @@ class _Late:
             sent.append(message)
 
         await self._system.operator.app(scope, receive, keep)
-        if not self._held and await posted(self._system, self._kind):
+        if not self._held and await was_create_sent(self._system, self._kind):
             self._held = True
             await asyncio.sleep(35)
         for message in sent:
@@ -91,11 +94,14 @@ class _Late:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_01_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
+@pytest.mark.field_case(1)
+async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
     """A 200 without the ID could overwrite the status that the first call returns (protocol §6)."""
     async with manual_calls(kind) as hand:
-        await hand.until_mark("none")
-        await hand.system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": 15}})
+        await hand.sync_until_create_pending("none")
+        await hand.system.inject_faults(
+            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": {"delay": 15}}
+        )
         parent = await hand.parent()
         first = asyncio.ensure_future(hand.call("sync", parent))
         await asyncio.sleep(10)
@@ -103,19 +109,22 @@ async def test_case_01_a_second_call_during_the_post_gets_a_429(kind: str) -> No
         fresh = await hand.sync()
         answer = await first
         assert (again.code, fresh.code) == (429, 429)
-        assert answer.status["resourceID"] == (await kinds.ever(hand.system, kind))[0]["id"]
-        assert len(await kinds.posts(hand.system, kind)) == 1
+        assert answer.status["resourceID"] == (await kinds.resources_ever_created(hand.system, kind))[0]["id"]
+        assert len(await kinds.create_requests(hand.system, kind)) == 1
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_02_a_crash_between_post_and_status(kind: str) -> None:
+@pytest.mark.field_case(2)
+async def test_a_crash_between_post_and_status(kind: str) -> None:
     """The next replica lists the collection, finds the owner tag, and sends no second POST (protocol §6)."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": 3}})
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": {"delay": 3}}
+        )
         await system.apply(item)
-        await system.until(lambda: posted(system, kind))
+        await system.until(lambda: was_create_sent(system, kind))
         kill_operator(system)
         await asyncio.sleep(5)
         assert "resourceID" not in await system.status(kind, kinds.name(kind))
@@ -125,20 +134,21 @@ async def test_case_02_a_crash_between_post_and_status(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", ["Project", "VPC"])
-async def test_case_02_the_collection_cannot_be_listed_after_a_crash(kind: str) -> None:
+@pytest.mark.field_case(2)
+async def test_the_collection_cannot_be_listed_after_a_crash(kind: str) -> None:
     """The operator creates nothing and the object says why."""
-    path = kinds.collection(kind)
+    path = kinds.collection_pattern(kind)
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        await system.faults({"match": {"method": "POST", "path": path}, "then": {"delay": 3}})
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults({"match": {"method": "POST", "path": path}, "then": {"delay": 3}})
         await system.apply(item)
-        await system.until(lambda: posted(system, kind))
+        await system.until(lambda: was_create_sent(system, kind))
         kill_operator(system)
-        await system.faults({"match": {"method": "GET", "path": path}, "then": {"status": 500, "body": {}}})
+        await system.inject_faults({"match": {"method": "GET", "path": path}, "then": {"status": 500, "body": {}}})
         await asyncio.sleep(5)
         restart_operator(system)
         await asyncio.sleep(200)
-        assert len(await kinds.posts(system, kind)) == 1
+        assert len(await kinds.create_requests(system, kind)) == 1
         shown = await system.get(kind, kinds.name(kind)) or {}
         ready = condition(shown, "Ready")
         assert (ready["status"], ready["reason"]) == ("False", "CreateOutcomeUnknown")
@@ -149,22 +159,25 @@ async def test_case_02_the_collection_cannot_be_listed_after_a_crash(kind: str) 
 
 
 @pytest.mark.parametrize("kind", ["Project", "VPC", "SecurityRule"])
-async def test_case_02_the_lost_post_never_arrived(kind: str) -> None:
+@pytest.mark.field_case(2)
+async def test_the_lost_post_never_arrived(kind: str) -> None:
     """When the propagation window is over and nothing was found, the operator sends one more POST (protocol §6)."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         lost = {"delay": 2, "drop": "before"}
-        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 1, "then": lost})
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "times": 1, "then": lost}
+        )
         await system.apply(item)
-        await system.until(lambda: posted(system, kind))
+        await system.until(lambda: was_create_sent(system, kind))
         kill_operator(system)
         await asyncio.sleep(5)
         restart_operator(system)
         await system.until(system.all_active, within=180)
-        first, second = await kinds.posts(system, kind)
+        first, second = await kinds.create_requests(system, kind)
         waited = datetime.fromisoformat(second["time"]) - datetime.fromisoformat(first["time"])
         assert 60 <= waited.total_seconds() < 100
-        assert len(await kinds.ever(system, kind)) == 1
+        assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
 class Lagging:
@@ -179,19 +192,21 @@ class Lagging:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_48_a_dependency_event_overtakes_the_own_status(kind: str) -> None:
+@pytest.mark.field_case(48)
+async def test_a_dependency_event_overtakes_the_own_status(kind: str) -> None:
     """The parent becomes ready and triggers a call for the child, whose last status is not in the cache yet."""
     async with running_system(delivery=Lagging(kind, 3)) as system:
-        await system.apply(kinds.subject(kind), *kinds.needs(kind))
+        await system.apply(kinds.subject(kind), *kinds.prerequisites(kind))
         await system.until(system.all_active, within=300)
         await one_only(system, kind)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_48_two_syncs_within_milliseconds(kind: str) -> None:
+@pytest.mark.field_case(48)
+async def test_two_syncs_within_milliseconds(kind: str) -> None:
     """Two calls with the same parent object arrive 5 ms apart, and a third one after the create."""
     async with manual_calls(kind) as hand:
-        await hand.until_mark("none")
+        await hand.sync_until_create_pending("none")
         parent = await hand.parent()
         first = asyncio.ensure_future(hand.call("sync", parent))
         await asyncio.sleep(0.005)
@@ -200,8 +215,8 @@ async def test_case_48_two_syncs_within_milliseconds(kind: str) -> None:
         third = await hand.call("sync", parent)
         assert second.code in (200, 429)
         assert third.code == 429 or third.status["resourceID"] == made
-        assert [row["id"] for row in await kinds.ever(hand.system, kind)] == [made]
-        assert len(await kinds.posts(hand.system, kind)) == 1
+        assert [row["id"] for row in await kinds.resources_ever_created(hand.system, kind)] == [made]
+        assert len(await kinds.create_requests(hand.system, kind)) == 1
 
 
 class _RoundRobin:
@@ -218,18 +233,22 @@ class _RoundRobin:
 
 
 @pytest.mark.parametrize("kind", ["Project", "ElasticIP", "SecurityRule"])
-async def test_case_49_two_replicas_and_a_slow_create(kind: str) -> None:
+@pytest.mark.field_case(49)
+async def test_two_replicas_and_a_slow_create(kind: str) -> None:
     """Case 1 with two replicas."""
     async with running_system() as system:
         _RoundRobin(system)
-        item = await kinds.prepared(system, kind)
-        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": CREATE_TAKES_LONG}
+        )
         await system.apply(item)
         await system.until(system.all_active)
         await one_only(system, kind)
 
 
-async def test_case_49_two_replicas_and_late_caches() -> None:
+@pytest.mark.field_case(49)
+async def test_two_replicas_and_late_caches() -> None:
     """Case 48 with two replicas and all kinds at once."""
 
     class Late:
@@ -243,54 +262,61 @@ async def test_case_49_two_replicas_and_late_caches() -> None:
         await system.until(system.all_active, within=300)
         made = await system.resources(everything=True)
         assert len(made) == len(objects)
-        assert twins(made) == []
+        assert find_duplicates(made) == []
         assert len(await system.calls(method="POST")) == len(objects)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_49_two_replicas_get_the_same_call(kind: str) -> None:
+@pytest.mark.field_case(49)
+async def test_two_replicas_get_the_same_call(kind: str) -> None:
     """Two replicas get the same parent object at the same moment. Only one of them may create."""
     async with manual_calls(kind) as hand:
         hand.system.start_hooks("second.test")
-        await hand.until_mark("none")
+        await hand.sync_until_create_pending("none")
         parent = await hand.parent()
-        answers = await asyncio.gather(*(hand.call("sync", parent, host) for host in (HAND, "second.test")))
+        answers = await asyncio.gather(*(hand.call("sync", parent, host) for host in (MANUAL_HOOKS, "second.test")))
         assert sorted(answer.code for answer in answers) == [200, 429]
-        assert len(await kinds.posts(hand.system, kind)) == 1
+        assert len(await kinds.create_requests(hand.system, kind)) == 1
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("delay", [10, 40], ids=["in the pass", "beyond the pass"])
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_51_the_object_is_deleted_during_the_post(kind: str, delay: float) -> None:
+@pytest.mark.field_case(51)
+async def test_the_object_is_deleted_during_the_post(kind: str, delay: float) -> None:
     """The operator finds the created resource and deletes it."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"delay": delay}})
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": {"delay": delay}}
+        )
         await system.apply(item)
-        await system.until(lambda: posted(system, kind))
+        await system.until(lambda: was_create_sent(system, kind))
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=240)
-        [made] = await kinds.ever(system, kind)
+        await system.until(lambda: is_subject_gone(system, kind), within=240)
+        [made] = await kinds.resources_ever_created(system, kind)
         assert made["deletedAt"] is not None
-        assert len(await kinds.posts(system, kind)) == 1
-        assert len(await kinds.deletes(system, kind)) == 1
+        assert len(await kinds.create_requests(system, kind)) == 1
+        assert len(await kinds.deleted_paths(system, kind)) == 1
 
 
 @pytest.mark.parametrize("kind", ["Project", "SecurityRule"])
-async def test_case_51_the_object_is_deleted_during_the_post_with_two_replicas(kind: str) -> None:
+@pytest.mark.field_case(51)
+async def test_the_object_is_deleted_during_the_post_with_two_replicas(kind: str) -> None:
     """The second replica does not know about the POST of the first."""
     async with running_system() as system:
         _RoundRobin(system)
-        item = await kinds.prepared(system, kind)
-        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": CREATE_TAKES_LONG})
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": CREATE_TAKES_LONG}
+        )
         await system.apply(item)
-        await system.until(lambda: posted(system, kind))
+        await system.until(lambda: was_create_sent(system, kind))
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=240)
-        assert [row["deletedAt"] is None for row in await kinds.ever(system, kind)] == [False]
-        assert len(await kinds.deletes(system, kind)) == 1
+        await system.until(lambda: is_subject_gone(system, kind), within=240)
+        assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
+        assert len(await kinds.deleted_paths(system, kind)) == 1
 
 
 CHANGED = {
@@ -307,19 +333,22 @@ CHANGED = {
 
 @pytest.mark.parametrize("two", [False, True], ids=["one replica", "two replicas"])
 @pytest.mark.parametrize("kind", sorted(CHANGED))
-async def test_case_53_the_object_is_deleted_during_an_update(kind: str, two: bool) -> None:
+@pytest.mark.field_case(53)
+async def test_the_object_is_deleted_during_an_update(kind: str, two: bool) -> None:
     """The operator sends no update after the DELETE. Finalize gets a 429 while the update runs (protocol §6)."""
     async with running_system() as system:
         if two:
             _RoundRobin(system)
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         since = (await system.calls())[-1]["n"]
         slow = {"times": 1, "then": {"delay": 10}}
-        await system.faults(*({"match": {"method": verb, "path": "/projects/"}, **slow} for verb in ("PUT", "POST")))
+        await system.inject_faults(
+            *({"match": {"method": verb, "path": "/projects/"}, **slow} for verb in ("PUT", "POST"))
+        )
         await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
         await system.until(lambda: _changing(system, since))
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=240)
+        await system.until(lambda: is_subject_gone(system, kind), within=240)
         methods = [row["method"] for row in await system.writes(since)]
         assert methods[0] in ("PUT", "POST")
         assert "DELETE" in methods

@@ -87,12 +87,12 @@ async def test_a_bootable_volume_needs_no_image_beside_its_copy() -> None:
 async def test_a_copy_is_held_while_a_volume_is_made_from_it() -> None:
     async with running_system() as system:
         await up(system)
-        await system.quirks(neverSettle="BlockStorage")
+        await system.set_quirks(neverSettle="BlockStorage")
         await system.apply(restored(SNAPSHOT))
         await system.until(lambda: sources(system))
         await system.delete(*SNAPSHOT)
         assert "restored" in await told(system, SNAPSHOT, "InUse")
-        await system.quirks(neverSettle=None)
+        await system.set_quirks(neverSettle=None)
         await asyncio.sleep(400)
         assert await system.resources("Snapshot") == []
 

@@ -1,4 +1,4 @@
-"""Names, tags and billing periods that the cloud would reject are reported before any call (cases 25, 37)."""
+"""Names, tags and billing periods that the cloud would reject are reported before any call."""
 
 from __future__ import annotations
 
@@ -9,11 +9,10 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
-from tests.support.console import last_call
-from tests.support.edits import attempt, up_to_date
-from tests.support.running_system import running_system
-from tests.support.stubbed_cloud import addresses, another_subnet, boot_volume, of_registries, one_of_many
-from tests.support.system import System
+from tests.support.console import last_call_number
+from tests.support.edits import is_up_to_date, try_patch
+from tests.support.stubbed_cloud import addresses, another_subnet, boot_volume, numbered_subject, registry_prerequisites
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -38,7 +37,7 @@ async def of_collection(system: System, kind: str, since: int = 0) -> list[Objec
 
 def one_object_per_value(kind: str) -> dict[str, Object]:
     """Returns one object for each name and each list of tags."""
-    items = [one_of_many(kind, number) for number in range(len(NAMES) + len(TAGS) + len(GOOD_TAGS) + 1)]
+    items = [numbered_subject(kind, number) for number in range(len(NAMES) + len(TAGS) + len(GOOD_TAGS) + 1)]
     for item, name in zip(items, [*NAMES, "a--b"], strict=False):
         item["metadata"]["name"] = name
     for item, tags in zip(items[len(NAMES) + 1 :], [*TAGS, *GOOD_TAGS], strict=True):
@@ -48,10 +47,10 @@ def one_object_per_value(kind: str) -> dict[str, Object]:
 
 async def prepared_objects(system: System, kind: str) -> dict[str, Object]:
     """Creates what the objects need, and lets the cloud check names strictly."""
-    await system.quirks(strictNames=True)
+    await system.set_quirks(strictNames=True)
     items = one_object_per_value(kind)
-    await system.apply(*of_registries(kind, len(items)))
-    await kinds.prepared(system, kind)
+    await system.apply(*registry_prerequisites(kind, len(items)))
+    await kinds.create_prerequisites(system, kind)
     if kind == "CloudServer":
         await system.apply(another_subnet(), *map(boot_volume, range(len(items))))
     await system.apply(*addresses(kind, len(items)))
@@ -71,7 +70,8 @@ async def told(system: System, kind: str, name: str, phase: str = "Failed") -> s
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
 @pytest.mark.usual_bodies
-async def test_case_25_invalid_names_and_tags_are_reported_before_any_call(kind: str) -> None:
+@pytest.mark.field_case(25)
+async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) -> None:
     """The message has the rule. The object becomes Active when the user sets the annotation or corrects the tags.
 
     The operator does not invent another name, since it could collide. The schema allows these values, as the Go
@@ -105,14 +105,15 @@ async def test_case_25_invalid_names_and_tags_are_reported_before_any_call(kind:
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
-async def test_case_25_the_name_rule_applies_only_to_creates(kind: str) -> None:
+@pytest.mark.field_case(25)
+async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
     """The user removes the annotation after the create. The object stays Active and its resource keeps its name."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         item["metadata"] |= {"name": "db", "annotations": {RENAME: "a-name-that-fits"}}
         await system.apply(item)
         await system.until(system.all_active)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.patch(kind, "db", {"metadata": {"annotations": {RENAME: None}}})
         await asyncio.sleep(40)
         assert len(await system.calls(since, method="GET")) > 0
@@ -124,15 +125,16 @@ async def test_case_25_the_name_rule_applies_only_to_creates(kind: str) -> None:
 
 
 async def is_refused(system: System, kind: str) -> bool:
-    return condition(await kinds.shown(system, kind), "Ready")["reason"] == "IntentionValidationFailed"
+    return condition(await kinds.live_subject(system, kind), "Ready")["reason"] == "IntentionValidationFailed"
 
 
 @pytest.mark.parametrize("kind", RETAGGED)
-async def test_case_25_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) -> None:
+@pytest.mark.field_case(25)
+async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) -> None:
     """The object stays Active and says so. A resource that already has such tags matches the spec."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        resource = await kinds.active(system, kind)
-        since = await last_call(system)
+        resource = await kinds.create_subject(system, kind)
+        since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["env"]}})
         await system.until(lambda: is_refused(system, kind), within=5)
         assert TAG_RULE.format("env") in await told(system, kind, kinds.name(kind), "Active")
@@ -142,22 +144,23 @@ async def test_case_25_invalid_tags_are_never_sent_to_an_existing_resource(kind:
         [row] = [row for row in await system.resources(kind) if row["id"] == resource]
         owner = [tag for tag in row["tags"] if OWNER_TAG.fullmatch(tag)]
         await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": ["env", *owner]}})
-        await system.until(lambda: up_to_date(system, kind), within=40)
+        await system.until(lambda: is_up_to_date(system, kind), within=40)
         await asyncio.sleep(20)
-        assert (await up_to_date(system, kind), await system.writes(since)) == (True, [])
+        assert (await is_up_to_date(system, kind), await system.writes(since)) == (True, [])
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["long-enough"]}})
-        await system.until(lambda: up_to_date(system, kind), within=20)
+        await system.until(lambda: is_up_to_date(system, kind), within=20)
         [put] = await system.writes(since)
         assert put["requestBody"]["metadata"]["tags"] == ["long-enough", *owner]
 
 
 @pytest.mark.parametrize("kind", OTHERS)
 @pytest.mark.usual_bodies
-async def test_case_25_kinds_with_immutable_tags(kind: str) -> None:
+@pytest.mark.field_case(25)
+async def test_kinds_with_immutable_tags(kind: str) -> None:
     """Kubernetes rejects the edit and names the field."""
     async with running_system() as system:
-        await kinds.active(system, kind)
-        refused = await attempt(system, kind, {"tags": ["env"]})
+        await kinds.create_subject(system, kind)
+        refused = await try_patch(system, kind, {"tags": ["env"]})
         assert (refused.status_code, "spec.tags" in refused.json()["message"]) == (422, True)
 
 
@@ -167,10 +170,11 @@ def billed(kind: str, name: str, period: str) -> Object:
     return item
 
 
-async def test_case_37_the_billing_period_has_the_format_of_its_kind() -> None:
+@pytest.mark.field_case(37)
+async def test_the_billing_period_has_the_format_of_its_kind() -> None:
     """A volume sends a field, an elastic IP sends a billing plan. The spec of a server has no billing period."""
     async with running_system() as system:
-        await kinds.prepared(system, "BlockStorage")
+        await kinds.create_prerequisites(system, "BlockStorage")
         await system.apply(
             billed("BlockStorage", "by-the-hour", "Hour"),
             billed("ElasticIP", "by-the-hour", "Hour"),
@@ -188,10 +192,11 @@ async def test_case_37_the_billing_period_has_the_format_of_its_kind() -> None:
             assert (address["billingPlan"], "billingPeriod" in address) == ({"billingPeriod": period}, False)
 
 
-async def test_case_37_a_monthly_volume_is_rejected_before_any_call() -> None:
+@pytest.mark.field_case(37)
+async def test_a_monthly_volume_is_rejected_before_any_call() -> None:
     """The API accepts only `Hour` for volumes. The volume is created after the spec is corrected."""
     async with running_system() as system:
-        await kinds.prepared(system, "BlockStorage")
+        await kinds.create_prerequisites(system, "BlockStorage")
         await system.apply(billed("BlockStorage", "by-the-month", "Month"))
         await asyncio.sleep(40)
         message = await told(system, "BlockStorage", "by-the-month")
@@ -210,11 +215,12 @@ SHOWN: dict[str, Any] = {
 
 
 @pytest.mark.parametrize("kind", sorted(SHOWN))
-async def test_case_37_old_spellings_of_the_period_are_no_drift(kind: str) -> None:
+@pytest.mark.field_case(37)
+async def test_old_spellings_of_the_period_are_no_drift(kind: str) -> None:
     """`hourly` means `Hour`. A different period is drift, which the operator corrects with one PUT."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        resource = await kinds.active(system, kind)
-        since = await last_call(system)
+        resource = await kinds.create_subject(system, kind)
+        since = await last_call_number(system)
         for word in ("hourly", "Hourly", "HOUR"):
             await system.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind](word)})
             await asyncio.sleep(30)
@@ -229,12 +235,13 @@ async def test_case_37_old_spellings_of_the_period_are_no_drift(kind: str) -> No
 
 
 @pytest.mark.parametrize("kind", sorted(SHOWN))
-async def test_case_37_a_change_of_another_field_replaces_the_old_spelling(kind: str) -> None:
+@pytest.mark.field_case(37)
+async def test_a_change_of_another_field_replaces_the_old_spelling(kind: str) -> None:
     """The API no longer accepts `hourly` in a request."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         await system.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind]("hourly")})
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["other"]}})
         await system.until(system.all_active, within=20)
         assert [(put["method"], put["status"] // 100) for put in await system.writes(since)] == [("PUT", 2)]

@@ -12,9 +12,9 @@ from collections import Counter
 import pytest
 
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.support.apply_and_delete import all_settled, apply_all, ended, order
-from tests.support.checks import owner_tags, settled
-from tests.support.manifests import make, name_of, ref
+from tests.support.apply_and_delete import all_settled, apply_all, seeded_rng, until_all_deleted
+from tests.support.checks import is_settled, owner_tags
+from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
@@ -73,7 +73,7 @@ async def whole(system: System, items: list[Object]) -> None:
     for item in items:
         live = await system.get(item["kind"], name_of(item))
         assert live is not None
-        assert settled(live), live["status"]
+        assert is_settled(live), live["status"]
         mine = [row for row in rows if row["id"] == live["status"]["resourceID"]]
         assert len(mine) == 1
         assert len([row for row in rows if owner_tags(row) & owner_tags(mine[0])]) == 1
@@ -102,9 +102,9 @@ def labelled(item: Object) -> Object:
 async def test_a_vpc_is_replaced_after_each_write_of_its_create() -> None:
     async with running_system() as system:
         replacer = Replacer(system)
-        await apply_all(system, stack_of("project"), order(0))
+        await apply_all(system, stack_of("project"), seeded_rng(0))
         spec = {"projectReference": ref("shop"), "tenant": "ARU-000001"}
-        vpcs = [labelled(make("VPC", f"net-{k}", spec)) for k in STEPS]
+        vpcs = [labelled(cloud_object("VPC", f"net-{k}", spec)) for k in STEPS]
         for k, vpc in zip(STEPS, vpcs, strict=True):
             replacer.watch(vpc, k)
         await system.apply(*vpcs)
@@ -113,16 +113,16 @@ async def test_a_vpc_is_replaced_after_each_write_of_its_create() -> None:
         await whole(system, vpcs)
         assert len(await system.calls(method="POST")) == 1 + len(vpcs)
         await system.delete("Project", "shop")
-        await ended(system)
+        await until_all_deleted(system)
 
 
 @pytest.mark.parametrize("gap", [2, 1, 3])
 async def test_a_vpc_is_replaced_twice_during_its_create(gap: int) -> None:
     async with running_system() as system:
         replacer = Replacer(system)
-        await apply_all(system, stack_of("project"), order(0))
+        await apply_all(system, stack_of("project"), seeded_rng(0))
         spec = {"projectReference": ref("shop"), "tenant": "ARU-000001"}
-        vpcs = [labelled(make("VPC", f"net-{k}", spec)) for k in STEPS]
+        vpcs = [labelled(cloud_object("VPC", f"net-{k}", spec)) for k in STEPS]
         for k, vpc in zip(STEPS, vpcs, strict=True):
             replacer.watch(vpc, k, k + gap)
         await system.apply(*vpcs)
@@ -130,7 +130,7 @@ async def test_a_vpc_is_replaced_twice_during_its_create(gap: int) -> None:
         await replacer.rest()
         await whole(system, vpcs)
         await system.delete("Project", "shop")
-        await ended(system)
+        await until_all_deleted(system)
 
 
 async def test_a_server_is_replaced_after_each_write_of_its_create() -> None:
@@ -142,13 +142,13 @@ async def test_a_server_is_replaced_after_each_write_of_its_create() -> None:
         assert template["kind"] == "CloudServer"
         volumes = [item for item in items if item["kind"] == "BlockStorage"]
         common = [item for item in items if item["kind"] not in ("BlockStorage", "ElasticIP")]
-        await apply_all(system, common, order(0))
+        await apply_all(system, common, seeded_rng(0))
         servers = []
         for k in STEPS:
-            boot, data = (make("BlockStorage", f"{name_of(v)}-{k}", v["spec"]) for v in volumes)
+            boot, data = (cloud_object("BlockStorage", f"{name_of(v)}-{k}", v["spec"]) for v in volumes)
             references = {"bootVolumeReference": ref(name_of(boot)), "dataVolumeReferences": [ref(name_of(data))]}
             spec = {key: value for key, value in template["spec"].items() if key != "elasticIPReference"} | references
-            servers.append(labelled(make("CloudServer", f"web-{k}", spec)))
+            servers.append(labelled(cloud_object("CloudServer", f"web-{k}", spec)))
             replacer.watch(servers[-1], k)
             await system.apply(boot, data, servers[-1])
         await system.until(lambda: all_settled(system), within=300)
@@ -156,19 +156,19 @@ async def test_a_server_is_replaced_after_each_write_of_its_create() -> None:
         await whole(system, servers)
         assert len(await system.resources("CloudServer")) == len(servers)
         await system.delete("Project", "shop")
-        await ended(system, within=600)
+        await until_all_deleted(system, within=600)
 
 
 async def test_the_project_is_deleted_before_a_replaced_child_has_its_labels_again() -> None:
     """The child has a resource inside the project, so it is deleted with the project even without the label."""
     async with running_system() as system:
         items = stack_of("vpc")
-        await apply_all(system, items, order(0))
+        await apply_all(system, items, seeded_rng(0))
         system.net.cut(HOOKS)
         assert await system.replace(labelled(items[1])) == 200
         await asyncio.sleep(1)
         await system.delete("Project", "shop")
         await asyncio.sleep(1)
         replica = system.start_hooks()
-        await ended(system, within=120)
+        await until_all_deleted(system, within=120)
         replica.limiter.cancel_all()

@@ -1,4 +1,4 @@
-"""Lost or incomplete responses to a create must not lead to a second resource (cases 41, 43)."""
+"""Lost or incomplete responses to a create must not lead to a second resource."""
 
 from __future__ import annotations
 
@@ -17,10 +17,9 @@ from tests.behaviour.errors.test_recovery import told
 from tests.behaviour.status.test_while_waiting import History, Sample
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.kinds import absent, shown
-from tests.support.manual_calls import Caller
-from tests.support.running_system import running_system
-from tests.support.system import CLOUD, System
+from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.manual_calls import HookCaller
+from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -28,23 +27,24 @@ pytestmark = pytest.mark.every_kind
 
 async def cut(system: System, kind: str, side: str) -> None:
     """Applies the subject. Its POSTs lose their responses: all after the work was done, or one before."""
-    item = await kinds.prepared(system, kind)
+    item = await kinds.create_prerequisites(system, kind)
     times = {"times": 1} if side == "before" else {}
-    match = {"method": "POST", "path": kinds.collection(kind)}
-    await system.faults({"match": match, **times, "then": {"delay": 0.5, "drop": side}})
+    match = {"method": "POST", "path": kinds.collection_pattern(kind)}
+    await system.inject_faults({"match": match, **times, "then": {"delay": 0.5, "drop": side}})
     await system.apply(item)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_41_the_response_to_the_post_is_lost(kind: str) -> None:
+@pytest.mark.field_case(41)
+async def test_the_response_to_the_post_is_lost(kind: str) -> None:
     """The operator finds the resource by its owner tag within seconds and sends no second POST."""
     async with running_system() as system:
         await cut(system, kind, "after")
         await system.until(system.all_active, within=20)
-        assert len(await kinds.posts(system, kind)) == 1
-        [made] = await kinds.ever(system, kind)
-        assert (await shown(system, kind))["status"]["resourceID"] == made["id"]
+        assert len(await kinds.create_requests(system, kind)) == 1
+        [made] = await kinds.resources_ever_created(system, kind)
+        assert (await live_subject(system, kind))["status"]["resourceID"] == made["id"]
 
 
 class Torn:
@@ -65,31 +65,33 @@ class Torn:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_41_the_response_to_the_post_is_incomplete(kind: str) -> None:
+@pytest.mark.field_case(41)
+async def test_the_response_to_the_post_is_incomplete(kind: str) -> None:
     """The operator does not use the half response. It finds the resource by its owner tag."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         Torn(system)
         await system.apply(item)
         await system.until(system.all_active, within=20)
-        assert len(await kinds.posts(system, kind)) == 1
-        [made] = await kinds.ever(system, kind)
-        assert (await shown(system, kind))["status"]["resourceID"] == made["id"]
+        assert len(await kinds.create_requests(system, kind)) == 1
+        [made] = await kinds.resources_ever_created(system, kind)
+        assert (await live_subject(system, kind))["status"]["resourceID"] == made["id"]
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
-async def test_case_41_the_post_never_arrives(kind: str) -> None:
+@pytest.mark.field_case(41)
+async def test_the_post_never_arrives(kind: str) -> None:
     """Nothing was created. The operator searches for the whole propagation window before it sends one more POST."""
     async with running_system() as system:
         await cut(system, kind, "before")
         await system.until(system.all_active, within=120)
-        first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.posts(system, kind))
+        first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.create_requests(system, kind))
         assert 60 <= (second - first).total_seconds() < 80
-        looks = await system.calls((await kinds.posts(system, kind))[0]["n"], method="GET")
+        looks = await system.calls((await kinds.create_requests(system, kind))[0]["n"], method="GET")
         assert len([row for row in looks if datetime.fromisoformat(row["time"]) < second]) >= 3
-        assert len(await kinds.ever(system, kind)) == 1
+        assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
 class Unplugged:
@@ -110,21 +112,22 @@ class Unplugged:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_41_no_connection_to_the_cloud(kind: str) -> None:
+@pytest.mark.field_case(41)
+async def test_no_connection_to_the_cloud(kind: str) -> None:
     """A refused connection proves that no POST was sent. The operator retries with pauses, without the window."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         plug = Unplugged(system, kind, times=5)
         began = system.clock.monotonic()
         await system.apply(item)
         await system.until(lambda: _left(plug, 1), within=30)
         await asyncio.sleep(0.5)
-        assert Caller.mark(await shown(system, kind)).startswith("none ")
+        assert HookCaller.create_pending(await live_subject(system, kind)).startswith("none ")
         assert (await told(system, kind))[:2] == ("Creating", "ApiUnreachable")
         await system.until(system.all_active, within=40)
         assert system.clock.monotonic() - began < 45
         assert plug.left == 0
-        assert [row["status"] for row in await kinds.posts(system, kind)] == [201]
+        assert [row["status"] for row in await kinds.create_requests(system, kind)] == [201]
 
 
 async def _left(plug: Unplugged, number: int) -> bool:
@@ -132,35 +135,37 @@ async def _left(plug: Unplugged, number: int) -> bool:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_41_responses_to_updates_and_deletes_are_lost(kind: str) -> None:
+@pytest.mark.field_case(41)
+async def test_responses_to_updates_and_deletes_are_lost(kind: str) -> None:
     """The cloud performs each PUT, action and DELETE. The operator reads the result and does not repeat the request."""
     lost = {"delay": 0.5, "drop": "after"}
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         for verb in ("PUT", "POST", "DELETE"):
-            await system.faults({"match": {"method": verb, "path": f"/{resource}(/|$)"}, "then": lost})
+            await system.inject_faults({"match": {"method": verb, "path": f"/{resource}(/|$)"}, "then": lost})
         since = (await system.calls())[-1]["n"]
         await system.patch(kind, kinds.name(kind), {"spec": CHANGED.get(kind, {})})
         await asyncio.sleep(60)
         assert (await told(system, kind))[:2] == ("Active", "Available")
         assert len(await system.writes(since)) == (1 if kind in CHANGED else 0)
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=200)
-        assert len(await kinds.deletes(system)) == 1
+        await system.until(lambda: is_subject_gone(system, kind), within=200)
+        assert len(await kinds.deleted_paths(system)) == 1
 
 
 @pytest.mark.parametrize("thin", ["noUri", "noStatus", "noBody", "204"])
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_43_the_response_to_the_post_lacks_fields(kind: str, thin: str) -> None:
+@pytest.mark.field_case(43)
+async def test_the_response_to_the_post_lacks_fields(kind: str, thin: str) -> None:
     """The response has no URI, no state or no body. The operator sends one POST and reads the rest."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        await system.quirks(thinCreate=thin)
+        item = await kinds.create_prerequisites(system, kind)
+        await system.set_quirks(thinCreate=thin)
         await system.apply(item)
         await system.until(system.all_active, within=20)
-        assert len(await kinds.posts(system, kind)) == 1
-        [made] = await kinds.ever(system, kind)
-        status = (await shown(system, kind))["status"]
+        assert len(await kinds.create_requests(system, kind)) == 1
+        [made] = await kinds.resources_ever_created(system, kind)
+        status = (await live_subject(system, kind))["status"]
         assert status["resourceID"] == made["id"]
         assert kind != "ElasticIP" or status["address"].startswith("203.0.113.")
 
@@ -201,7 +206,8 @@ class Liar:
 
 @pytest.mark.parametrize("state", ["", "Active", None], ids=["empty", "active", "null"])
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_43_the_response_to_the_post_has_wrong_values(kind: str, state: str | None) -> None:
+@pytest.mark.field_case(43)
+async def test_the_response_to_the_post_has_wrong_values(kind: str, state: str | None) -> None:
     """The response says that the resource is ready, while a GET shows InCreation for eight seconds.
 
     The object becomes Ready only after a GET shows it. No value of the first response appears in the status.
@@ -210,7 +216,7 @@ async def test_case_43_the_response_to_the_post_has_wrong_values(kind: str, stat
     slow = FAST if kind in BARE else Timings({**FAST.durations, kind: {**FAST.durations[kind], **late}})
     history = History(kind)
     async with running_system(delivery=history, timings=slow) as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         history.system, liar = system, Liar(system, state)
         await system.apply(item)
         await system.until(system.all_active, within=60)

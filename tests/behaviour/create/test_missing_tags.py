@@ -8,8 +8,8 @@ import pytest
 
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
-from tests.support.checks import no_leftovers
-from tests.support.edits import up_to_date
+from tests.support.checks import assert_no_leftovers
+from tests.support.edits import is_up_to_date
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.system import System, running_system
 
@@ -25,10 +25,12 @@ SCOPED = {"ARUBA_ADOPTION_SCOPE": "none"}
 
 
 async def lose_request(system: System, when: str) -> None:
-    item = await kinds.prepared(system, RULE)
-    await system.faults({"match": {"method": "POST", "path": "securityRules$"}, "times": 1, "then": {"drop": when}})
+    item = await kinds.create_prerequisites(system, RULE)
+    await system.inject_faults(
+        {"match": {"method": "POST", "path": "securityRules$"}, "times": 1, "then": {"drop": when}}
+    )
     await system.apply(item)
-    await system.until(lambda: kinds.posted(system, RULE))
+    await system.until(lambda: kinds.was_create_sent(system, RULE))
 
 
 async def make_in_console(system: System, **properties: object) -> str:
@@ -39,7 +41,7 @@ async def make_in_console(system: System, **properties: object) -> str:
 
 async def delete(system: System, kind: str = RULE) -> None:
     await system.delete(kind, kinds.name(kind))
-    await system.until(lambda: kinds.absent(system, kind))
+    await system.until(lambda: kinds.is_subject_gone(system, kind))
 
 
 @pytest.mark.quick
@@ -49,26 +51,26 @@ async def delete(system: System, kind: str = RULE) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_confirmed_create_is_ours_without_a_tag_and_needs_no_put(kind: str, loss: str) -> None:
     async with running_system(environ=SCOPED) as system:
-        await system.quirks(dropsTags={kind: loss})
-        await kinds.active(system, kind)
+        await system.set_quirks(dropsTags={kind: loss})
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(700)
         status = await system.status(kind, kinds.name(kind))
-        assert await up_to_date(system, kind)
+        assert await is_up_to_date(system, kind)
         assert (status["origin"], status["hiddenFields"]) == ("Created", ["tags"])
-        assert (len(await kinds.posts(system, kind)), await system.calls(method="PUT")) == (1, [])
+        assert (len(await kinds.create_requests(system, kind)), await system.calls(method="PUT")) == (1, [])
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=300)
-        await no_leftovers(system)
+        await assert_no_leftovers(system)
 
 
 @pytest.mark.kinds("VPC")
 async def test_tags_that_vanish_later_are_sent_once_and_then_count_as_hidden() -> None:
     async with running_system() as system:
-        await kinds.active(system, "VPC")
-        await system.quirks(omitted=[{"kind": "VPC", "member": "metadata.tags"}])
+        await kinds.create_subject(system, "VPC")
+        await system.set_quirks(omitted=[{"kind": "VPC", "member": "metadata.tags"}])
         await asyncio.sleep(1200)
-        assert (await up_to_date(system, "VPC"), len(await system.calls(method="PUT"))) == (True, 1)
-        await system.quirks(omitted=[])
+        assert (await is_up_to_date(system, "VPC"), len(await system.calls(method="PUT"))) == (True, 1)
+        await system.set_quirks(omitted=[])
         await asyncio.sleep(400)
         assert "hiddenFields" not in await system.status("VPC", "shop")
 
@@ -80,12 +82,12 @@ async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(ed
         await lose_request(system, "after")
         if edited:
             await system.patch(RULE, NAME, {"spec": {"port": "443"}})
-        await system.until(lambda: up_to_date(system, RULE))
+        await system.until(lambda: is_up_to_date(system, RULE))
         [rule] = await system.resources(RULE)
         assert system.simulator.world.store.find(rule["id"]).properties["port"] == (
             "443" if edited else CONTENT["port"]
         )
-        assert len(await kinds.posts(system, RULE)) == 1 + edited
+        assert len(await kinds.create_requests(system, RULE)) == 1 + edited
         await delete(system)
         assert await system.resources(RULE) == []
 
@@ -99,7 +101,7 @@ async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: 
         await asyncio.sleep(delay)
         theirs = await make_in_console(system, **properties)
         await system.patch(RULE, NAME, annotations_patch(suspend=None))
-        await system.until(lambda: kinds.reason_is(system, RULE, "Ambiguous"))
+        await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
         await system.delete(RULE, NAME)
         await asyncio.sleep(200)
         assert [rule["id"] for rule in await system.resources(RULE)] == [theirs]
@@ -107,12 +109,12 @@ async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: 
 
 async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> None:
     async with running_system() as system:
-        await system.quirks(omitted=[{"kind": RULE, "member": "metadata.creationDate"}])
+        await system.set_quirks(omitted=[{"kind": RULE, "member": "metadata.creationDate"}])
         await lose_request(system, "after")
-        await system.until(lambda: kinds.reason_is(system, RULE, "Ambiguous"))
+        await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
         [rule] = await system.resources(RULE)
         await system.patch(RULE, NAME, annotations_patch(resource_id=rule["id"]))
-        await system.until(lambda: up_to_date(system, RULE))
+        await system.until(lambda: is_up_to_date(system, RULE))
         await delete(system)
         assert await system.resources(RULE) == []
 
@@ -120,9 +122,9 @@ async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> Non
 @pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
 async def test_a_response_that_names_another_resource_is_not_believed(metadata: dict) -> None:
     async with running_system() as system:
-        item = await kinds.prepared(system, RULE)
+        item = await kinds.create_prerequisites(system, RULE)
         wrong = {"status": 201, "body": {"metadata": {"id": "0" * 24, **metadata}}, "work": True}
-        await system.faults({"match": {"method": "POST", "path": "securityRules$"}, "times": 1, "then": wrong})
+        await system.inject_faults({"match": {"method": "POST", "path": "securityRules$"}, "times": 1, "then": wrong})
         await system.apply(item)
         await system.until(system.all_active)
         [rule] = await system.resources(RULE)
@@ -131,12 +133,12 @@ async def test_a_response_that_names_another_resource_is_not_believed(metadata: 
 
 async def test_a_forged_record_does_not_give_an_older_rule_to_a_namespace_that_may_not_adopt() -> None:
     async with running_system(environ=SCOPED) as system:
-        item = await kinds.prepared(system, RULE)
+        item = await kinds.create_prerequisites(system, RULE)
         theirs = await make_in_console(system)
         await asyncio.sleep(30)
         await system.apply(item)
-        await system.until(lambda: kinds.reason_is(system, RULE, "AdoptionNotAllowed"))
-        uid = (await kinds.shown(system, RULE))["metadata"]["uid"]
+        await system.until(lambda: kinds.has_ready_reason(system, RULE, "AdoptionNotAllowed"))
+        uid = (await kinds.live_subject(system, RULE))["metadata"]["uid"]
         await system.patch(RULE, NAME, annotations_patch(created_id=f"{theirs} {uid}"))
         await asyncio.sleep(60)
         await delete(system)
@@ -145,7 +147,7 @@ async def test_a_forged_record_does_not_give_an_older_rule_to_a_namespace_that_m
 
 async def test_a_rule_is_still_deleted_after_kubectl_replace() -> None:
     async with running_system() as system:
-        await kinds.active(system, RULE)
+        await kinds.create_subject(system, RULE)
         item = kinds.subject(RULE)
         item["metadata"]["namespace"] = "default"
         assert await system.replace(item) == 200
@@ -157,22 +159,22 @@ async def test_a_rule_is_still_deleted_after_kubectl_replace() -> None:
 @pytest.mark.parametrize("source", ["backup", "git"])
 async def test_a_rule_counts_as_created_after_the_loss_of_the_cluster(source: str) -> None:
     async with running_system() as first:
-        await kinds.active(first, RULE)
-        saved = await first.objects() if source == "backup" else [*kinds.needs(RULE), kinds.subject(RULE)]
+        await kinds.create_subject(first, RULE)
+        saved = await first.objects() if source == "backup" else [*kinds.prerequisites(RULE), kinds.subject(RULE)]
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
             await apply_backup(saved, second)
             await second.until(second.all_active)
             assert (await second.status(RULE, NAME))["origin"] == "Created"
             await delete(second)
-            assert (await first.resources(RULE), len(await kinds.posts(first, RULE))) == ([], 1)
+            assert (await first.resources(RULE), len(await kinds.create_requests(first, RULE))) == ([], 1)
 
 
 async def test_the_advice_for_a_rule_whose_records_are_lost_keeps_it_managed() -> None:
     async with running_system() as system:
-        item = await kinds.prepared(system, RULE)
+        item = await kinds.create_prerequisites(system, RULE)
         earlier = await make_in_console(system)
         await system.apply(item)
-        await system.until(lambda: kinds.reason_is(system, RULE, "AlreadyExists"))
+        await system.until(lambda: kinds.has_ready_reason(system, RULE, "AlreadyExists"))
         advice = f"arubacloud.com/resource-id={earlier} arubacloud.com/delete-policy=delete"
         assert advice in (await system.status(RULE, NAME))["message"]
         await system.patch(RULE, NAME, annotations_patch(resource_id=earlier, delete_policy="delete"))

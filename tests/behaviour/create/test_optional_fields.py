@@ -9,12 +9,12 @@ import pytest
 
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
-from tests.support.checks import condition, no_refusals, settled
-from tests.support.edits import attempt, edit, up_to_date
-from tests.support.importing import check_adoption, imported
-from tests.support.kinds import shown
+from tests.support.checks import assert_no_rejected_writes, condition, is_settled
+from tests.support.edits import edit, is_up_to_date, try_patch
+from tests.support.importing import check_adoption, run_import
+from tests.support.kinds import live_subject
 from tests.support.stacks import stack_of
-from tests.support.system import BEHIND, CLOUD, System, running_system
+from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
 from tests.support.types import Object
 
 DHCP = {
@@ -34,9 +34,9 @@ def stored(system: System, kind: str) -> Object:
 
 
 async def created(system: System, kind: str, **spec: Any) -> Object:
-    await system.apply(changed(await kinds.prepared(system, kind), **spec))
+    await system.apply(changed(await kinds.create_prerequisites(system, kind), **spec))
     await system.until(lambda: all_settled(system))
-    return await shown(system, kind)
+    return await live_subject(system, kind)
 
 
 async def told(system: System, kind: str, text: str) -> Object:
@@ -44,7 +44,7 @@ async def told(system: System, kind: str, text: str) -> Object:
         return text in (await system.status(kind, kinds.name(kind))).get("message", "")
 
     await system.until(says)
-    return await shown(system, kind)
+    return await live_subject(system, kind)
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ async def test_a_basic_subnet_is_ready_with_a_warning_about_its_ignored_range() 
         await asyncio.sleep(5)
         assert [event["message"] for event in await system.events() if event["type"] == "Warning"] == [message]
         await edit(system, "Subnet", "cidr", None)
-        await system.until(lambda: up_to_date(system, "Subnet"))
+        await system.until(lambda: is_up_to_date(system, "Subnet"))
         assert "message" not in await system.status("Subnet", "shop")
 
 
@@ -78,11 +78,11 @@ async def test_dhcp_settings_are_sent_kept_by_a_put_and_fixed() -> None:
     async with running_system() as system:
         await created(system, "Subnet", dhcp=DHCP)
         await edit(system, "Subnet", "tags", ["other"])
-        await system.until(lambda: up_to_date(system, "Subnet"))
+        await system.until(lambda: is_up_to_date(system, "Subnet"))
         complete = {"enabled": True, **DHCP, "range": DHCP["range"] | {"last": "192.168.1.119"}}
         assert stored(system, "Subnet")["dhcp"] == complete
         for change in ({"dns": ["192.168.1.9"]}, {"routes": []}, {"range": {"count": 9}}):
-            assert (await attempt(system, "Subnet", {"dhcp": change})).status_code == 422
+            assert (await try_patch(system, "Subnet", {"dhcp": change})).status_code == 422
 
 
 @pytest.mark.parametrize(
@@ -96,9 +96,9 @@ async def test_dhcp_settings_are_sent_kept_by_a_put_and_fixed() -> None:
 )
 async def test_settings_that_do_not_fit_are_not_sent(spec: Object, text: str) -> None:
     async with running_system() as system:
-        await system.apply(changed(await kinds.prepared(system, "Subnet"), **spec))
+        await system.apply(changed(await kinds.create_prerequisites(system, "Subnet"), **spec))
         await told(system, "Subnet", text)
-        assert await kinds.posts(system, "Subnet") == []
+        assert await kinds.create_requests(system, "Subnet") == []
 
 
 async def test_a_server_can_take_the_zone_of_its_boot_volume() -> None:
@@ -114,7 +114,7 @@ async def test_an_existing_volume_without_a_zone_can_grow_although_its_spec_has_
         resource = (await created(system, "BlockStorage"))["status"]["resourceID"]
         await system.admin("POST", f"resources/{resource}", {"properties": {"dataCenter": None}})
         await edit(system, "BlockStorage", "sizeGB", 50)
-        await system.until(lambda: up_to_date(system, "BlockStorage"))
+        await system.until(lambda: is_up_to_date(system, "BlockStorage"))
         assert stored(system, "BlockStorage")["sizeGb"] == 50
 
 
@@ -128,11 +128,11 @@ async def test_import_finds_all_of_it_again() -> None:
     async with running_system() as lost:
         await lost.apply(*(changed(item, **unusual.get(item["kind"], {})) for item in stack_of("server")))
         await lost.until(lambda: all_settled(lost))
-        await no_refusals(lost)
+        await assert_no_rejected_writes(lost)
         assert stored(lost, "BlockStorage")["dataCenter"] is None
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
-        made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
+        made, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         specs = {item["kind"]: item["spec"] for item in items}
         assert made.skipped == ()
         assert {kind: {name: specs[kind].get(name) for name in spec} for kind, spec in unusual.items()} == unusual
@@ -141,7 +141,7 @@ async def test_import_finds_all_of_it_again() -> None:
 
 async def test_a_flavor_that_the_account_may_not_use() -> None:
     async with running_system() as system:
-        await system.quirks(trialAccount=True)
+        await system.set_quirks(trialAccount=True)
         await system.apply(*stack_of("server"))
         server = await told(system, "CloudServer", "This account may not use spec.flavorName CSO4A8")
         assert condition(server, "Stalled")["status"] == "True"
@@ -150,10 +150,10 @@ async def test_a_flavor_that_the_account_may_not_use() -> None:
 @pytest.mark.kinds("Backup")
 async def test_an_incremental_backup_waits_for_a_full_one() -> None:
     async with running_system() as system:
-        await system.quirks(incrementalNeedsFull=True)
-        backup = await kinds.prepared(system, "Backup")
+        await system.set_quirks(incrementalNeedsFull=True)
+        backup = await kinds.create_prerequisites(system, "Backup")
         await system.apply(changed(backup, type="Incremental"))
         await told(system, "Backup", "needs a complete Full backup of this volume")
         await system.apply(changed(backup, type="Full") | {"metadata": {"name": "full"}})
         await system.until(system.all_active, within=60)
-        assert settled(await shown(system, "Backup"))
+        assert is_settled(await live_subject(system, "Backup"))

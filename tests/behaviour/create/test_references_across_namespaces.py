@@ -1,4 +1,4 @@
-"""A reference leads to the Namespace that it names, whenever its target appears or changes (cases 101)."""
+"""A reference leads to the Namespace that it names, whenever its target appears or changes."""
 
 from __future__ import annotations
 
@@ -12,8 +12,7 @@ from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.history import History, recording
 from tests.support.manifests import TARGETS, name_of, references
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -40,7 +39,7 @@ def referring(item: Object) -> Object:
 
 def targets(kind: str) -> list[Object]:
     """Returns what the subject needs, in the other Namespace but with the same names."""
-    items = [moved(item) for item in kinds.needs(kind)]
+    items = [moved(item) for item in kinds.prerequisites(kind)]
     for item in items:
         if item["kind"] == "Project":
             item["metadata"]["annotations"] = {RENAME: "green-shop"}  # project names are unique in the cloud
@@ -66,23 +65,24 @@ async def ids(system: System, kind: str, namespace: str) -> set[str]:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.without_grants
 @pytest.mark.without_consent
-async def test_case_101_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind: str) -> None:
+@pytest.mark.field_case(101)
+async def test_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind: str) -> None:
     """The object waits for its references in the other Namespace and names them.
 
     It is created within seconds after the last one is Active, not at the next periodic reconcile.
     """
     async with running_system(timings=SLOW) as system:
-        await kinds.prepared(system, kind)
+        await kinds.create_prerequisites(system, kind)
         await system.apply(referring(kinds.subject(kind)))
         await asyncio.sleep(100)
         status = await system.status(kind, kinds.name(kind))
         assert status["phase"] == "Pending"
         assert [what for what in direct(kind) if f"{what} does not exist" not in status["message"]] == []
-        assert await kinds.posts(system, kind) == []
+        assert await kinds.create_requests(system, kind) == []
         async with recording(system) as history:
             await system.apply(*targets(kind))
             await system.until(system.all_active)
-        [post] = await kinds.posts(system, kind)
+        [post] = await kinds.create_requests(system, kind)
         sent = f"{post['path']} {post['requestBody']}"
         there, here = await ids(system, kind, ELSEWHERE), await ids(system, kind, "default")
         assert [item for item in there if item not in sent] == []
@@ -93,7 +93,7 @@ async def test_case_101_an_object_of_the_same_name_in_the_own_namespace_is_not_u
 
 def last_active(history: History, kind: str) -> datetime:
     """Returns the time at which the last of the subject's references became Active."""
-    names = {(item["kind"], name_of(item)) for item in kinds.needs(kind)}
+    names = {(item["kind"], name_of(item)) for item in kinds.prerequisites(kind)}
     first: dict[tuple[str, str], datetime] = {}
     for frame in history.frames:
         key = (frame.kind, frame.name)
@@ -105,13 +105,14 @@ def last_active(history: History, kind: str) -> datetime:
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.without_grants
-async def test_case_101_only_changes_in_the_referenced_namespace_trigger_a_reconcile(kind: str) -> None:
+@pytest.mark.field_case(101)
+async def test_only_changes_in_the_referenced_namespace_trigger_a_reconcile(kind: str) -> None:
     """A change of the referenced object appears in the message within a second.
 
     A change of an object with the same name in the own Namespace triggers nothing. Unknown annotations have no effect.
     """
     async with running_system() as system:
-        await kinds.prepared(system, kind)
+        await kinds.create_prerequisites(system, kind)
         await system.apply(referring(kinds.subject(kind)))
         await asyncio.sleep(40)
         before = await system.status(kind, kinds.name(kind))
@@ -124,7 +125,7 @@ async def test_case_101_only_changes_in_the_referenced_namespace_trigger_a_recon
         )
         await asyncio.sleep(1)
         assert await system.status(kind, kinds.name(kind)) == before
-        await system.quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")
         project = next(item for item in targets(kind) if item["kind"] == "Project")
         project["spec"]["tags"] = ["not fit"]
         await system.apply(project)

@@ -8,10 +8,10 @@ import pytest
 
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
-from tests.support.checks import condition, no_refusals
-from tests.support.manifests import make, ref
-from tests.support.running_system import running_system
+from tests.support.checks import assert_no_rejected_writes, condition
+from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_backup, restore_database, second_cluster
+from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import codes, plan
 
 KIND, VOLUME = "VolumeRestore", "BlockStorage"
@@ -24,12 +24,12 @@ pytestmark = pytest.mark.kinds(KIND)
 
 
 def restore(name="undo", namespace="default"):
-    return make(KIND, name, {"backupReference": ref("shop"), "volumeReference": ref("scratch")}, namespace)
+    return cloud_object(KIND, name, {"backupReference": ref("shop"), "volumeReference": ref("scratch")}, namespace)
 
 
 def stack(**annotations):
-    volume = make(VOLUME, "scratch", {"projectReference": ref("shop")}, **annotations)
-    return [*kinds.needs("Backup"), kinds.subject("Backup"), volume]
+    volume = cloud_object(VOLUME, "scratch", {"projectReference": ref("shop")}, **annotations)
+    return [*kinds.prerequisites("Backup"), kinds.subject("Backup"), volume]
 
 
 async def prepare(system, **annotations):
@@ -86,13 +86,13 @@ async def test_it_waits_until_the_volume_names_it(given):
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         assert await system.resources() == []
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 async def test_a_namesake_in_another_namespace_has_no_consent():
     async with running_system() as system:
         await prepare(system, allow_restore="undo")
-        await system.namespace("team")
+        await system.ensure_namespace("team")
         await system.apply(restore(namespace="team"))
         message = await shows(system, "ConsentMissing", namespace="team")
         assert (await sent(system), message.rpartition("=")[2].rstrip("`")) == ([], "team/undo")
@@ -105,7 +105,7 @@ async def test_a_namesake_in_another_namespace_has_no_consent():
 async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
     async with running_system() as system:
         await prepare(system, allow_restore="undo")
-        await system.faults({"match": RESTORES, "times": 1, "then": fault})
+        await system.inject_faults({"match": RESTORES, "times": 1, "then": fault})
         await system.apply(restore())
         assert "gives up at" in await shows(system, "CreateOutcomeUnknown")
         message = await shows(system, "MayHaveRun")
@@ -119,7 +119,7 @@ async def test_a_request_with_an_unclear_result_is_never_repeated(fault):
 async def test_nor_is_it_repeated_if_the_volume_forgets_it_and_agrees_again():
     async with running_system() as system:
         await prepare(system, allow_restore="undo")
-        await system.faults({"match": RESTORES, "times": 1, "then": {"drop": "before"}})
+        await system.inject_faults({"match": RESTORES, "times": 1, "then": {"drop": "before"}})
         await system.apply(restore())
         await shows(system, "CreateOutcomeUnknown")
         uid = (await system.get(KIND, "undo"))["metadata"]["uid"]
@@ -132,7 +132,7 @@ async def test_nor_is_it_repeated_if_the_volume_forgets_it_and_agrees_again():
 async def test_a_request_that_was_clearly_refused_is_repeated(status):
     async with running_system() as system:
         await prepare(system, allow_restore="undo")
-        await system.faults({"match": RESTORES, "times": 1, "then": {"status": status}})
+        await system.inject_faults({"match": RESTORES, "times": 1, "then": {"status": status}})
         await system.apply(restore())
         await shows(system, "Available")
         assert len(await system.resources(KIND, everything=True)) == 1
@@ -141,13 +141,13 @@ async def test_a_request_that_was_clearly_refused_is_repeated(status):
 async def test_it_waits_while_a_server_uses_the_volume():
     async with running_system(kinds=[KIND, "CloudServer"]) as system:
         server = kinds.subject("CloudServer", dataVolumeReferences=[ref("scratch")])
-        await system.apply(*kinds.needs("CloudServer"), server, *stack(allow_restore="undo")[-2:])
+        await system.apply(*kinds.prerequisites("CloudServer"), server, *stack(allow_restore="undo")[-2:])
         await system.until(system.all_active)
         await system.apply(restore())
         assert "in use by cloudServers 'shop'" in await shows(system, "DependencyInUse")
         await system.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": []}})
         await shows(system, "Available")
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 @pytest.mark.quick
@@ -167,7 +167,7 @@ async def test_it_stays_ready_without_its_record():
 async def test_a_record_that_goes_before_the_end_is_no_success():
     async with running_system() as system:
         await prepare(system, allow_restore="undo")
-        await system.quirks(neverSettle=KIND)
+        await system.set_quirks(neverSettle=KIND)
         await system.apply(restore())
         await shows(system, "Provisioning")
         await forget_record(system)
@@ -202,7 +202,7 @@ async def test_a_copy_of_the_object_does_not_run_on_a_new_volume():
         await shows(system, "Available")
         copy = await system.get(KIND, "undo")
         copy["metadata"]["name"], copy["spec"]["volumeReference"] = "again", ref("second")
-        await system.apply(make(VOLUME, "second", {"projectReference": ref("shop")}, allow_restore="again"))
+        await system.apply(cloud_object(VOLUME, "second", {"projectReference": ref("shop")}, allow_restore="again"))
         await apply_backup([copy], system)
         await shows(system, "ConsentMissing", "again")
         assert len(await sent(system)) == 1

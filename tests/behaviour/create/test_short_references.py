@@ -8,10 +8,10 @@ import pytest
 
 from hooks.aruba.manifests.samples import shorten_references
 from tests.support import kinds
-from tests.support.checks import no_leftovers, no_refusals
-from tests.support.manifests import make, ref
-from tests.support.running_system import running_system
-from tests.support.tenants import OTHER, OWN, moved, say, two_tenants, until_ready
+from tests.support.checks import assert_no_leftovers, assert_no_rejected_writes
+from tests.support.manifests import cloud_object, ref
+from tests.support.system import running_system
+from tests.support.tenants import OTHER, OWN, annotate_namespace, in_namespace, two_tenants, until_ready_reason
 from tests.support.types import Object
 
 
@@ -25,25 +25,25 @@ def short(item: Object) -> Object:
 def rule(group: str, target: str) -> Object:
     other = {"type": "SecurityGroup", "securityGroupReference": ref(target)}
     spec = kinds.subject("SecurityRule", securityGroupReference=ref(group), target=other)["spec"]
-    return short(make("SecurityRule", f"{target}-to-{group}", spec))
+    return short(cloud_object("SecurityRule", f"{target}-to-{group}", spec))
 
 
 async def test_a_short_stack_has_the_tenant_of_its_project_and_goes_with_it() -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as system:
-        await say(system, "team", tenants=OWN)
-        await system.apply(moved(short(kinds.subject("CloudServer")), "team"))
-        await until_ready(system, "CloudServer", "WaitingForReferences", "team")
-        await system.apply(*(moved(short(item), "team") for item in kinds.needs("CloudServer")))
+        await annotate_namespace(system, "team", tenants=OWN)
+        await system.apply(in_namespace(short(kinds.subject("CloudServer")), "team"))
+        await until_ready_reason(system, "CloudServer", "WaitingForReferences", "team")
+        await system.apply(*(in_namespace(short(item), "team") for item in kinds.prerequisites("CloudServer")))
         await system.until(system.all_active)
         (server,) = await system.list("CloudServer")
         assert "projectReference" not in server["spec"]
         assert server["status"]["projectReference"] == {"name": "shop", "namespace": "team"}
         await system.delete("KeyPair", kinds.name("KeyPair"), "team")
-        await until_ready(system, "KeyPair", "InUse", "team")
+        await until_ready_reason(system, "KeyPair", "InUse", "team")
         await system.delete("Project", "shop", "team")
         await system.until(system.all_gone, within=300)
-        await no_leftovers(system)
-        await no_refusals(system)
+        await assert_no_leftovers(system)
+        await assert_no_rejected_writes(system)
         assert [event["message"] for event in await system.events() if "validation" in event["message"]] == []
 
 
@@ -52,56 +52,58 @@ async def test_a_short_stack_has_the_tenant_of_its_project_and_goes_with_it() ->
 )
 async def test_an_inherited_project_needs_the_same_permissions(tenant: str, granted: str, reason: str) -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await say(system, "default", tenants=OWN, allow_references_from=granted)
-        await say(system, "net", tenants=OWN, allow_references_from="app")
-        await say(system, "app", tenants=tenant)
-        await system.apply(kinds.subject("Project"), moved(kinds.subject("VPC"), "net"))
+        await annotate_namespace(system, "default", tenants=OWN, allow_references_from=granted)
+        await annotate_namespace(system, "net", tenants=OWN, allow_references_from="app")
+        await annotate_namespace(system, "app", tenants=tenant)
+        await system.apply(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
         await system.until(system.all_active)
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
-        await system.apply(moved(short(subnet), "app"))
-        assert "projectReference" not in (await until_ready(system, "Subnet", reason, "app"))["status"]
-        assert await kinds.posts(system, "Subnet") == []
-        await say(system, "app", tenants=OWN)
-        await say(system, "default", allow_references_from="*")
+        await system.apply(in_namespace(short(subnet), "app"))
+        assert "projectReference" not in (await until_ready_reason(system, "Subnet", reason, "app"))["status"]
+        assert await kinds.create_requests(system, "Subnet") == []
+        await annotate_namespace(system, "app", tenants=OWN)
+        await annotate_namespace(system, "default", allow_references_from="*")
         await system.until(system.all_active)
 
 
 async def test_a_server_keeps_its_project_if_another_vpc_takes_the_name() -> None:
     async with running_system() as system:
-        await system.apply(short(await kinds.prepared(system, "CloudServer")), make("Project", "other", {}))
+        await system.apply(
+            short(await kinds.create_prerequisites(system, "CloudServer")), cloud_object("Project", "other", {})
+        )
         await system.until(system.all_active)
         await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/delete-policy": "orphan"}}})
         await system.delete("VPC", "shop")
-        await system.until(lambda: kinds.absent(system, "VPC"))
-        await system.apply(make("VPC", "shop", {"projectReference": {"name": "other"}}))
-        server = await until_ready(system, "CloudServer", "IntentionValidationFailed")
+        await system.until(lambda: kinds.is_subject_gone(system, "VPC"))
+        await system.apply(cloud_object("VPC", "shop", {"projectReference": {"name": "other"}}))
+        server = await until_ready_reason(system, "CloudServer", "IntentionValidationFailed")
         assert "spec.projectReference is 'default/shop', but VPC" in server["status"]["message"]
         # The orphaned VPC would stop the deletion before it begins.
         await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/allow-delete": "shop"}}})
         await system.delete("Project", "shop")
-        await system.until(lambda: kinds.absent(system, "CloudServer"))
+        await system.until(lambda: kinds.is_subject_gone(system, "CloudServer"))
 
 
 async def test_the_owner_label_does_not_make_a_stranger_a_child() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await kinds.active(system, "Project")
-        stranger = moved(short(kinds.subject("CloudServer")), "team")
-        uid = (await kinds.shown(system, "Project"))["metadata"]["uid"]
+        await kinds.create_subject(system, "Project")
+        stranger = in_namespace(short(kinds.subject("CloudServer")), "team")
+        uid = (await kinds.live_subject(system, "Project"))["metadata"]["uid"]
         stranger["metadata"]["labels"] = {"arubacloud.com/owner-project": uid}
         await system.apply(stranger)
         await system.delete("Project", "shop")
-        await system.until(lambda: kinds.absent(system, "Project"))
+        await system.until(lambda: kinds.is_subject_gone(system, "Project"))
         assert ["deletionTimestamp" in item["metadata"] for item in await system.objects()] == [False]
 
 
 async def test_a_rule_waits_for_its_target_group_and_holds_its_deletion() -> None:
     async with running_system() as system:
         await system.apply(
-            *kinds.needs("SecurityRule"), rule("shop", "data"), rule("data", "shop"), rule("shop", "shop")
+            *kinds.prerequisites("SecurityRule"), rule("shop", "data"), rule("data", "shop"), rule("shop", "shop")
         )
         await asyncio.sleep(20)
         assert "correct spec.target.securityG" in (await system.status("SecurityRule", "data-to-shop"))["message"]
-        await system.apply(make("SecurityGroup", "data", {"vpcReference": {"name": "shop"}}))
+        await system.apply(cloud_object("SecurityGroup", "data", {"vpcReference": {"name": "shop"}}))
         await system.until(system.all_active)
         group = (await system.status("SecurityGroup", "data"))["resourceID"]
         sent = {call["requestBody"]["metadata"]["name"]: call["requestBody"] for call in await system.writes()}
@@ -109,8 +111,8 @@ async def test_a_rule_waits_for_its_target_group_and_holds_its_deletion() -> Non
         await system.delete("SecurityGroup", "data")
         await asyncio.sleep(90)
         assert "SecurityRule default/data-to-shop" in (await system.status("SecurityGroup", "data"))["message"]
-        assert await kinds.deletes(system, "SecurityGroup") == []
+        assert await kinds.deleted_paths(system, "SecurityGroup") == []
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=300)
-        await no_leftovers(system)
-        await no_refusals(system)
+        await assert_no_leftovers(system)
+        await assert_no_rejected_writes(system)

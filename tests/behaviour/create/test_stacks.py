@@ -9,11 +9,11 @@ from zlib import crc32
 
 import pytest
 
-from tests.support.apply_and_delete import apply_all, delete_all, ended, order
-from tests.support.checks import no_refusals, phases, settled
+from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng, until_all_deleted
+from tests.support.checks import assert_no_rejected_writes, is_settled, phase_conditions
 from tests.support.go_samples import sample_sets, samples
-from tests.support.manifests import spread
-from tests.support.shared_scenarios import whole
+from tests.support.manifests import spread_over_namespaces
+from tests.support.shared_scenarios import create_and_delete_shuffled
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -22,7 +22,7 @@ from tests.support.types import Object
 async def create_and_delete(items: list[Object], seed: int) -> None:
     print(f"order seed {seed}")  # noqa: T201 - pytest shows it with the failure
     async with running_system(seed=seed) as system:
-        await whole(system, items, seed)
+        await create_and_delete_shuffled(system, items, seed)
 
 
 @pytest.mark.quick
@@ -47,14 +47,16 @@ async def test_a_server_without_elastic_ip() -> None:
 
 
 async def test_references_across_three_namespaces() -> None:
-    await create_and_delete(spread(stack_of("full"), ["net", "apps", "keys"]), 4)
+    await create_and_delete(spread_over_namespaces(stack_of("full"), ["net", "apps", "keys"]), 4)
 
 
 async def test_conditions_of_former_phases_are_synchronized() -> None:
     """No condition of a former phase says that it is still in progress (go §2.1)."""
     async with running_system() as system:
-        await apply_all(system, stack_of("full"), order(5))
-        found = {(i["kind"], name): c["reason"] for i in await system.objects() for name, c in phases(i).items()}
+        await apply_all(system, stack_of("full"), seeded_rng(5))
+        found = {
+            (i["kind"], name): c["reason"] for i in await system.objects() for name, c in phase_conditions(i).items()
+        }
         assert {key: reason for key, reason in found.items() if reason != "Synchronized"} == {}
 
 
@@ -63,7 +65,7 @@ async def missing_boot_volume(system: System) -> None:
     await system.apply(*stack_of("no-boot-volume"))
 
     async def others_active() -> bool:
-        return all(settled(i) for i in await system.objects() if i["kind"] != "CloudServer")
+        return all(is_settled(i) for i in await system.objects() if i["kind"] != "CloudServer")
 
     await system.until(others_active)
     await system.until(lambda: _waits_only_for_volume(system), within=35)
@@ -80,8 +82,8 @@ async def test_a_set_with_a_missing_boot_volume_can_be_deleted() -> None:
         status = await system.status("CloudServer", "shop")
         assert (status["phase"], status.get("resourceID")) == ("Pending", None)
         assert not await system.calls(method="POST", path="cloudServers")
-        await delete_all(system, order(11))
-        await no_refusals(system)
+        await delete_all(system, seeded_rng(11))
+        await assert_no_rejected_writes(system)
 
 
 async def test_a_pending_server_can_be_deleted() -> None:
@@ -100,19 +102,19 @@ async def test_a_pending_server_can_be_deleted() -> None:
 async def test_a_pending_server_is_created_when_its_boot_volume_exists() -> None:
     async with running_system() as system:
         await missing_boot_volume(system)
-        await apply_all(system, [i for i in stack_of("server") if i["kind"] == "BlockStorage"], order(0))
+        await apply_all(system, [i for i in stack_of("server") if i["kind"] == "BlockStorage"], seeded_rng(0))
         assert len(await system.resources("CloudServer")) == 1
 
 
 @pytest.mark.parametrize("namespaces", [["default"], ["net", "apps"]], ids=["one namespace", "two namespaces"])
 async def test_deleting_the_project_deletes_everything_in_order(namespaces: list[str]) -> None:
-    """S21: the operator deletes the children first and sends the parent's DELETE when all of them are gone."""
+    """The operator deletes the children first and sends the parent's DELETE when all of them are gone."""
     async with running_system() as system:
-        items = spread(stack_of("full"), namespaces)
-        await apply_all(system, items, order(21))
+        items = spread_over_namespaces(stack_of("full"), namespaces)
+        await apply_all(system, items, seeded_rng(21))
         await system.delete("Project", "shop", items[0]["metadata"]["namespace"])
-        await ended(system)
-        await no_refusals(system)
+        await until_all_deleted(system)
+        await assert_no_rejected_writes(system)
         deletes = [c["path"] for c in await system.writes() if c["method"] == "DELETE"]
         assert len(deletes) == len(items)
         assert deletes[-1].count("/") == 2, "the project comes last"

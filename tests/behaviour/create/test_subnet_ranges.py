@@ -1,4 +1,4 @@
-"""Impossible or overlapping address ranges of subnets (cases 27)."""
+"""Impossible or overlapping address ranges of subnets."""
 
 from __future__ import annotations
 
@@ -9,8 +9,7 @@ import pytest
 from tests.behaviour.create.test_invalid_values import of_collection, told
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 IMPOSSIBLE = {
@@ -28,10 +27,11 @@ def subnet(name: str, cidr: str) -> Object:
     return item
 
 
-async def test_case_27_an_impossible_range_is_rejected_before_any_call() -> None:
+@pytest.mark.field_case(27)
+async def test_an_impossible_range_is_rejected_before_any_call() -> None:
     """The message says what is wrong. The schema already rejects a value that is not an IPv4 range."""
     async with running_system() as system:
-        await kinds.prepared(system, "Subnet")
+        await kinds.create_prerequisites(system, "Subnet")
         for cidr in ("fd00::/64", "10.0.0.0", "10.0.0.0/24,10.1.0.0/24"):
             answer = await system.kube.post(system.path(subnet("sixth", cidr)), json=subnet("sixth", cidr))
             assert (answer.status_code, "spec.cidr" in answer.json()["message"]) == (422, True)
@@ -53,13 +53,14 @@ async def subnet_phase(system: System, name: str, phase: str) -> bool:
 
 
 @pytest.mark.parametrize("by_hand", [False, True], ids=["of an object", "made by hand"])
-async def test_case_27_a_range_overlaps_another_subnet(by_hand: bool) -> None:
+@pytest.mark.field_case(27)
+async def test_a_range_overlaps_another_subnet(by_hand: bool) -> None:
     """Nothing is sent, since the cloud's message would not name the other subnet.
 
     The operator's message names it. The subnet is created automatically when the other one is gone.
     """
     async with running_system() as system:
-        await kinds.prepared(system, "Subnet")
+        await kinds.create_prerequisites(system, "Subnet")
         if by_hand:
             project = (await system.status("Project", "shop"))["resourceID"]
             network = {"type": "Advanced", "network": {"address": "10.7.0.0/16"}}
@@ -82,10 +83,11 @@ async def test_case_27_a_range_overlaps_another_subnet(by_hand: bool) -> None:
         assert len(await system.calls(method="POST", path="/subnets")) == posts + 1
 
 
-async def test_case_27_two_overlapping_subnets_are_created_at_the_same_time() -> None:
+@pytest.mark.field_case(27)
+async def test_two_overlapping_subnets_are_created_at_the_same_time() -> None:
     """The cloud accepts one. The other shows the cloud's message, until its retry finds the overlap before any POST."""
     async with running_system() as system:
-        await kinds.prepared(system, "Subnet")
+        await kinds.create_prerequisites(system, "Subnet")
         await system.apply(subnet("one-half", "10.7.0.0/17"), subnet("the-whole", "10.7.0.0/16"))
         await asyncio.sleep(10)
         phases = {name: (await system.status("Subnet", name))["phase"] for name in ("one-half", "the-whole")}

@@ -11,9 +11,8 @@ import pytest
 from hooks.aruba.model.marks import USER_DATA
 from hooks.common.http import Request, Response
 from tests.support import kinds
-from tests.support.running_system import running_system
-from tests.support.system import CLOUD, System
-from tests.support.tenants import until_ready
+from tests.support.system import CLOUD, System, running_system
+from tests.support.tenants import until_ready_reason
 
 TEXT = "#cloud-config\nruncmd: [echo canary-è-canary]\n"
 ENCODED = b64encode(TEXT.encode()).decode()
@@ -35,7 +34,9 @@ def listen(system: System, refusal: str = "") -> list[str]:
 
 
 async def nothing_shown(system: System) -> None:
-    shown = f"{(await kinds.shown(system, 'CloudServer'))['status']} {await system.events()} {system.log.getvalue()}"
+    shown = (
+        f"{(await kinds.live_subject(system, 'CloudServer'))['status']} {await system.events()} {system.log.getvalue()}"
+    )
     assert "canary" not in shown
     assert ENCODED[:20] not in shown
 
@@ -49,8 +50,8 @@ async def secret(system: System, namespace: str, kind: str) -> None:
 async def test_inline_data_is_not_shown_even_if_the_cloud_quotes_it() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
         sent = listen(system, f"cannot use {ENCODED[:30]}")
-        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", userData=TEXT))
-        await until_ready(system, "CloudServer", "ValidationFailed")
+        await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userData=TEXT))
+        await until_ready_reason(system, "CloudServer", "ValidationFailed")
         assert sent == [ENCODED]
         await nothing_shown(system)
 
@@ -61,8 +62,8 @@ async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
         await secret(system, "default", "Opaque")
         await secret(system, "kube-system", USER_DATA)
         source = {"secretKeyRef": {"name": "init", "key": "text", "namespace": "kube-system"}}
-        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
-        waiting = await until_ready(system, "CloudServer", "DependencyNotReady")
+        await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
+        waiting = await until_ready_reason(system, "CloudServer", "DependencyNotReady")
         assert f"Secret default/init, but no such Secret has the type {USER_DATA}" in waiting["status"]["message"]
         assert sent == []
         await system.kube.delete("/api/v1/namespaces/default/secrets/init")
@@ -82,13 +83,13 @@ async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume()
             "userDataFrom": {"secretKeyRef": {"name": "init", "key": "text"}},
             "dataVolumeReferences": [{"name": "no"}],
         }
-        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer", **spec))
+        await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", **spec))
         await asyncio.sleep(60)
-        waiting = await until_ready(system, "CloudServer", "WaitingForReferences")
+        waiting = await until_ready_reason(system, "CloudServer", "WaitingForReferences")
         assert "BlockStorage default/no does not exist" in waiting["status"]["message"]
         await system.patch("CloudServer", kinds.name("CloudServer"), {"spec": {"dataVolumeReferences": None}})
         assert (
             "whose key is empty"
-            in (await until_ready(system, "CloudServer", "DependencyNotReady"))["status"]["message"]
+            in (await until_ready_reason(system, "CloudServer", "DependencyNotReady"))["status"]["message"]
         )
         assert sent == []

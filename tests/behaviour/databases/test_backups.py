@@ -7,15 +7,21 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, ended
-from tests.support.checks import no_refusals
-from tests.support.daily import annotate
-from tests.support.databases import allow_adoption, by_hand, database, drop, until_reason, with_service
-from tests.support.history import recording, walk
-from tests.support.manifests import make, ref
-from tests.support.running_system import running_system
+from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.checks import assert_no_rejected_writes
+from tests.support.cloud_commands import annotate
+from tests.support.databases import (
+    allow_any_adoption,
+    create_dbaas,
+    create_in_console,
+    database,
+    delete_in_console,
+    until_reason,
+)
+from tests.support.history import phase_sequence, recording
+from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_backup, second_cluster
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
 
@@ -25,55 +31,57 @@ pytestmark = pytest.mark.kinds(BACKUP)
 
 
 def backup(name: str = "shop", of: str = "shop") -> Object:
-    return make(BACKUP, name, {"databaseReference": ref(of)})
+    return cloud_object(BACKUP, name, {"databaseReference": ref(of)})
 
 
 async def theirs(system: System, of: str) -> None:
     [service] = await system.resources("DBaaS")
-    await by_hand(system, BACKUP, "theirs", dataCenter="ITBG-1", dbaas={"uri": service["uri"]}, database={"name": of})
+    await create_in_console(
+        system, BACKUP, "theirs", dataCenter="ITBG-1", dbaas={"uri": service["uri"]}, database={"name": of}
+    )
 
 
 async def test_a_backup_waits_without_failing_until_the_service_knows_its_database() -> None:
     async with running_system() as system:
-        await system.quirks(databaseLag=1500.0)
-        await with_service(system, database())
+        await system.set_quirks(databaseLag=1500.0)
+        await create_dbaas(system, database())
         async with recording(system) as history:
             await system.apply(backup())
             assert "can take 30 minutes" in await until_reason(system, BACKUP, "DependencyNotReady")
             await system.until(system.all_active, within=1900, every=20)
-        assert "Failed" not in walk(history.of(BACKUP, "shop"))
+        assert "Failed" not in phase_sequence(history.of(BACKUP, "shop"))
         status = await system.status(BACKUP, "shop")
         assert status["cloudName"].startswith("mysql_shop_2026")
         assert status["databaseID"] == (await system.status("DBaaSDatabase", "shop"))["resourceID"]
-        assert len(await kinds.posts(system, BACKUP)) < 50
+        assert len(await kinds.create_requests(system, BACKUP)) < 50
 
 
 @pytest.mark.quick
 async def test_without_tags_a_lost_reply_leads_to_a_question_and_not_to_a_second_backup() -> None:
     async with running_system() as system:
-        await system.quirks(databaseBackupDropsTags=True)
-        await with_service(system, database(), kinds.subject(BACKUP) | {"metadata": {"name": "first"}})
-        await by_hand(system, "DBaaSDatabase", "blog")
+        await system.set_quirks(databaseBackupDropsTags=True)
+        await create_dbaas(system, database(), kinds.subject(BACKUP) | {"metadata": {"name": "first"}})
+        await create_in_console(system, "DBaaSDatabase", "blog")
         await asyncio.sleep(70)
         await theirs(system, "blog")
-        await system.faults(LOST)
+        await system.inject_faults(LOST)
         await system.apply(backup())
         assert "without tags may belong to this object" in await until_reason(system, BACKUP, "AdoptionNotAllowed")
-        await allow_adoption(system)
+        await allow_any_adoption(system)
         told = await until_reason(system, BACKUP, "Ambiguous")
         await asyncio.sleep(120)
         *_, made = await system.resources(BACKUP)
-        assert (f"resource-id={made['id']}" in told, len(await kinds.posts(system, BACKUP))) == (True, 1)
+        assert (f"resource-id={made['id']}" in told, len(await kinds.create_requests(system, BACKUP))) == (True, 1)
         await annotate(system, BACKUP, "shop", "resource-id", made["id"])
         await system.until(lambda: all_settled(system))
 
 
 async def test_without_tags_a_refused_request_that_had_an_effect_leads_to_a_question_too() -> None:
     async with running_system() as system:
-        await system.quirks(databaseBackupDropsTags=True)
-        await allow_adoption(system)
-        await with_service(system, database())
-        await system.faults(LOST | {"then": {"status": 403, "work": True}})
+        await system.set_quirks(databaseBackupDropsTags=True)
+        await allow_any_adoption(system)
+        await create_dbaas(system, database())
+        await system.inject_faults(LOST | {"then": {"status": 403, "work": True}})
         await system.apply(backup())
         await until_reason(system, BACKUP, "Ambiguous")
         assert len(await system.resources(BACKUP)) == 1
@@ -81,9 +89,9 @@ async def test_without_tags_a_refused_request_that_had_an_effect_leads_to_a_ques
 
 async def test_a_lost_reply_is_resolved_if_only_a_get_shows_the_tags() -> None:
     async with running_system() as system:
-        await with_service(system, database())
-        await system.quirks(listsOmitTags=True)
-        await system.faults(LOST)
+        await create_dbaas(system, database())
+        await system.set_quirks(listsOmitTags=True)
+        await system.inject_faults(LOST)
         await system.apply(backup())
         await system.until(lambda: all_settled(system), within=200)
         assert len(await system.resources(BACKUP)) == 1
@@ -92,69 +100,69 @@ async def test_a_lost_reply_is_resolved_if_only_a_get_shows_the_tags() -> None:
 @pytest.mark.parametrize("source", ["DBaaS", "DBaaSDatabase"])
 async def test_the_deletion_of_an_original_waits_for_its_backup(source: str) -> None:
     async with running_system() as system:
-        await with_service(system, database(), backup())
+        await create_dbaas(system, database(), backup())
         await system.delete(source, "shop")
         told = await until_reason(system, source, "InUse")
         assert "DBaaSBackup default/shop. Delete these first, if you no longer need their data" in told
         await asyncio.sleep(60)
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         await system.delete(BACKUP, "shop")
-        await system.until(lambda: kinds.absent(system, source))
-        await no_refusals(system)
+        await system.until(lambda: kinds.is_subject_gone(system, source))
+        await assert_no_rejected_writes(system)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("way_out", ["drop", "consent"])
 async def test_a_project_keeps_its_backups_while_their_service_cannot_go(way_out: str) -> None:
     async with running_system() as system:
-        await with_service(system, database(), backup())
-        blog = await by_hand(system, "DBaaSDatabase", "blog")
+        await create_dbaas(system, database(), backup())
+        blog = await create_in_console(system, "DBaaSDatabase", "blog")
         await system.delete("Project", "shop")
         await asyncio.sleep(20)
         told = (await system.status("Project", "shop"))["message"]
         assert "DBaaS default/shop has databases that no object manages ('blog')" in told
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         if way_out == "drop":
             await system.admin("DELETE", f"resources/{blog['id']}")
         else:
             await annotate(system, "DBaaS", "shop", "delete-policy", "delete")
-        await ended(system, within=400)
-        await no_refusals(system)
+        await until_all_deleted(system, within=400)
+        await assert_no_rejected_writes(system)
 
 
 async def test_a_new_database_leaves_the_backup_of_the_lost_one_ready() -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
-        await with_service(system, database(), backup())
+        await create_dbaas(system, database(), backup())
         [service] = await system.resources("DBaaS")
         await system.admin("DELETE", f"resources/{service['id']}")
         await until_reason(system, "DBaaS", "ExternallyDeleted")
         await annotate(system, "DBaaS", "shop", "on-external-delete", "recreate")
         await system.until(lambda: system.resources("DBaaS"))
         await asyncio.sleep(70)
-        assert await kinds.reason_is(system, BACKUP, "Available")
-        assert len(await kinds.posts(system, BACKUP)) == 1
+        assert await kinds.has_ready_reason(system, BACKUP, "Available")
+        assert len(await kinds.create_requests(system, BACKUP)) == 1
 
 
 @pytest.mark.parametrize("replaced", [False, True])
 @pytest.mark.parametrize("reason", ["Available", "ExternallyDeleted"])
 async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: str, replaced: bool) -> None:
     async with running_system() as system:
-        await with_service(system, database(), backup())
+        await create_dbaas(system, database(), backup())
         if replaced:
             assert await system.replace(backup()) == 200
             await asyncio.sleep(5)
         saved = await system.objects()
         if reason != "Available":
-            await drop(system, BACKUP)
+            await delete_in_console(system, BACKUP)
         async with second_cluster(system, ARUBA_ADOPTION_POLICY="always") as second:
-            await allow_adoption(second)
+            await allow_any_adoption(second)
             await apply_backup(saved, second)
             await until_reason(second, BACKUP, reason)
-        assert len(await kinds.posts(system, BACKUP)) == 1
+        assert len(await kinds.create_requests(system, BACKUP)) == 1
 
 
 async def test_a_plan_marks_the_deletion() -> None:
     async with running_system() as system:
-        await with_service(system, database(), backup())
+        await create_dbaas(system, database(), backup())
         made = await plan(system, backup(), delete=True)
         assert [(change["kind"], change.get("irreversible")) for change in made.data["changes"]] == [(BACKUP, True)]

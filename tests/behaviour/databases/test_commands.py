@@ -13,62 +13,67 @@ from hooks.aruba.model.marks import PASSWORD
 from hooks.cli.plan.output import PlanReport
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
-from tests.support.daily import annotate
+from tests.support.cloud_commands import annotate
 from tests.support.databases import (
-    FLAT,
-    allow_adoption,
-    by_hand,
+    DBAAS_CHILD_KINDS,
+    allow_any_adoption,
+    create_dbaas,
+    create_in_console,
     database,
+    dbaas_user,
     grant,
     set_password,
     until_reason,
-    user,
-    with_service,
-    word,
+    valid_password,
 )
-from tests.support.importing import imported
-from tests.support.kubernetes_faults import BEHIND_KUBE, FaultyKubernetes, refused
-from tests.support.running_system import running_system
+from tests.support.faults import DIRECT_KUBE, FaultyKubernetes, respond_with_status
+from tests.support.importing import run_import
+from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import codes, plan
 
-pytestmark = pytest.mark.kinds(*FLAT)
+pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 
 
 async def test_all_are_imported_without_a_write() -> None:
     async with running_system() as system:
-        await with_service(system, database(), user(), grant())
-        await by_hand(system, "DBaaSDatabase", "Other")
+        await create_dbaas(system, database(), dbaas_user(), grant())
+        await create_in_console(system, "DBaaSDatabase", "Other")
         await annotate(system, "Project", "shop", "delete-policy", "orphan")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), len(await system.writes())
-        made, items = await imported(system, project["id"], take_over=True)
-        assert (made.skipped, [item["kind"] for item in items if item["kind"] in FLAT]) == ((), [FLAT[0], *FLAT])
+        made, items = await run_import(system, project["id"], take_over=True)
+        assert (made.skipped, [item["kind"] for item in items if item["kind"] in DBAAS_CHILD_KINDS]) == (
+            (),
+            [DBAAS_CHILD_KINDS[0], *DBAAS_CHILD_KINDS],
+        )
         meta = {"name": "adopted", "annotations": {ADOPTION_GRANTS: project["id"]}}
         await system.kube.post("/api/v1/namespaces", json={"apiVersion": "v1", "kind": "Namespace", "metadata": meta})
         await system.apply(*reversed(items))
         await system.until(system.all_active)
         await system.clock.sleep(400)
-        assert [obj["status"].get("message") for obj in await system.objects() if obj["kind"] in FLAT] == [None] * 4
+        assert [obj["status"].get("message") for obj in await system.objects() if obj["kind"] in DBAAS_CHILD_KINDS] == [
+            None
+        ] * 4
         assert len(await system.writes()) == writes
 
 
 async def test_a_plan_foresees_a_life_and_a_database_that_is_in_the_way() -> None:
     async with running_system() as system:
-        items = [*kinds.needs("DBaaS"), kinds.subject("DBaaS"), database(), user(), grant()]
+        items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), database(), dbaas_user(), grant()]
         made = await plan(system, *items)
         assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
-        await with_service(system, *items[-3:])
+        await create_dbaas(system, *items[-3:])
         assert codes(await plan(system, *items)) == (0, 0)
         made = await plan(system, *items, delete=True)
         assert (codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
         marked = [before.split()[1] for before, line in pairwise(map(str, made.lines)) if "cannot be undone" in line]
         assert marked == [change["kind"] for change in made.data["changes"] if change.get("irreversible")]
         assert marked == ["DBaaSDatabase", "DBaaS"]
-        await by_hand(system, "DBaaSDatabase", "theirs")
+        await create_in_console(system, "DBaaSDatabase", "theirs")
         made = await plan(system, *items, delete=True)
         shown = " ".join(" ".join(map(str, made.lines)).split())
-        assert (codes(made)[0], "'theirs'" in shown, word() in shown) == (1, True, False)
+        assert (codes(made)[0], "'theirs'" in shown, valid_password() in shown) == (1, True, False)
 
 
 def secret(text: str, **metadata: Any) -> dict[str, Any]:
@@ -85,44 +90,44 @@ def password_changes(made: PlanReport) -> list[str]:
 
 async def test_a_plan_shows_the_passwords_that_would_be_sent() -> None:
     async with running_system() as system:
-        await with_service(system, user(), user("second", username="second"))
-        assert codes(await plan(system, user(), secret(word(), annotations={"team": "shop"}))) == (0, 0)
-        made = await plan(system, secret(word(2)))
+        await create_dbaas(system, dbaas_user(), dbaas_user("second", username="second"))
+        assert codes(await plan(system, dbaas_user(), secret(valid_password(), annotations={"team": "shop"}))) == (0, 0)
+        made = await plan(system, secret(valid_password(2)))
         assert (codes(made), sorted(password_changes(made))) == ((0, 2), ["second", "shop"])
-        made = await plan(system, secret(f"{word(2)}\n"))
+        made = await plan(system, secret(f"{valid_password(2)}\n"))
         assert (codes(made)[0], password_changes(made), "line break" in str(made.lines)) == (1, [], True)
-        await set_password(system, word(2))  # the operator has not seen it yet
-        assert password_changes(await plan(system, user())) == ["shop"]
+        await set_password(system, valid_password(2))  # the operator has not seen it yet
+        assert password_changes(await plan(system, dbaas_user())) == ["shop"]
 
 
 async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
     async with running_system() as system:
-        await with_service(system, user())
+        await create_dbaas(system, dbaas_user())
         await set_password(system, "weak")
         await until_reason(system, "DBaaSUser", "ValidationFailed")
-        assert codes(await plan(system, user()))[0] == 1
-        assert codes(await plan(system, user(), secret(word(2)))) == (0, 2)
+        assert codes(await plan(system, dbaas_user()))[0] == 1
+        assert codes(await plan(system, dbaas_user(), secret(valid_password(2)))) == (0, 2)
 
 
 async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot_know() -> None:
     async with running_system() as system:
-        await with_service(system, user())
-        await by_hand(system, "DBaaSUser", "theirs")
-        await allow_adoption(system)
-        await system.apply(with_resource_id(user("theirs", username="theirs", passwordFrom=None), "theirs"))
-        await by_hand(system, "DBaaSUser", "third")
+        await create_dbaas(system, dbaas_user())
+        await create_in_console(system, "DBaaSUser", "theirs")
+        await allow_any_adoption(system)
+        await system.apply(with_resource_id(dbaas_user("theirs", username="theirs", passwordFrom=None), "theirs"))
+        await create_in_console(system, "DBaaSUser", "third")
         await until_reason(system, "DBaaSUser", "Available", "theirs")
         FaultyKubernetes(system)
-        api, refuse = system.kubernetes.app, refused(403, "Forbidden")
+        api, refuse = system.kubernetes.app, respond_with_status(403, "Forbidden")
 
         async def no_secrets(scope: dict[str, Any], receive: Any, send: Any) -> None:
             await (refuse(api, scope, receive, send) if "/secrets" in scope["path"] else api(scope, receive, send))
 
-        system.net.hosts[BEHIND_KUBE] = no_secrets
-        adopting = with_resource_id(user("third", username="third"), "third")
-        made = await plan(system, user(), user("theirs", username="theirs"), adopting)
+        system.net.hosts[DIRECT_KUBE] = no_secrets
+        adopting = with_resource_id(dbaas_user("third", username="third"), "third")
+        made = await plan(system, dbaas_user(), dbaas_user("theirs", username="theirs"), adopting)
         assert password_changes(made) == ["theirs"]
         assert [note for note in made.data["notes"] if "permission to read Secret default/password" in note]
-        made = await plan(system, secret(word(2)))
+        made = await plan(system, secret(valid_password(2)))
         assert (password_changes(made), made.data["notes"]) == (["shop"], [])
-        assert codes(await plan(system, secret(word()))) == (0, 0)
+        assert codes(await plan(system, secret(valid_password()))) == (0, 0)

@@ -12,12 +12,21 @@ from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS
 from hooks.aruba.model import annotations
 from hooks.aruba.model.marks import CONNECTION
 from tests.support import kinds
-from tests.support.databases import FLAT, by_hand, database, grant, set_password, until_reason, user, with_service, word
-from tests.support.kubernetes_faults import FaultyKubernetes, refused
+from tests.support.databases import (
+    DBAAS_CHILD_KINDS,
+    create_dbaas,
+    create_in_console,
+    database,
+    dbaas_user,
+    grant,
+    set_password,
+    until_reason,
+    valid_password,
+)
+from tests.support.faults import FaultyKubernetes, respond_with_status
 from tests.support.manifests import ref
-from tests.support.manual_calls import Caller
-from tests.support.running_system import running_system
-from tests.support.system import HOOKS, System
+from tests.support.manual_calls import HookCaller
+from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 
 GRANT, KAAS = "DBaaSGrant", "KaaS"
@@ -25,7 +34,7 @@ OUT = {"connectionSecret": {"name": "out"}}
 MERGE = {"Content-Type": "application/merge-patch+json"}
 
 DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
-databases, clusters = pytest.mark.kinds(*FLAT), pytest.mark.kinds(KAAS)
+databases, clusters = pytest.mark.kinds(*DBAAS_CHILD_KINDS), pytest.mark.kinds(KAAS)
 
 
 def url(name: str = "out", namespace: str = "default") -> str:
@@ -50,12 +59,12 @@ async def annotate(system: System, namespace: str, key: str, value: str) -> None
 
 
 async def granted(system: System) -> None:
-    await with_service(system, database(), user(), grant(**OUT))
+    await create_dbaas(system, database(), dbaas_user(), grant(**OUT))
     await until_reason(system, GRANT, "Available")
 
 
 async def cluster(system: System, **spec: Any) -> str:
-    await system.apply(*kinds.needs(KAAS), kinds.subject(KAAS, **spec))
+    await system.apply(*kinds.prerequisites(KAAS), kinds.subject(KAAS, **spec))
     await until_reason(system, KAAS, "Available")
     return (await system.status(KAAS, "shop"))["resourceID"]
 
@@ -80,22 +89,26 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         service = await system.status("DBaaS", "shop")
         login = {"host": service["privateIP"], "port": "3306", "database": "shop", "username": "shop"}
         public = {"publicHost": service["publicIP"]} if "publicIP" in service else {}
-        assert await values(system) == login | public | {"password": word()}
+        assert await values(system) == login | public | {"password": valid_password()}
         assert (await system.kube.get(url())).json()["type"] == CONNECTION
 
         await set_password(system, "weak")
         await system.clock.sleep(45)
-        assert (await values(system))["password"] == word()
+        assert (await values(system))["password"] == valid_password()
         await system.kube.delete(url())
         assert "DBaaSUser default/shop" in await until_reason(system, GRANT, "WaitingForSecret")
         await until_value(system, "username", "shop")
         assert await values(system) == login | public
 
-        await set_password(system, word(2))
-        await until_value(system, "password", word(2))
+        await set_password(system, valid_password(2))
+        await until_value(system, "password", valid_password(2))
         await until_reason(system, GRANT, "Available")
         text = await shown(system)
-        assert [item for item in (word(), word(2), b64encode(word(2).encode()).decode()) if item in text] == []
+        assert [
+            item
+            for item in (valid_password(), valid_password(2), b64encode(valid_password(2).encode()).decode())
+            if item in text
+        ] == []
         await system.delete(GRANT, "shop")
         await until_value(system, "host", None, within=120)
 
@@ -109,7 +122,7 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
         await until_value(system, "more", None)
         assert await values(system) == right
         await system.kube.delete(url())
-        await until_value(system, "password", word())
+        await until_value(system, "password", valid_password())
 
         before = (await system.kube.get(url())).json(), await system.get(GRANT, "shop")
         await system.clock.sleep(100)
@@ -136,7 +149,9 @@ async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
             await system.patch(GRANT, "shop", {"spec": {"connectionSecret": {"name": name}}})
             await system.clock.sleep(5)
             assert f"{name} of spec.connectionSecret" in await until_reason(system, GRANT, "SecretConflict")
-            assert (await values(system))["password"] == word(), "the old Secret stays until there is a new one"
+            assert (await values(system))["password"] == valid_password(), (
+                "the old Secret stays until there is a new one"
+            )
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
         await until_value(system, "host", None)
         assert await values(system, "opaque") == await values(system, "foreign") == {"own": "x"}
@@ -145,10 +160,10 @@ async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
 @databases
 async def test_the_password_of_another_namespace_is_left_out() -> None:
     async with running_system() as system:
-        await with_service(system, database(), user())
-        await system.namespace("other")
+        await create_dbaas(system, database(), dbaas_user())
+        await system.ensure_namespace("other")
         await annotate(system, "default", REFERENCE_GRANTS, "other")
-        await set_password(system, word(3), "other")
+        await set_password(system, valid_password(3), "other")
         elsewhere = grant(**OUT)
         elsewhere["metadata"]["namespace"] = "other"
         await system.apply(elsewhere)
@@ -159,23 +174,23 @@ async def test_the_password_of_another_namespace_is_left_out() -> None:
 @databases
 async def test_an_adopted_user_gives_its_password_after_the_first_change() -> None:
     async with running_system() as system:
-        await with_service(system, database())
-        await by_hand(system, "DBaaSUser")
+        await create_dbaas(system, database())
+        await create_in_console(system, "DBaaSUser")
         await annotate(system, "default", ADOPTION_GRANTS, (await system.status("DBaaS", "shop"))["projectID"])
-        adopting = user()
+        adopting = dbaas_user()
         adopting["metadata"]["annotations"] = {annotations.ADOPTION_POLICY: "if-unowned"}
         await system.apply(adopting, grant(**OUT))
         assert "adopted" in await until_reason(system, GRANT, "Available")
         assert "password" not in await values(system)
-        await set_password(system, word(2))
-        await until_value(system, "password", word(2))
+        await set_password(system, valid_password(2))
+        await until_value(system, "password", valid_password(2))
 
 
 @databases
 async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
     async with running_system() as system:
         await granted(system)
-        await system.apply(user("second", username="second"))
+        await system.apply(dbaas_user("second", username="second"))
         await until_reason(system, "DBaaSUser", "Available", "second")
         no_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
         crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/dbaasgrants.arubacloud.com"
@@ -189,7 +204,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
 @pytest.mark.parametrize("form", [None, "plain"])
 async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_download(form: str | None) -> None:
     async with running_system(environ=DEBUG) as system:
-        await system.quirks(kubeconfigForm=form)
+        await system.set_quirks(kubeconfigForm=form)
         made = await cluster(system, **OUT)
         first = await kubeconfig(system, made)
         await system.clock.sleep(100)
@@ -197,7 +212,7 @@ async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_
 
         for then in ({"status": 500}, {"status": 200, "body": {"content": "PGh0bWw+"}}):
             await system.admin("DELETE", "faults")
-            await system.faults({"match": {"path": ".*/download"}, "then": then})
+            await system.inject_faults({"match": {"path": ".*/download"}, "then": then})
             await system.patch(KAAS, "shop", {"spec": {"kubernetesVersion": "1.33.2"}})
             before = await downloads(system)
             await system.clock.sleep(100)
@@ -215,7 +230,9 @@ async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_
 async def test_the_kubeconfig_goes_only_with_the_proof_that_its_cluster_is_lost() -> None:
     async with running_system() as system:
         made = await cluster(system, **OUT)
-        await system.faults({"match": {"method": "GET", "path": "/projects"}, "times": 1000, "then": {"status": 404}})
+        await system.inject_faults(
+            {"match": {"method": "GET", "path": "/projects"}, "times": 1000, "then": {"status": 404}}
+        )
         await asyncio.sleep(900)
         assert await values(system), "a gateway that finds nothing proves nothing"
         await system.admin("DELETE", "faults")
@@ -253,7 +270,7 @@ async def test_an_object_that_may_change_nothing_writes_no_secret(policy: dict[s
 async def test_without_the_right_the_message_names_the_command() -> None:
     async with running_system() as system:
         await cluster(system)
-        faulty, refuse = FaultyKubernetes(system), refused(403, "Forbidden")
+        faulty, refuse = FaultyKubernetes(system), respond_with_status(403, "Forbidden")
 
         async def no_secrets(app: Any, scope: Object, receive: Any, send: Any) -> None:
             await (refuse(app, scope, receive, send) if "/secrets" in scope["path"] else app(scope, receive, send))
@@ -269,7 +286,7 @@ async def test_without_the_right_the_message_names_the_command() -> None:
 async def test_a_forged_call_gets_no_kubeconfig() -> None:
     async with running_system() as system:
         await cluster(system)
-        caller = Caller(system, KAAS, "shop")
+        caller = HookCaller(system, KAAS, "shop")
         parent = await caller.parent()
         parent["spec"] |= OUT
         parent["status"]["connection"] = {"names": ["out"]}

@@ -7,9 +7,8 @@ import pytest
 from hooks.aruba.model.catalog import Catalog
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.kubernetes_faults import refuse
-from tests.support.running_system import running_system
-from tests.support.system import KUBE, System
+from tests.support.faults import forbid
+from tests.support.system import KUBE, System, running_system
 from tests.unit.cli.test_plan_report import plan
 
 BACKUP = "DBaaSBackup"
@@ -29,12 +28,12 @@ def upgrade(system: System) -> None:
 @pytest.mark.parametrize("forbidden", [pytest.param(True, marks=pytest.mark.quick), False])
 async def test_deletions_do_not_wait_for_a_kind_without_a_crd(forbidden):
     async with running_system(kinds=[BACKUP]) as system:
-        await kinds.active(system, BACKUP)
+        await kinds.create_subject(system, BACKUP)
         upgrade(system)
         if forbidden:  # the API server checks the permission before it looks for the kind
-            refuse(system, lists_restores)
+            forbid(system, lists_restores)
         await system.delete(BACKUP, "shop")
-        await system.until(lambda: kinds.absent(system, BACKUP), within=20)
+        await system.until(lambda: kinds.is_subject_gone(system, BACKUP), within=20)
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=60)
         assert await system.resources() == []
@@ -42,19 +41,19 @@ async def test_deletions_do_not_wait_for_a_kind_without_a_crd(forbidden):
 
 async def test_restores_that_may_exist_but_cannot_be_listed_hold_the_backup_until_the_permission_arrives():
     async with running_system(kinds=["DBaaSRestore"]) as system:
-        await kinds.active(system, BACKUP)
-        api = refuse(system, lists_restores)
+        await kinds.create_subject(system, BACKUP)
+        api = forbid(system, lists_restores)
         await system.delete(BACKUP, "shop")
-        await system.until(lambda: kinds.reason_is(system, BACKUP, "KubernetesRefused"))
-        assert "RBAC" in condition(await kinds.shown(system, BACKUP), "Ready")["message"]
-        assert await kinds.deletes(system) == []
+        await system.until(lambda: kinds.has_ready_reason(system, BACKUP, "KubernetesRefused"))
+        assert "RBAC" in condition(await kinds.live_subject(system, BACKUP), "Ready")["message"]
+        assert await kinds.deleted_paths(system) == []
         system.net.hosts[KUBE] = api
-        await system.until(lambda: kinds.absent(system, BACKUP))
+        await system.until(lambda: kinds.is_subject_gone(system, BACKUP))
 
 
 async def test_a_plan_leaves_the_kind_out():
     async with running_system(kinds=[BACKUP]) as system:
-        await kinds.active(system, BACKUP)
-        refuse(system, lists_restores)
+        await kinds.create_subject(system, BACKUP)
+        forbid(system, lists_restores)
         made = await plan(system, kinds.subject(BACKUP), delete=True)
         assert made.lines[0].startswith("- DBaaSBackup default/shop")

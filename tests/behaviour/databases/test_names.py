@@ -7,22 +7,21 @@ import re
 import pytest
 
 from tests.support import kinds
-from tests.support.daily import annotate
+from tests.support.cloud_commands import annotate
 from tests.support.databases import (
-    FLAT,
-    allow_adoption,
-    by_hand,
+    DBAAS_CHILD_KINDS,
+    allow_any_adoption,
+    create_dbaas,
+    create_in_console,
     database,
-    drop,
+    dbaas_user,
+    delete_in_console,
     grant,
     until_reason,
-    user,
-    with_service,
 )
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 
-pytestmark = pytest.mark.kinds(*FLAT)
+pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 QUIRKS = [
     {"flatDates": "seconds", "secondCreate": 409, "thinCreate": "noBody", "grantsGoAlong": True},
     {"flatDates": "noZone", "namesIgnoreCase": True, "usersLag": 45.0, "emptyListIs404": True, "readLag": 3.0},
@@ -46,9 +45,9 @@ async def names(system: System, kind: str = "DBaaSDatabase") -> list[str]:
 @pytest.mark.parametrize("quirks", [pytest.param({}, marks=pytest.mark.quick), *QUIRKS], ids=str)
 async def test_a_life_creates_each_once_and_leaves_nothing(quirks: dict[str, object]) -> None:
     async with running_system() as system:
-        await system.quirks(**quirks)
-        await with_service(system, grant(), user(), database())
-        assert [await names(system, kind) for kind in FLAT] == [["shop"]] * 3
+        await system.set_quirks(**quirks)
+        await create_dbaas(system, grant(), dbaas_user(), database())
+        assert [await names(system, kind) for kind in DBAAS_CHILD_KINDS] == [["shop"]] * 3
         await system.clock.sleep(700)
         assert await system.all_active()
         await gone(system, "Project")
@@ -62,7 +61,7 @@ async def test_two_services_can_have_the_same_name() -> None:
         second = kinds.subject("DBaaS")
         second["metadata"]["name"] = "second"
         second["spec"].pop("elasticIPReference", None)
-        await with_service(system, second, database(), database("other", service="second"))
+        await create_dbaas(system, second, database(), database("other", service="second"))
         await gone(system, "DBaaSDatabase")
         assert (await names(system), await system.all_active()) == (["shop"], True)
 
@@ -71,7 +70,7 @@ async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
     async with running_system() as system:
         await system.apply(database("older"))
         await system.clock.sleep(2)
-        await system.apply(database("a-younger"), *kinds.needs("DBaaS"), kinds.subject("DBaaS"))
+        await system.apply(database("a-younger"), *kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"))
         await until_reason(system, "DBaaSDatabase", "Available", "older")
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", "a-younger")
         assert "belongs to DBaaSDatabase default/older. Nothing was changed" in message
@@ -84,21 +83,21 @@ async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
 @pytest.mark.parametrize("noticed", [True, False])
 async def test_a_database_that_a_person_has_made_again_stays(noticed: bool) -> None:
     async with running_system() as system:
-        await with_service(system, database())
+        await create_dbaas(system, database())
         await system.clock.sleep(100)
-        await drop(system, "DBaaSDatabase")
-        await by_hand(system, "DBaaSDatabase")
+        await delete_in_console(system, "DBaaSDatabase")
+        await create_in_console(system, "DBaaSDatabase")
         if noticed:
             assert "was not created at the time" in await until_reason(system, "DBaaSDatabase", "Ambiguous")
         await system.delete("DBaaSDatabase", "shop")
         await system.clock.sleep(600)
-        assert (await names(system), await kinds.deletes(system)) == (["shop"], [])
+        assert (await names(system), await kinds.deleted_paths(system)) == (["shop"], [])
 
 
 async def test_a_name_in_another_case_is_another_database() -> None:
     async with running_system() as system:
-        await with_service(system)
-        await by_hand(system, "DBaaSDatabase", "Shop")
+        await create_dbaas(system)
+        await create_in_console(system, "DBaaSDatabase", "Shop")
         await system.apply(database())
         await until_reason(system, "DBaaSDatabase", "Available")
         await gone(system, "DBaaSDatabase")
@@ -107,10 +106,10 @@ async def test_a_name_in_another_case_is_another_database() -> None:
 
 async def test_a_lost_database_is_made_again_only_at_the_word_of_its_own_object() -> None:
     async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:
-        await with_service(system, database(), user())
+        await create_dbaas(system, database(), dbaas_user())
         await system.clock.sleep(100)
-        for kind in FLAT[:2]:
-            await drop(system, kind)
+        for kind in DBAAS_CHILD_KINDS[:2]:
+            await delete_in_console(system, kind)
         await until_reason(system, "DBaaSDatabase", "ExternallyDeleted")
         await system.clock.sleep(600)
         assert (await names(system), await names(system, "DBaaSUser")) == ([], ["shop"])
@@ -122,8 +121,10 @@ async def test_a_lost_database_is_made_again_only_at_the_word_of_its_own_object(
 @pytest.mark.parametrize("alone", [True, False])
 async def test_a_database_that_is_found_after_a_lost_answer_goes_only_with_its_service(alone: bool) -> None:
     async with running_system() as system:
-        await with_service(system)
-        await system.faults({"match": {"method": "POST", "path": "/databases$"}, "then": {"status": 500, "work": True}})
+        await create_dbaas(system)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": "/databases$"}, "then": {"status": 500, "work": True}}
+        )
         await system.apply(database())
         assert "somebody else may have created" in await until_reason(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
@@ -133,10 +134,10 @@ async def test_a_database_that_is_found_after_a_lost_answer_goes_only_with_its_s
 
 async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_message_says() -> None:
     async with running_system() as system:
-        await with_service(system)
-        await allow_adoption(system)
+        await create_dbaas(system)
+        await allow_any_adoption(system)
         refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
-        await system.faults({"match": {"method": "POST", "path": "/databases$"}, "then": refusal})
+        await system.inject_faults({"match": {"method": "POST", "path": "/databases$"}, "then": refusal})
         await system.apply(database())
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists")
         await annotate(
@@ -148,7 +149,7 @@ async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_mes
 
 async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_when_confirmed() -> None:
     async with running_system() as system:
-        await with_service(system, database())
+        await create_dbaas(system, database())
         await system.replace(database())
         await system.clock.sleep(60)
         await system.delete("DBaaSDatabase", "shop")
@@ -161,8 +162,8 @@ async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_
 @pytest.mark.quick
 async def test_a_service_with_a_database_without_an_object_is_not_deleted_unasked() -> None:
     async with running_system() as system:
-        await with_service(system, database())
-        await by_hand(system, "DBaaSDatabase", "theirs")
+        await create_dbaas(system, database())
+        await create_in_console(system, "DBaaSDatabase", "theirs")
         await system.delete("DBaaS", "shop")
         message = await until_reason(system, "DBaaS", "DatabasesExist")
         assert "databases that no object manages ('theirs')" in message
@@ -173,7 +174,7 @@ async def test_a_service_with_a_database_without_an_object_is_not_deleted_unaske
 
 async def test_a_name_with_a_hyphen_is_refused_and_the_next_edit_mends_it() -> None:
     async with running_system() as system:
-        await with_service(system)
+        await create_dbaas(system)
         await system.apply(database() | {"spec": database()["spec"] | {"name": "my-shop"}})
         assert "use _ instead of a hyphen" in await until_reason(system, "DBaaSDatabase", "IntentionValidationFailed")
         await system.patch("DBaaSDatabase", "shop", {"spec": {"name": "my_shop"}})
@@ -184,9 +185,9 @@ async def test_a_name_with_a_hyphen_is_refused_and_the_next_edit_mends_it() -> N
 @pytest.mark.quick
 async def test_another_namespace_needs_a_grant_whatever_the_settings_are() -> None:
     async with running_system() as system:
-        await with_service(system, database())
-        await system.namespace("team")
-        await system.apply(user(namespace="team"))
+        await create_dbaas(system, database())
+        await system.ensure_namespace("team")
+        await system.apply(dbaas_user(namespace="team"))
         await until_reason(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
 
         victim = await system.get("DBaaSDatabase", "shop")

@@ -10,24 +10,23 @@ from hooks.aruba.model.annotations import SUSPEND
 from tests.behaviour.databases.test_connection import MERGE, until_value, values
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
-from tests.support.console import last_call
+from tests.support.console import last_call_number
 from tests.support.databases import (
-    FLAT,
-    allow_adoption,
-    by_hand,
+    DBAAS_CHILD_KINDS,
+    allow_any_adoption,
+    create_dbaas,
+    create_in_console,
     database,
+    dbaas_user,
     grant,
     password_in_cloud,
     set_password,
     until_reason,
-    user,
-    with_service,
-    word,
+    valid_password,
 )
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 
-pytestmark = pytest.mark.kinds(*FLAT)
+pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 SECRETS = "/api/v1/namespaces/default/secrets"
 DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
 
@@ -44,85 +43,85 @@ async def nothing_shows(system: System, *texts: str) -> None:
 @pytest.mark.quick
 async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -> None:
     async with running_system(environ=DEBUG) as system:
-        await with_service(system, user())
-        assert await has(system, word())
+        await create_dbaas(system, dbaas_user())
+        assert await has(system, valid_password())
         await system.clock.sleep(100)
         since = (await system.calls())[-1]["n"]
-        await set_password(system, word(2))
-        await system.until(lambda: has(system, word(2)), within=25)
+        await set_password(system, valid_password(2))
+        await system.until(lambda: has(system, valid_password(2)), within=25)
         await system.clock.sleep(900)
         assert [(write["method"], write["path"].rpartition("/")[2]) for write in await system.writes(since)] == [
             ("PUT", "password")
         ]
         await until_reason(system, "DBaaSUser", "Available")
-        await nothing_shows(system, word(), word(2))
+        await nothing_shows(system, valid_password(), valid_password(2))
 
 
 @pytest.mark.parametrize("exists", [False, True])
 async def test_a_refused_password_is_not_quoted_and_the_next_one_mends_it(exists: bool) -> None:
     async with running_system(environ=DEBUG) as system:
-        await system.quirks(refusalQuotesPassword=True)
-        await with_service(system, *[user()] * exists)
+        await system.set_quirks(refusalQuotesPassword=True)
+        await create_dbaas(system, *[dbaas_user()] * exists)
         await system.clock.sleep(700)
         await set_password(system, "tooweakword")
-        await system.apply(*[user()] * (not exists))
+        await system.apply(*[dbaas_user()] * (not exists))
         message = await until_reason(system, "DBaaSUser", "ValidationFailed")
         assert "Put another password into the Secret password of spec.passwordFrom" in message
         await nothing_shows(system, "tooweakword")
-        await set_password(system, word(2))
+        await set_password(system, valid_password(2))
         await system.clock.sleep(45)
-        assert await has(system, word(2))
+        assert await has(system, valid_password(2))
         await until_reason(system, "DBaaSUser", "Available")
 
 
 async def test_a_cloud_without_the_call_keeps_the_user() -> None:
     async with running_system() as system:
-        await system.quirks(noPasswordCall=404)
-        await with_service(system, user())
-        await set_password(system, word(2))
+        await system.set_quirks(noPasswordCall=404)
+        await create_dbaas(system, dbaas_user())
+        await set_password(system, valid_password(2))
         await system.clock.sleep(900)
         ready = (await system.status("DBaaSUser", "shop"))["conditions"]
         assert [item["status"] for item in ready if item["type"] == "Ready"] != ["True"]
-        assert (await has(system, word()), await kinds.deletes(system)) == (True, [])
+        assert (await has(system, valid_password()), await kinds.deleted_paths(system)) == (True, [])
 
 
 async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
     async with running_system() as system:
-        await with_service(system, user())
+        await create_dbaas(system, dbaas_user())
         await system.kube.delete("/api/v1/namespaces/default/secrets/password")
-        await set_password(system, word(2), kind="Opaque")
+        await set_password(system, valid_password(2), kind="Opaque")
         message = await until_reason(system, "DBaaSUser", "SecretUnavailable")
         assert "secretKeyRef names the Secret default/password, but no such Secret has the type" in message
         assert "kubectl patch secret/password -n default" in message
-        assert await has(system, word())
+        assert await has(system, valid_password())
         await system.kube.delete("/api/v1/namespaces/default/secrets/password")
-        await set_password(system, word(2))
+        await set_password(system, valid_password(2))
         await until_reason(system, "DBaaSUser", "Available")
-        await system.until(lambda: has(system, word(2)), within=25)
+        await system.until(lambda: has(system, valid_password(2)), within=25)
 
 
 async def test_an_adopted_user_keeps_its_password_until_the_secret_changes() -> None:
     async with running_system() as system:
-        await with_service(system)
-        await by_hand(system, "DBaaSUser", password=word(7))
-        item = user()
+        await create_dbaas(system)
+        await create_in_console(system, "DBaaSUser", password=valid_password(7))
+        item = dbaas_user()
         item["metadata"]["annotations"] = {"arubacloud.com/resource-id": "shop"}
         await system.apply(item)
         await until_reason(system, "DBaaSUser", "AdoptionNotAllowed")
-        await allow_adoption(system)
+        await allow_any_adoption(system)
         assert await until_reason(system, "DBaaSUser", "Available") == ""
         await system.clock.sleep(600)
-        assert await has(system, word(7))
-        await set_password(system, word(2))
-        await system.until(lambda: has(system, word(2)), within=25)
+        assert await has(system, valid_password(7))
+        await set_password(system, valid_password(2))
+        await system.until(lambda: has(system, valid_password(2)), within=25)
 
 
 async def adopted(system: System, *, with_secret: bool = True) -> None:
     """Adopts a user whose password differs from the one in the Secret, and gives it a grant."""
-    await with_service(system, database())
-    await by_hand(system, "DBaaSUser", password=word(7))
-    await allow_adoption(system)
-    item = user() if with_secret else user(passwordFrom=None)
+    await create_dbaas(system, database())
+    await create_in_console(system, "DBaaSUser", password=valid_password(7))
+    await allow_any_adoption(system)
+    item = dbaas_user() if with_secret else dbaas_user(passwordFrom=None)
     item["metadata"]["annotations"] = {"arubacloud.com/resource-id": "shop"}
     await system.apply(item, grant(connectionSecret={"name": "out"}))
     await until_reason(system, "DBaaSGrant", "Available")
@@ -135,7 +134,7 @@ async def touch(system: System, **metadata: dict[str, str]) -> None:
 
 
 async def set_status(system: System, **status: str | None) -> None:
-    answer = await system.kube.patch(f"{system.path(user())}/shop/status", json={"status": status}, headers=MERGE)
+    answer = await system.kube.patch(f"{system.path(dbaas_user())}/shop/status", json={"status": status}, headers=MERGE)
     assert answer.is_success, answer.text
 
 
@@ -143,18 +142,18 @@ async def set_status(system: System, **status: str | None) -> None:
 @pytest.mark.parametrize("origin", ["created", "adopted"])
 async def test_only_a_new_value_changes_the_password(origin: str) -> None:
     async with running_system() as system:
-        await (adopted(system) if origin == "adopted" else with_service(system, user()))
-        since = await last_call(system)
+        await (adopted(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
+        since = await last_call_number(system)
         await touch(system, labels={"team": "shop"})
         await touch(system, annotations={"note": "checked"})
         await system.kube.delete(f"{SECRETS}/password")
         await until_reason(system, "DBaaSUser", "SecretUnavailable")
-        await set_password(system, word())
+        await set_password(system, valid_password())
         await until_reason(system, "DBaaSUser", "Available")
         await system.clock.sleep(60)
         assert await system.writes(since) == []
-        await set_password(system, word(2))
-        await system.until(lambda: has(system, word(2)), within=25)
+        await set_password(system, valid_password(2))
+        await system.until(lambda: has(system, valid_password(2)), within=25)
 
 
 async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> None:
@@ -164,23 +163,23 @@ async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> Non
             "secret/password -n default --overwrite confirmed="
             in (await system.status("DBaaSGrant", "shop"))["message"]
         )
-        since = await last_call(system)
+        since = await last_call_number(system)
         await touch(system, annotations={"confirmed": "today"})
-        assert (await has(system, word()), (await values(system))["password"]) == (True, word())
+        assert (await has(system, valid_password()), (await values(system))["password"]) == (True, valid_password())
         await touch(system, annotations={"confirmed": "tomorrow"})
         assert len(await system.writes(since)) == 1
 
 
 async def test_a_confirmation_from_before_the_adoption_does_not_count() -> None:
     async with running_system() as system:
-        await with_service(system)
+        await create_dbaas(system)
         await touch(system, annotations={"confirmed": "last year"})
-        await by_hand(system, "DBaaSUser", password=word(7))
-        await allow_adoption(system)
-        await system.apply(with_resource_id(user(), "shop"))
+        await create_in_console(system, "DBaaSUser", password=valid_password(7))
+        await allow_any_adoption(system)
+        await system.apply(with_resource_id(dbaas_user(), "shop"))
         await until_reason(system, "DBaaSUser", "Available")
         await touch(system, labels={"team": "shop"})
-        assert await has(system, word(7))
+        assert await has(system, valid_password(7))
 
 
 @pytest.mark.parametrize("secret_comes_later", [False, True])
@@ -189,20 +188,20 @@ async def test_adding_a_secret_to_an_adopted_user_sets_its_password(secret_comes
         await adopted(system, with_secret=False)
         if secret_comes_later:
             await system.kube.delete(f"{SECRETS}/password")
-        await system.patch("DBaaSUser", "shop", {"spec": user()["spec"]})
+        await system.patch("DBaaSUser", "shop", {"spec": dbaas_user()["spec"]})
         if secret_comes_later:
             await until_reason(system, "DBaaSUser", "SecretUnavailable")
-            await set_password(system, word())
-        await system.until(lambda: has(system, word()), within=25)
-        await until_value(system, "password", word())
+            await set_password(system, valid_password())
+        await system.until(lambda: has(system, valid_password()), within=25)
+        await until_value(system, "password", valid_password())
 
 
 @pytest.mark.parametrize("origin", ["created", "adopted"])
 async def test_a_status_without_a_digest_sends_nothing_and_gets_one(origin: str) -> None:
     """An earlier release recorded only the version of the Secret."""
     async with running_system() as system:
-        await (adopted(system) if origin == "adopted" else with_service(system, user()))
-        since = await last_call(system)
+        await (adopted(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
+        since = await last_call_number(system)
         await set_status(system, secretDigest=None)
         await system.clock.sleep(30)
         await touch(system, labels={"team": "shop"})
@@ -210,19 +209,19 @@ async def test_a_status_without_a_digest_sends_nothing_and_gets_one(origin: str)
             await set_status(system, secretDigest=None, sentSecret="uid/1/password unsent")
             await system.clock.sleep(30)
         assert await system.writes(since) == []
-        await set_password(system, word(2))
-        await system.until(lambda: has(system, word(2)), within=25)
+        await set_password(system, valid_password(2))
+        await system.until(lambda: has(system, valid_password(2)), within=25)
 
 
 async def test_the_old_password_is_sent_again_if_the_reply_to_a_new_one_was_lost() -> None:
     async with running_system() as system:
-        await with_service(system, user())
-        await system.faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 504, "work": True}})
-        await set_password(system, word(2))
-        await system.until(lambda: has(system, word(2)), within=25, every=0.01)
-        await set_password(system, word())
+        await create_dbaas(system, dbaas_user())
+        await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 504, "work": True}})
+        await set_password(system, valid_password(2))
+        await system.until(lambda: has(system, valid_password(2)), within=25, every=0.01)
+        await set_password(system, valid_password())
         await system.clock.sleep(120)
-        assert (await has(system, word()), len(await system.calls(method="PUT"))) == (True, 2)
+        assert (await has(system, valid_password()), len(await system.calls(method="PUT"))) == (True, 2)
 
 
 async def test_taking_back_a_refused_password_leaves_an_adopted_user_alone() -> None:
@@ -230,34 +229,34 @@ async def test_taking_back_a_refused_password_leaves_an_adopted_user_alone() -> 
         await adopted(system)
         await set_password(system, "weak")
         await until_reason(system, "DBaaSUser", "ValidationFailed")
-        await set_password(system, word())
+        await set_password(system, valid_password())
         await until_reason(system, "DBaaSUser", "Available")
-        assert await has(system, word(7))
+        assert await has(system, valid_password(7))
 
 
 @pytest.mark.parametrize(("exists", "end"), [(False, "\n"), (True, "\n"), (True, "\r\n")])
 async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end: str) -> None:
     async with running_system() as system:
-        await with_service(system, *[user()] * exists)
-        since = await last_call(system)
-        await set_password(system, word(2) + end)
-        await system.apply(*[user()] * (not exists))
+        await create_dbaas(system, *[dbaas_user()] * exists)
+        since = await last_call_number(system)
+        await set_password(system, valid_password(2) + end)
+        await system.apply(*[dbaas_user()] * (not exists))
         await system.clock.sleep(30 if exists else 700)
-        assert await kinds.reason_is(system, "DBaaSUser", "SecretUnavailable"), "a timeout would hide the cause"
+        assert await kinds.has_ready_reason(system, "DBaaSUser", "SecretUnavailable"), "a timeout would hide the cause"
         assert "ends with a line break" in (await system.status("DBaaSUser", "shop"))["message"]
         assert await system.writes(since) == []
-        await set_password(system, word(2))
+        await set_password(system, valid_password(2))
         await until_reason(system, "DBaaSUser", "Available")
-        assert await has(system, word(2))
+        assert await has(system, valid_password(2))
 
 
 @pytest.mark.parametrize("password", ["aaaa", "Zz9#" * 6, "Zz9#" * 8, "Zz9z" * 3])
 async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str) -> None:
     async with running_system() as system:
-        await with_service(system)
+        await create_dbaas(system)
         await set_password(system, password)
-        await system.apply(user())
-        await system.until(lambda: kinds.reason_is(system, "DBaaSUser", "ValidationFailed"), within=10)
+        await system.apply(dbaas_user())
+        await system.until(lambda: kinds.has_ready_reason(system, "DBaaSUser", "ValidationFailed"), within=10)
         assert "12 to 16 characters" in (await system.status("DBaaSUser", "shop"))["message"]
         await system.clock.sleep(700)
         attempts = len(await system.calls(method="POST", path="/users"))
@@ -268,23 +267,23 @@ async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str)
 
 async def test_a_good_password_gets_through_soon_if_a_new_server_refuses_it_at_first() -> None:
     async with running_system() as system:
-        await system.quirks(usersLag=200.0)
-        await with_service(system)
-        await system.apply(user())
+        await system.set_quirks(usersLag=200.0)
+        await create_dbaas(system)
+        await system.apply(dbaas_user())
         await system.until(system.all_active, within=300, every=1)
 
 
 async def test_a_user_without_a_password_is_adopted_by_its_name() -> None:
     async with running_system() as system:
-        await with_service(system)
-        await allow_adoption(system)
-        item = user(passwordFrom=None)
+        await create_dbaas(system)
+        await allow_any_adoption(system)
+        item = dbaas_user(passwordFrom=None)
         item["metadata"]["annotations"] = {"arubacloud.com/adoption-policy": "always"}
         await system.apply(item)
         assert "a new user needs" in await until_reason(system, "DBaaSUser", "IntentionValidationFailed")
-        await by_hand(system, "DBaaSUser", password=word(7))
+        await create_in_console(system, "DBaaSUser", password=valid_password(7))
         await until_reason(system, "DBaaSUser", "Available")
-        assert await has(system, word(7))
+        assert await has(system, valid_password(7))
 
 
 async def test_a_secret_that_is_added_during_an_upgrade_sets_the_password() -> None:
@@ -294,5 +293,7 @@ async def test_a_secret_that_is_added_during_an_upgrade_sets_the_password() -> N
         await system.patch("DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: "true"}}})
         await system.clock.sleep(2)
         await set_status(system, sentSecret=None)
-        await system.patch("DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: None}}, "spec": user()["spec"]})
-        await system.until(lambda: has(system, word()), within=25)
+        await system.patch(
+            "DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: None}}, "spec": dbaas_user()["spec"]}
+        )
+        await system.until(lambda: has(system, valid_password()), within=25)

@@ -10,11 +10,11 @@ from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
-from tests.support.checks import condition, no_refusals
-from tests.support.databases import allow_adoption, by_hand, drop
-from tests.support.manifests import make, ref
-from tests.support.running_system import running_system
+from tests.support.checks import assert_no_rejected_writes, condition
+from tests.support.databases import allow_any_adoption, create_in_console, delete_in_console
+from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import codes, plan
 
 KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"
@@ -28,15 +28,15 @@ pytestmark = pytest.mark.kinds(KIND)
 
 
 def restore(name="undo", database="shop", **annotations):
-    return make(KIND, name, {"backupReference": ref("shop"), "databaseReference": ref(database)}, **annotations)
+    return cloud_object(KIND, name, {"backupReference": ref("shop"), "databaseReference": ref(database)}, **annotations)
 
 
 def database(name="shop", **annotations):
-    return make(DATABASE, name, {"dbaasReference": ref("shop"), "name": name}, **annotations)
+    return cloud_object(DATABASE, name, {"dbaasReference": ref("shop"), "name": name}, **annotations)
 
 
 def stack(**annotations):
-    return [*kinds.needs(DATABASE), database(**annotations), kinds.subject(BACKUP)]
+    return [*kinds.prerequisites(DATABASE), database(**annotations), kinds.subject(BACKUP)]
 
 
 async def prepare(system, **annotations):
@@ -91,7 +91,7 @@ async def test_it_waits_for_the_consent_and_holds_its_backup():
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=400)
         assert await system.resources() == []
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 async def test_a_restore_that_waits_for_its_consent_holds_the_backup_too():
@@ -119,8 +119,10 @@ async def test_the_consent_of_another_database_does_not_count():
 
 async def test_nor_does_that_of_a_namesake_on_another_server():
     async with running_system() as system:
-        server = make("DBaaS", "second", kinds.subject("DBaaS", elasticIPReference=None)["spec"])
-        namesake = make(DATABASE, "other", {"dbaasReference": ref("second"), "name": "shop"}, allow_restore="undo")
+        server = cloud_object("DBaaS", "second", kinds.subject("DBaaS", elasticIPReference=None)["spec"])
+        namesake = cloud_object(
+            DATABASE, "other", {"dbaasReference": ref("second"), "name": "shop"}, allow_restore="undo"
+        )
         await system.apply(server, namesake)
         await prepare(system)
         await system.apply(restore(database="other"))
@@ -135,7 +137,7 @@ async def test_nor_does_that_of_a_namesake_on_another_server():
 async def test_a_request_without_an_acceptance_is_never_repeated(fault):
     async with running_system() as system:
         await prepare(system, allow_restore="undo")
-        await system.faults({"match": RESTORE, "times": 1, "then": fault})
+        await system.inject_faults({"match": RESTORE, "times": 1, "then": fault})
         await system.apply(restore())
         message = await shows(system, "MayHaveRun")
         assert message.startswith("Create failed: ")
@@ -150,7 +152,7 @@ async def test_a_request_without_an_acceptance_is_never_repeated(fault):
 async def test_nor_is_it_repeated_if_a_saved_manifest_says_that_it_never_left():
     async with running_system() as system:
         await prepare(system, allow_restore="undo")
-        await system.faults({"match": RESTORE, "times": 1, "then": {"drop": "after"}})
+        await system.inject_faults({"match": RESTORE, "times": 1, "then": {"drop": "after"}})
         await system.apply(restore())
         await shows(system, "MayHaveRun")
         meta = (await system.get(KIND, "undo"))["metadata"]
@@ -170,7 +172,7 @@ async def test_it_sends_nothing_while_the_server_is_busy():
         assert await sent(system) == []
         system.simulator.world.store.find(server["id"]).state = "Active"
         await shows(system, "Available")
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 async def test_a_running_restore_is_not_ready_and_its_deletion_waits_and_deletes_nothing():
@@ -181,13 +183,13 @@ async def test_a_running_restore_is_not_ready_and_its_deletion_waits_and_deletes
         assert "may still be working" in await shows(system, "Provisioning")
         await system.delete(KIND, "undo")
         assert await until_gone(system) > 90
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
 
 
 async def test_a_cloud_that_shows_no_work_gets_some_time():
     async with running_system() as system:
         await prepare(system, allow_restore="undo")
-        await system.quirks(silentDatabaseRestore=True)
+        await system.set_quirks(silentDatabaseRestore=True)
         await system.apply(restore())
         assert 15 <= await system.seconds_until(system.all_active) < 40
 
@@ -202,7 +204,7 @@ async def test_a_server_that_fails_meanwhile_is_no_success():
         assert "state of the DBaaS" in await shows(system, "CloudFailed")
         await system.delete(KIND, "undo")
         await until_gone(system)
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
 
 
 async def test_a_database_that_was_lost_and_created_again_gets_its_data_back():
@@ -262,7 +264,7 @@ async def test_a_restored_cluster_does_not_run_it_again(source):
         objects = saved.get(source) or await first.objects()
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
-            await allow_adoption(second)
+            await allow_any_adoption(second)
             await apply_backup(objects, second)
             for item in objects if source == "backup with status" else ():
                 url = f"{second.path(item)}/{item['metadata']['name']}/status"
@@ -281,7 +283,7 @@ async def test_with_the_restore_policy_a_finished_restore_is_ready_again():
         objects = await first.objects()
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
-            await allow_adoption(second)
+            await allow_any_adoption(second)
             await apply_backup(objects, second)
             await shows(second, "Available")
             await asyncio.sleep(LONG)
@@ -308,15 +310,15 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
 @pytest.mark.parametrize("by_restore", [True, False])
 async def test_a_database_keeps_its_resource_if_a_restore_gives_it_a_new_creation_time(by_restore):
     async with running_system() as system:
-        await system.quirks(restoreRecreatesDatabase=by_restore)
+        await system.set_quirks(restoreRecreatesDatabase=by_restore)
         await prepare(system, allow_restore="undo")
         await asyncio.sleep(LONG)
         await system.apply(restore())
         await shows(system, "Available")
         if not by_restore:  # a person replaces the database much later
             await asyncio.sleep(3700)
-            await drop(system, DATABASE)
-            await by_hand(system, DATABASE)
+            await delete_in_console(system, DATABASE)
+            await create_in_console(system, DATABASE)
         await asyncio.sleep(400)
         status = await system.status(DATABASE, "shop")
         assert (status["phase"], status["origin"]) == ("Active" if by_restore else "Failed", "Created")

@@ -12,11 +12,11 @@ from tests.kinds.samples import sample, with_needs
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.pages import steps
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.stacks import stack_of
-from tests.support.system import STACK, System, running_system
+from tests.support.system import SERVER_KINDS, System, running_system
 
 pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 
@@ -81,12 +81,12 @@ async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup_only_
         )
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(60)
-        assert len(await kinds.deletes(system)) == 1
+        assert len(await kinds.deleted_paths(system)) == 1
         await annotate(system, BACKUP, "delete-policy", "orphan")
         await system.delete(*BACKUP)
         assert "'year-end'" in await told(system, VOLUME, "BackupsExist")
         await asyncio.sleep(60)
-        assert len(await kinds.deletes(system)) == 1
+        assert len(await kinds.deleted_paths(system)) == 1
         await annotate(system, VOLUME, "allow-delete", VOLUME[1])
         await asyncio.sleep(10)
         assert {row["kind"] for row in await system.resources()} == {"Project", "Backup"}
@@ -99,10 +99,10 @@ async def test_a_project_deletes_copies_first_and_nothing_while_one_is_protected
         await system.delete(*PROJECT)
         assert "Backup default/year-end is protected" in await told(system, PROJECT, "DeletionBlocked")
         await asyncio.sleep(60)
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         await annotate(system, BACKUP, "deletion-protection", None)
         await system.until(system.all_gone)
-        order = [path.split("/")[-2] for path in await kinds.deletes(system)]
+        order = [path.split("/")[-2] for path in await kinds.deleted_paths(system)]
         assert (sorted(order[:2]), order[2:]) == (["backups", "snapshots"], ["blockStorages", "projects"])
 
 
@@ -138,7 +138,9 @@ async def test_an_adopted_copy_of_another_volume_says_so() -> None:
         new = {"kind": "Backup", "name": "older", "properties": {"sourceVolume": {"uri": volume["uri"]}}}
         row = await system.admin("POST", "resources", new | {"projectId": project})
         spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}
-        await system.apply(sample("BlockStorage", name="other"), make("Backup", "older", spec, resource_id=row["id"]))
+        await system.apply(
+            sample("BlockStorage", name="other"), cloud_object("Backup", "older", spec, resource_id=row["id"])
+        )
         await asyncio.sleep(400)
         status = await system.status("Backup", "older")
         assert (status["phase"], status["volumeID"]) == ("Active", volume["id"])
@@ -190,7 +192,7 @@ async def test_a_copy_of_another_volume_is_not_adopted_by_its_name() -> None:
         (volume,) = await system.resources("BlockStorage")
         theirs = await in_console(system, "Backup", "nightly", sourceVolume={"uri": volume["uri"]})
         spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}
-        nightly = make("Backup", "nightly", spec, adoption_policy="if-unowned", delete_policy="delete")
+        nightly = cloud_object("Backup", "nightly", spec, adoption_policy="if-unowned", delete_policy="delete")
         await system.apply(sample("BlockStorage", name="other"), nightly)
         message = await told(system, ("Backup", "nightly"), "AlreadyExists")
         assert "is not known to be a copy of this volume" in message
@@ -203,13 +205,13 @@ async def test_a_copy_of_another_volume_is_not_adopted_by_its_name() -> None:
 @pytest.mark.quick
 async def test_a_copy_in_another_namespace_holds_the_deletion_of_its_project() -> None:
     async with running_system() as system:
-        vault = make("Backup", "vault", sample("Backup")["spec"], "safe")
+        vault = cloud_object("Backup", "vault", sample("Backup")["spec"], "safe")
         await system.apply(*with_needs("BlockStorage", name=VOLUME[1]), vault)
         await system.until(lambda: all_settled(system))
         await system.delete(*PROJECT)
         assert "Backup safe/vault is a copy in another Namespace" in await told(system, PROJECT, "DeletionBlocked")
         await asyncio.sleep(60)
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         await system.delete("Backup", "vault", "safe")
         await system.until(system.all_gone)
 
@@ -226,7 +228,7 @@ async def test_a_project_keeps_its_copies_while_their_volume_cannot_go() -> None
             system, PROJECT, "DeletionBlocked"
         )
         await asyncio.sleep(60)
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         await system.admin("DELETE", f"resources/{stranger}")
         await system.until(system.all_gone, within=400)
 
@@ -236,19 +238,19 @@ async def test_copies_stay_while_the_list_of_snapshots_is_incomplete() -> None:
         await up(system)
         await annotate(system, BACKUP, "deletion-protection", None)
         short = {"status": 200, "body": {"total": 2, "values": []}}
-        await system.faults({"match": {"method": "GET", "path": "snapshots$"}, "then": short})
+        await system.inject_faults({"match": {"method": "GET", "path": "snapshots$"}, "then": short})
         await system.delete(*PROJECT)
         assert "is incomplete" in await told(system, PROJECT, "DeletionBlocked")
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         await system.admin("DELETE", "faults")
         await system.until(system.all_gone, within=600)
 
 
 async def test_copies_stay_while_a_server_cannot_be_deleted() -> None:
-    async with running_system(kinds=(*STACK, "Backup")) as system:
-        await system.apply(*stack_of("server"), make("Backup", "boot", {"volumeReference": ref("shop")}))
+    async with running_system(kinds=(*SERVER_KINDS, "Backup")) as system:
+        await system.apply(*stack_of("server"), cloud_object("Backup", "boot", {"volumeReference": ref("shop")}))
         await system.until(lambda: all_settled(system))
-        await system.faults({"match": {"method": "DELETE", "path": "cloudServers"}, "then": {"status": 503}})
+        await system.inject_faults({"match": {"method": "DELETE", "path": "cloudServers"}, "then": {"status": 503}})
         await system.delete("Project", "shop")
         await asyncio.sleep(120)
         assert await system.resources("Backup")
@@ -265,14 +267,14 @@ async def test_a_project_with_a_kept_backup_offers_to_stay() -> None:
             await system.delete(*key)
         assert "arubacloud.com/delete-policy=orphan" in await told(system, PROJECT, "DeletionBlocked")
         await asyncio.sleep(60)
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
 
 
 async def test_a_backup_of_a_volume_in_deletion_says_that_none_is_made() -> None:
     async with running_system() as system:
         await up(system)
         await system.delete(*VOLUME)
-        await system.apply(make("Backup", "last", sample("Backup")["spec"]))
+        await system.apply(cloud_object("Backup", "last", sample("Backup")["spec"]))
         message = await told(system, ("Backup", "last"), "WaitingForReferences")
         assert message.startswith("No copy is created")
         assert message.endswith("undelete blockstorage.arubacloud.com/shop-web1-data -n default`")

@@ -11,8 +11,8 @@ from tests.behaviour.databases import test_restores as restores
 from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
 from tests.support import kinds, schedules
 from tests.support.adoption import annotations_patch
-from tests.support.databases import database, grant, until_reason, user, with_service
-from tests.support.manifests import make, ref
+from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
+from tests.support.manifests import cloud_object, ref
 from tests.support.shop import annotate
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -21,7 +21,7 @@ VOLUME, REGISTRY = ("BlockStorage", "shop"), ("ContainerRegistry", "shop")
 
 
 def backup(name: str, type_: str = "Full", **annotations: str) -> Object:
-    return make("Backup", name, {"volumeReference": ref("shop"), "type": type_}, **annotations)
+    return cloud_object("Backup", name, {"volumeReference": ref("shop"), "type": type_}, **annotations)
 
 
 async def in_cloud(system: System) -> list[str]:
@@ -31,8 +31,8 @@ async def in_cloud(system: System) -> list[str]:
 @pytest.mark.kinds("Backup")
 async def test_a_volume_waits_until_its_backups_are_known() -> None:
     async with running_system() as system:
-        await kinds.active(system, "BlockStorage")
-        await system.faults({"match": {"method": "GET", "path": "/backups$"}, "then": {"status": 503}})
+        await kinds.create_subject(system, "BlockStorage")
+        await system.inject_faults({"match": {"method": "GET", "path": "/backups$"}, "then": {"status": 503}})
         await delete(system, VOLUME)
         await nothing_is_deleted(system)
         await system.admin("DELETE", "faults")
@@ -42,7 +42,7 @@ async def test_a_volume_waits_until_its_backups_are_known() -> None:
 @pytest.mark.kinds("Backup")
 async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_status() -> None:
     async with running_system() as system:
-        await up(system, *kinds.needs("Backup"), backup("kept", delete_policy="orphan"))
+        await up(system, *kinds.prerequisites("Backup"), backup("kept", delete_policy="orphan"))
         await system.patch(*VOLUME, annotations_patch(on_external_delete="misspelt"))
         await delete(system, ("Backup", "kept"), VOLUME)
         await until_reason(system, "BlockStorage", "BackupsExist")
@@ -58,8 +58,8 @@ async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) 
     async with running_system() as system:
         other = database("other")
         other["spec"]["name"] = "other"
-        kept = make("DBaaSBackup", "kept", {"databaseReference": ref("shop")}, delete_policy="orphan")
-        await with_service(system, database(), other, user(), grant(), kept)
+        kept = cloud_object("DBaaSBackup", "kept", {"databaseReference": ref("shop")}, delete_policy="orphan")
+        await create_dbaas(system, database(), other, dbaas_user(), grant(), kept)
         [row] = await system.resources("DBaaSBackup")
         await delete(system, ("DBaaSBackup", "kept"), ("DBaaSGrant", "shop"), (kind, "shop"))
         assert row["id"] in await until_reason(system, kind, "BackupsExist")
@@ -73,7 +73,7 @@ async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) 
 @pytest.mark.kinds("Backup")
 async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
     async with running_system() as system:
-        await up(system, *kinds.needs("Backup"))
+        await up(system, *kinds.prerequisites("Backup"))
         for name in ("full-1", "incremental-1", "incremental-2", "full-2", "incremental-3", "full-3"):
             await up(system, backup(name, name.partition("-")[0].capitalize()))
             await asyncio.sleep(1)
@@ -89,12 +89,16 @@ async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
 @pytest.mark.kinds(*schedules.KINDS)
 async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
     async with running_system() as system:
-        await schedules.start(system, schedules.schedule(keep=1))
-        await schedules.nights(system, 2)
+        await schedules.create_schedule(system, schedules.schedule(keep=1))
+        await schedules.run_nights(system, 2)
         await up(system, backup("changes", "Incremental"))
-        await schedules.nights(system, 3, 4)
-        assert await schedules.copies(system) == await in_cloud(system) == ["changes", *schedules.named(2, 4)]
-        assert "used by Backup default/changes" in (await schedules.ready(system))[1]
+        await schedules.run_nights(system, 3, 4)
+        assert (
+            await schedules.copy_names(system)
+            == await in_cloud(system)
+            == ["changes", *schedules.copy_names_of_days(2, 4)]
+        )
+        assert "used by Backup default/changes" in (await schedules.reason_and_message(system))[1]
         assert await system.all_active()
 
 
@@ -102,7 +106,7 @@ async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
 @pytest.mark.parametrize("policy", [{"deletion_protection": "true"}, {"delete_policy": "orphan"}], ids=str)
 async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str, str]) -> None:
     async with running_system() as system:
-        await kinds.active(system, REGISTRY[0])
+        await kinds.create_subject(system, REGISTRY[0])
         await system.patch("BlockStorage", "registry", annotations_patch(**policy))
         await delete(system, ("BlockStorage", "registry"), REGISTRY)
         assert "BlockStorage default/registry" in await until_reason(system, REGISTRY[0], "DeletionBlocked")
@@ -137,7 +141,7 @@ async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_o
         await restores.prepare(system)
         ledger = restores.database("ledger")
         if "Namespace" in cause:
-            await system.namespace("team")
+            await system.ensure_namespace("team")
             await annotate(system, "Namespace", "default", allow_references_from="team")
             ledger["metadata"]["namespace"], ledger["spec"]["dbaasReference"] = "team", ref("shop")
         else:

@@ -10,8 +10,8 @@ from hooks.aruba.model.annotations import PROTECTION
 from tests.behaviour.connectivity.test_peerings import foreign_mirror, peering, up, vpc
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
-from tests.support.databases import database, grant, until_reason, user, with_service
-from tests.support.manifests import make, ref
+from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
+from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -28,7 +28,7 @@ async def delete(system: System, *keys: tuple[str, str], pause: float = 0.0) -> 
 
 async def nothing_is_deleted(system: System) -> None:
     await asyncio.sleep(45)
-    assert await kinds.deletes(system) == []
+    assert await kinds.deleted_paths(system) == []
 
 
 async def until_gone(system: System, *keys: tuple[str, str], within: float = 60) -> None:
@@ -39,13 +39,13 @@ async def until_gone(system: System, *keys: tuple[str, str], within: float = 60)
 
 
 def group(name: str) -> Object:
-    return make("SecurityGroup", name, {"vpcReference": ref("shop")})
+    return cloud_object("SecurityGroup", name, {"vpcReference": ref("shop")})
 
 
 def rule(name: str, owner: str, target: str) -> Object:
     traffic = {"protocol": "TCP", "port": "22", "direction": "Ingress"}
     source = {"type": "SecurityGroup", "securityGroupReference": ref(target)}
-    return make("SecurityRule", name, traffic | {"securityGroupReference": ref(owner), "target": source})
+    return cloud_object("SecurityRule", name, traffic | {"securityGroupReference": ref(owner), "target": source})
 
 
 @pytest.mark.parametrize("order", [1, -1], ids=["owner first", "owner last"])
@@ -77,7 +77,7 @@ async def test_a_person_can_still_delete_single_children() -> None:
 async def test_a_protected_server_keeps_everything_that_is_deleted_with_its_project() -> None:
     async with running_system() as system:
         items = stack_of("server")
-        await up(system, *items, make("KeyPair", "spare", kinds.subject("KeyPair")["spec"]))
+        await up(system, *items, cloud_object("KeyPair", "spare", kinds.subject("KeyPair")["spec"]))
         await system.patch(*SERVER, annotations_patch(deletion_protection="true"))
         await delete(system, ("KeyPair", "spare"), *((item["kind"], item["metadata"]["name"]) for item in items))
         await nothing_is_deleted(system)
@@ -91,8 +91,8 @@ async def test_a_dbaas_that_waits_for_a_backup_keeps_its_contents() -> None:
     async with running_system() as system:
         other = database("other")
         other["spec"]["name"] = "other"
-        backup = make("DBaaSBackup", "nightly", {"databaseReference": ref("shop")})
-        await with_service(system, database(), other, user(), grant(), backup)
+        backup = cloud_object("DBaaSBackup", "nightly", {"databaseReference": ref("shop")})
+        await create_dbaas(system, database(), other, dbaas_user(), grant(), backup)
         await delete(system, *contents, ("DBaaS", "shop"))
         await nothing_is_deleted(system)
         await delete(system, ("DBaaSBackup", "nightly"))
@@ -106,7 +106,7 @@ async def test_an_owner_that_skips_its_check_leaves_the_check_to_its_children() 
         await system.patch("VPC", "shop", annotations_patch(allow_delete="shop"))
         await delete(system, SERVER, ("VPC", "shop"), GROUP, *RULES)
         await asyncio.sleep(45)
-        assert await kinds.deletes(system, "Subnet")
+        assert await kinds.deleted_paths(system, "Subnet")
         assert len(await system.resources("SecurityRule")) == 2
 
 
@@ -168,7 +168,9 @@ async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tu
         await system.patch(*SERVER, annotations_patch(delete_policy="orphan"))
         await delete(system, SERVER, owner, *RULES)
         assert f"is used by cloudServers/{server}" in await until_reason(system, owner[0], "DeletionBlocked")
-        await system.faults({"match": {"method": "GET", "path": "/(subnets|securityGroups)"}, "then": {"status": 503}})
+        await system.inject_faults(
+            {"match": {"method": "GET", "path": "/(subnets|securityGroups)"}, "then": {"status": 503}}
+        )
         await nothing_is_deleted(system)
         await system.admin("DELETE", "faults")
         await nothing_is_deleted(system)
@@ -180,7 +182,7 @@ async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tu
 async def test_an_ambiguous_child_keeps_its_siblings(together: bool) -> None:
     async with running_system() as system:
         await up(system, *stack_of("address"))
-        await system.faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
+        await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
         await system.apply(vpc("shop"))
         await system.until(lambda: system.calls(method="POST", path="/vpcs"))
         [post], [project] = await system.calls(method="POST", path="/vpcs"), await system.resources("Project")

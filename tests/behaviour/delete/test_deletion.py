@@ -1,4 +1,4 @@
-"""When a resource counts as gone, the order of deletions, and what is never deleted (cases 5, 6, 9, 11, 18, 57)."""
+"""When a resource counts as gone, the order of deletions, and what is never deleted."""
 
 from __future__ import annotations
 
@@ -10,14 +10,13 @@ import pytest
 from hooks.aruba.cloud import paths
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterReads
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.kinds import absent
+from tests.support.kinds import is_subject_gone
 from tests.support.manual_calls import manual_calls
-from tests.support.running_system import running_system
 from tests.support.stacks import stack_of
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -30,34 +29,36 @@ def slow_to_go(*names: str) -> Timings:
 
 
 @pytest.mark.quick
-async def test_case_05_a_parent_is_deleted_after_its_child_is_gone() -> None:
+@pytest.mark.field_case(5)
+async def test_a_parent_is_deleted_after_its_child_is_gone() -> None:
     """Subnet and VPC are deleted together. The operator deletes the VPC only after the subnet is really gone."""
     async with running_system(timings=slow_to_go("Subnet")) as system:
-        subnet = await kinds.active(system, "Subnet")
+        subnet = await kinds.create_subject(system, "Subnet")
         since = (await system.calls())[-1]["n"]
         await system.delete("Subnet", "shop")
         await system.delete("VPC", "shop")
-        await system.until(lambda: absent(system, "VPC"), within=300)
+        await system.until(lambda: is_subject_gone(system, "VPC"), within=300)
         calls = [row for row in await system.calls(since) if f"/subnets/{subnet}" in row["path"]]
         [gone] = [row["n"] for row in calls if row["method"] == "GET" and row["status"] == 404][:1]
         [vpc_delete] = [
             row["n"] for row in await system.calls(since, method="DELETE") if "/subnets/" not in row["path"]
         ]
         assert gone < vpc_delete
-        assert len(await kinds.deletes(system, "Subnet")) == 1
+        assert len(await kinds.deleted_paths(system, "Subnet")) == 1
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_05_the_object_stays_until_its_resource_is_gone(kind: str) -> None:
+@pytest.mark.field_case(5)
+async def test_the_object_stays_until_its_resource_is_gone(kind: str) -> None:
     """The operator sends one DELETE and keeps the object until a read shows that the resource is gone."""
     async with running_system(timings=slow_to_go(kind)) as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         before = len(await system.events())
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=300)
-        assert [row["deletedAt"] is None for row in await kinds.ever(system, kind)] == [False]
-        assert len(await kinds.deletes(system, kind)) == 1
+        await system.until(lambda: is_subject_gone(system, kind), within=300)
+        assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
+        assert len(await kinds.deleted_paths(system, kind)) == 1
         assert len(await system.events()) - before <= 5
 
 
@@ -80,10 +81,11 @@ PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("400", "empt
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
 @pytest.mark.usual_bodies
-async def test_case_06_every_way_to_report_a_deleted_resource(kind: str) -> None:
+@pytest.mark.field_case(6)
+async def test_every_way_to_report_a_deleted_resource(kind: str) -> None:
     """The operator understands each response to the DELETE and the next GET. It reads before it judges a 400."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         seen = {}
         for deleted, ended in PAIRS:
             await system.apply(item)
@@ -99,41 +101,43 @@ async def _ending(system: System, kind: str, deleted: str, ended: str) -> tuple[
     resource = (await system.status(kind, kinds.name(kind)))["resourceID"]
     shown = {"metadata": {"id": resource, "name": kinds.name(kind), "tags": []}, "properties": {}}
     item = {"path": f"/{resource}$"}
-    await system.faults(
+    await system.inject_faults(
         {"match": {"method": "DELETE", **item}, "then": {**ANSWERS[deleted], "work": True}},
         {"match": {"method": "GET", **item}, "then": ENDED[ended](shown)},
     )
     since = (await system.calls())[-1]["n"]
     await system.delete(kind, kinds.name(kind))
     await asyncio.sleep(20)
-    outcome = "gone" if await absent(system, kind) else "stuck"
+    outcome = "gone" if await is_subject_gone(system, kind) else "stuck"
     methods = [row["method"] for row in await system.calls(since) if row["path"].endswith(f"/{resource}")]
     await system.admin("DELETE", "faults")
-    await system.until(lambda: absent(system, kind), within=400, every=5)
+    await system.until(lambda: is_subject_gone(system, kind), within=400, every=5)
     return outcome, methods
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
-async def test_case_06_state_deleting_is_not_gone(kind: str) -> None:
+@pytest.mark.field_case(6)
+async def test_state_deleting_is_not_gone(kind: str) -> None:
     """As long as a GET shows the state `Deleting`, the object stays."""
     async with running_system() as system:
-        await kinds.active(system, kind)
-        await system.quirks(neverSettle=kind)
+        await kinds.create_subject(system, kind)
+        await system.set_quirks(neverSettle=kind)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(120)
         assert (await system.status(kind, kinds.name(kind)))["phase"] == "Deleting"
-        assert len(await kinds.deletes(system, kind)) == 1
-        await system.quirks(neverSettle=None)
-        await system.until(lambda: absent(system, kind), within=40)
+        assert len(await kinds.deleted_paths(system, kind)) == 1
+        await system.set_quirks(neverSettle=None)
+        await system.until(lambda: is_subject_gone(system, kind), within=40)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_06_a_delete_answered_with_405_deletes_nothing(kind: str) -> None:
+@pytest.mark.field_case(6)
+async def test_a_delete_answered_with_405_deletes_nothing(kind: str) -> None:
     """The object stays and shows the cloud's message."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
-        await system.faults(
+        resource = await kinds.create_subject(system, kind)
+        await system.inject_faults(
             {"match": {"method": "DELETE"}, "then": {"status": 405, "body": {"title": "No such method"}}}
         )
         await system.delete(kind, kinds.name(kind))
@@ -144,25 +148,29 @@ async def test_case_06_a_delete_answered_with_405_deletes_nothing(kind: str) -> 
         assert condition(shown, "Stalled")["status"] == "True"
         assert "No such method" in shown["status"]["message"]
         await system.admin("DELETE", "faults")
-        await system.until(lambda: absent(system, kind), within=400, every=5)
+        await system.until(lambda: is_subject_gone(system, kind), within=400, every=5)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_09_an_object_without_a_resource_sends_no_delete(kind: str) -> None:
+@pytest.mark.field_case(9)
+async def test_an_object_without_a_resource_sends_no_delete(kind: str) -> None:
     """Every create was rejected, so nothing exists. The object is deleted without a DELETE."""
     refusal = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        await system.faults(
-            {"match": {"method": "POST", "path": kinds.collection(kind)}, "then": {"status": 400, "body": refusal}}
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults(
+            {
+                "match": {"method": "POST", "path": kinds.collection_pattern(kind)},
+                "then": {"status": 400, "body": refusal},
+            }
         )
         await asyncio.sleep(2)  # a volume reads which server uses it
         await system.apply(item)
         await system.until(lambda: _failed(system, kind))
         since = (await system.calls())[-1]["n"]
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=30)
-        assert await kinds.deletes(system) == []
+        await system.until(lambda: is_subject_gone(system, kind), within=30)
+        assert await kinds.deleted_paths(system) == []
         assert len(await system.calls(since)) <= 2  # the project, and then the empty collection again
 
 
@@ -175,7 +183,8 @@ BAD = ["", ".", "..", "a/b", "../x", "a b", "%2e%2e", "a?b", "a#b", "\n"]
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_09_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: str) -> None:
+@pytest.mark.field_case(9)
+async def test_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: str) -> None:
     """The status has an ID that cannot name a resource. Finalize must not send a DELETE to another path."""
     async with manual_calls(kind, settled=True) as hand:
         parent = await hand.parent()
@@ -186,11 +195,12 @@ async def test_case_09_an_invalid_id_in_the_status_causes_no_wrong_delete(kind: 
             answer = await hand.call("finalize", {**deleting, "status": status})
             assert answer.code != 200 or not answer.body["finalized"]
         resource = parent["status"]["resourceID"]
-        assert {path for path in await kinds.deletes(hand.system) if not path.endswith(f"/{resource}")} == set()
+        assert {path for path in await kinds.deleted_paths(hand.system) if not path.endswith(f"/{resource}")} == set()
 
 
 @pytest.mark.parametrize("bad", BAD)
-def test_case_09_paths_with_invalid_segments_are_rejected(bad: str) -> None:
+@pytest.mark.field_case(9)
+def test_paths_with_invalid_segments_are_rejected(bad: str) -> None:
     """An invalid segment in any part of a path raises an error before a request is sent."""
     for kind in kinds.KINDS.values():
         for part in (*kind.collection.placeholders, "own"):
@@ -201,7 +211,8 @@ def test_case_09_paths_with_invalid_segments_are_rejected(bad: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_11_finalize_without_a_deletion_timestamp_releases_the_object(kind: str) -> None:
+@pytest.mark.field_case(11)
+async def test_finalize_without_a_deletion_timestamp_releases_the_object(kind: str) -> None:
     """The labels no longer match. The operator releases the object without a call and keeps its status."""
     async with manual_calls(kind, settled=True) as hand:
         since = (await hand.system.calls())[-1]["n"]
@@ -216,14 +227,15 @@ async def test_case_11_finalize_without_a_deletion_timestamp_releases_the_object
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_11_finalize_with_a_deletion_timestamp_deletes_the_resource(kind: str) -> None:
+@pytest.mark.field_case(11)
+async def test_finalize_with_a_deletion_timestamp_deletes_the_resource(kind: str) -> None:
     """The same call with a deletionTimestamp sends the DELETE."""
     async with manual_calls(kind, settled=True) as hand:
         await hand.system.delete(kind, kinds.name(kind))
         await asyncio.sleep(5)  # the setting deletion-delay
         answer = await hand.call("finalize", await hand.parent())
         assert (answer.code, answer.body["finalized"]) == (200, False)
-        assert len(await kinds.deletes(hand.system, kind)) == 1
+        assert len(await kinds.deleted_paths(hand.system, kind)) == 1
 
 
 def across_namespaces() -> list[Object]:
@@ -235,7 +247,8 @@ def across_namespaces() -> list[Object]:
     return objects
 
 
-async def test_case_18_all_objects_are_deleted_at_once() -> None:
+@pytest.mark.field_case(18)
+async def test_all_objects_are_deleted_at_once() -> None:
     """The operator deletes the children first. A waiting parent shows `ChildrenExist` and names its children."""
     async with running_system() as system:
         objects = across_namespaces()
@@ -268,15 +281,16 @@ async def _waits_for_children(system: System) -> bool:
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.CHILDREN if kind != "CloudServer"])
-async def test_case_18_the_parent_objects_are_already_gone(kind: str) -> None:
+@pytest.mark.field_case(18)
+async def test_the_parent_objects_are_already_gone(kind: str) -> None:
     """Somebody removed the parents' finalizers. The child is deleted with the IDs in its own status."""
     async with running_system() as system:
-        await kinds.active(system, kind)
-        for item in reversed(kinds.needs(kind)):
+        await kinds.create_subject(system, kind)
+        for item in reversed(kinds.prerequisites(kind)):
             await _remove_by_force(system, item["kind"], item["metadata"]["name"])
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=60)
-        assert [row["deletedAt"] is None for row in await kinds.ever(system, kind)] == [False]
+        await system.until(lambda: is_subject_gone(system, kind), within=60)
+        assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
 
 
 async def _remove_by_force(system: System, kind: str, name: str) -> None:
@@ -295,32 +309,33 @@ async def _gone(system: System, kind: str, name: str) -> bool:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 @pytest.mark.without_consent
-async def test_case_57_a_resource_is_deleted_outside_of_kubernetes(kind: str) -> None:
+@pytest.mark.field_case(57)
+async def test_a_resource_is_deleted_outside_of_kubernetes(kind: str) -> None:
     """While the resource is `Deleting`, the operator creates nothing. If it comes back, the object is Ready again.
 
     When it is gone, the annotation on-external-delete decides.
     """
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         since = (await system.calls())[-1]["n"]
         await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
         await system.until(lambda: _ready_is(system, kind, "False"), within=30)
         await asyncio.sleep(40)
         assert (await system.status(kind, kinds.name(kind)))["resourceID"] == resource
-        await system.admin("POST", f"resources/{resource}", {"state": kinds.rest(kind)})
+        await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(kind)})
         await system.until(lambda: _ready_is(system, kind, "True"), within=40)
         await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
         await system.until(lambda: _ready_is(system, kind, "False"), within=30)
         assert await system.writes(since) == []
         await system.admin("DELETE", f"resources/{resource}")
-        if not data(kind).recreated:
+        if not kind_data(kind).recreated:
             await system.until(lambda: _failed(system, kind), within=60)
             shown = await system.get(kind, kinds.name(kind)) or {}
             assert condition(shown, "Ready")["reason"] == "ExternallyDeleted"
             assert await system.writes(since) == []
         else:
             await system.until(lambda: _ready_is(system, kind, "True"), within=200)
-            assert len(await kinds.posts(system, kind)) == 2
+            assert len(await kinds.create_requests(system, kind)) == 2
             assert (await system.status(kind, kinds.name(kind)))["resourceID"] != resource
 
 
@@ -332,26 +347,26 @@ async def _ready_is(system: System, kind: str, status: str) -> bool:
 async def test_a_new_resource_is_not_given_up_after_its_mark_was_lost() -> None:
     """A listing has shown the resource, but later reads do not yet. Only the status still says how young it is."""
     async with running_system() as system:
-        item = await kinds.prepared(system, "ElasticIP")
+        item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(30)  # all reads show the project
         await system.apply(item)
         await system.until(system.all_active)
         assert await system.replace(kinds.subject("ElasticIP")) == 200
         await asyncio.sleep(2)
-        await system.quirks(listLag=20, readLag=20)
+        await system.set_quirks(listLag=20, readLag=20)
         await system.delete("ElasticIP", kinds.name("ElasticIP"))
-        await system.until(lambda: kinds.absent(system, "ElasticIP"))
+        await system.until(lambda: kinds.is_subject_gone(system, "ElasticIP"))
         assert await system.resources("ElasticIP") == []
 
 
 async def test_a_replaced_object_finds_its_tag_although_lists_omit_it() -> None:
     """`kubectl replace` removes the record of the create, so only the tag proves whose the resource is."""
     async with running_system() as system:
-        await system.quirks(listsOmitTags=True)
-        await kinds.active(system, "KeyPair")
+        await system.set_quirks(listsOmitTags=True)
+        await kinds.create_subject(system, "KeyPair")
         await system.replace(kinds.subject("KeyPair"))
         await system.apply(kinds.subject("KeyPair") | {"metadata": {"name": "listing", "namespace": "default"}})
         await system.until(system.all_active)
         await system.delete("KeyPair", kinds.name("KeyPair"))
-        await system.until(lambda: kinds.absent(system, "KeyPair"))
+        await system.until(lambda: kinds.is_subject_gone(system, "KeyPair"))
         assert [row["name"] for row in await system.resources("KeyPair")] == ["listing"]

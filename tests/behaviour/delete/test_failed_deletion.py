@@ -10,9 +10,8 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.kinds import absent, shown
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -34,12 +33,12 @@ async def fails(system: System, resource: str) -> None:
 async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -> None:
     """The pauses grow from one minute to about five. The deletion finishes when the provider has repaired the cause."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
-        await system.quirks(neverSettle=kind)
+        resource = await kinds.create_subject(system, kind)
+        await system.set_quirks(neverSettle=kind)
         failing = asyncio.ensure_future(fails(system, resource))
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: _stalled(system, kind), within=15)
-        status = (await shown(system, kind))["status"]
+        status = (await live_subject(system, kind))["status"]
         assert (status["phase"], WHY in status["message"]) == ("Deleting", True)
         assert status["details"]["cause"].endswith(f"The operator retries at {status['nextAttemptTime']}")
         await asyncio.sleep(1800)
@@ -49,20 +48,20 @@ async def test_a_deletion_that_fails_is_stalled_and_repeated_slowly(kind: str) -
         assert min(pauses) >= 60
         assert 240 <= max(pauses) <= 430
         failing.cancel()
-        await system.quirks(neverSettle=None)
-        await system.until(lambda: absent(system, kind), within=400, every=2)
+        await system.set_quirks(neverSettle=None)
+        await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)
 
 
 async def _stalled(system: System, kind: str) -> bool:
-    item = await shown(system, kind)
+    item = await live_subject(system, kind)
     return (condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]) == ("CloudFailed", "True")
 
 
 async def test_an_unknown_state_during_a_deletion_causes_no_further_deletes() -> None:
     """The cloud shows a state that the operator does not know. The DELETE is repeated once a minute at most."""
     async with running_system() as system:
-        resource = await kinds.active(system, "VPC")
-        await system.quirks(neverSettle="VPC")
+        resource = await kinds.create_subject(system, "VPC")
+        await system.set_quirks(neverSettle="VPC")
         await system.delete("VPC", "shop")
         await asyncio.sleep(1)
         for _ in range(10):

@@ -8,12 +8,11 @@ import pytest
 
 from hooks.aruba.model.annotations import USED_BY
 from tests.support.adoption import annotations_patch, with_resource_id
-from tests.support.checks import condition, no_leftovers, settled
-from tests.support.console import last_call
+from tests.support.checks import assert_no_leftovers, condition, is_settled
+from tests.support.console import last_call_number
 from tests.support.manifests import ref
-from tests.support.running_system import running_system
 from tests.support.stacks import stack_of
-from tests.support.system import STACK, System
+from tests.support.system import SERVER_KINDS, System, running_system
 
 SERVER = "CloudServer default/shop"
 USED = [
@@ -35,7 +34,7 @@ async def up(system: System) -> int:
     await system.apply(*stack_of("full"))
     await system.until(system.all_active)
     await asyncio.sleep(20)
-    return await last_call(system)
+    return await last_call_number(system)
 
 
 async def gone(system: System, kind: str, name: str) -> bool:
@@ -53,7 +52,7 @@ async def used_by(system: System, kind: str, name: str) -> str | None:
 
 
 @pytest.mark.quick
-@pytest.mark.kinds(*STACK)
+@pytest.mark.kinds(*SERVER_KINDS)
 @pytest.mark.every_kind("BlockStorage", "ElasticIP")
 @pytest.mark.parametrize(("kind", "name"), USED)
 async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
@@ -65,7 +64,7 @@ async def test_a_resource_in_use_stays(kind: str, name: str) -> None:
         await asyncio.sleep(700)
         message = (await system.status(kind, name))["message"]
         assert message == f"Still used by {SERVER}. Delete it first, or remove the reference from its spec"
-        assert settled(await system.get("CloudServer", "shop") or {})
+        assert is_settled(await system.get("CloudServer", "shop") or {})
         assert await system.writes(since) == []
         await system.delete("CloudServer", "shop")
 
@@ -107,7 +106,7 @@ async def test_a_resource_in_deletion_is_not_attached(field: str) -> None:
         await system.apply(*items)
         await system.until(system.all_active)
         await system.patch(kind, name, annotations_patch(deletion_protection="true"))
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.delete(kind, name)
         await system.patch("CloudServer", "shop", {"spec": {field: wish}})
         await asyncio.sleep(60)
@@ -127,7 +126,7 @@ async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
         [address] = [item for item in stack_of("full") if item["kind"] == "ElasticIP"]
         await system.apply({**address, "metadata": {"name": "next", "namespace": "default"}})
         await system.until(system.all_active)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.patch("ElasticIP", "next", annotations_patch(deletion_protection="true"))
         await system.delete("ElasticIP", "next")
         await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": ref("next")}})
@@ -146,7 +145,7 @@ async def test_server_and_resources_are_deleted_together(order: int) -> None:
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=60)
         assert {row["method"] for row in await system.writes(since)} == {"DELETE"}
-        await no_leftovers(system)
+        await assert_no_leftovers(system)
 
 
 @pytest.mark.parametrize("deleted", [False, True])
@@ -227,7 +226,7 @@ async def _use(system: System, kind: str, name: str) -> tuple[str, str | None]:
 
 async def _lets_go(system: System) -> bool:
     status = await system.status("CloudServer", "shop")
-    return settled(await system.get("CloudServer", "shop") or {}) and not status.get("dataVolumeIDs")
+    return is_settled(await system.get("CloudServer", "shop") or {}) and not status.get("dataVolumeIDs")
 
 
 async def test_a_set_in_use_comes_to_rest() -> None:
@@ -253,7 +252,7 @@ async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
         await system.apply(with_resource_id(volume, resource, adoption_policy="always", delete_policy="delete"))
         await system.until(system.all_active, within=30)
         await asyncio.sleep(60)
-        assert settled(await system.get("CloudServer", "shop") or {})
+        assert is_settled(await system.get("CloudServer", "shop") or {})
         assert await system.writes(since) == []
         assert await used_by(system, "BlockStorage", "shop-data") == SERVER
 
@@ -263,9 +262,9 @@ async def test_a_namespace_is_deleted_with_everything_in_it() -> None:
     async with running_system() as system:
         await system.apply(*stack_of("full", namespace="shop"))
         await system.until(system.all_active)
-        since = await last_call(system)
+        since = await last_call_number(system)
         answer = await system.kube.delete("/api/v1/namespaces/shop")
         assert answer.status_code == 200
         await system.until(system.all_gone, within=120)
         assert {row["method"] for row in await system.writes(since)} == {"DELETE"}
-        await no_leftovers(system)
+        await assert_no_leftovers(system)

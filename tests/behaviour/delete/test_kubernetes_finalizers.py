@@ -1,4 +1,4 @@
-"""Other finalizers and `kubectl delete --cascade`: the resource is still deleted exactly once (cases 60)."""
+"""Other finalizers and `kubectl delete --cascade`: the resource is still deleted exactly once."""
 
 from __future__ import annotations
 
@@ -9,12 +9,11 @@ import pytest
 
 from tests.behaviour.create.test_concurrent_calls import Lagging
 from tests.support import kinds
-from tests.support.checks import no_leftovers
-from tests.support.console import last_call
-from tests.support.kinds import absent, shown
-from tests.support.manual_calls import HAND, Caller
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.checks import assert_no_leftovers
+from tests.support.console import last_call_number
+from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.manual_calls import MANUAL_HOOKS, HookCaller
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -24,7 +23,7 @@ CHILD = "/api/v1/namespaces/default/secrets"
 
 async def with_a_child(system: System, kind: str) -> None:
     """Creates a Secret that the object owns in the sense of Kubernetes."""
-    owner = await shown(system, kind)
+    owner = await live_subject(system, kind)
     reference = {
         "apiVersion": owner["apiVersion"],
         "kind": kind,
@@ -39,37 +38,39 @@ async def with_a_child(system: System, kind: str) -> None:
 
 @pytest.mark.parametrize("policy", ["Foreground", "Orphan"])
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_60_the_cascade_option_affects_only_kubernetes_objects(kind: str, policy: str) -> None:
+@pytest.mark.field_case(60)
+async def test_the_cascade_option_affects_only_kubernetes_objects(kind: str, policy: str) -> None:
     """With `--cascade=foreground` and `=orphan` the cloud resource is deleted once. Only the owned Secret differs."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         await with_a_child(system, kind)
-        url = f"{system.path(await shown(system, kind))}/{kinds.name(kind)}"
+        url = f"{system.path(await live_subject(system, kind))}/{kinds.name(kind)}"
         answer = await system.kube.request("DELETE", url, json={"propagationPolicy": policy})
         assert answer.status_code == 200, answer.text
-        await system.until(lambda: absent(system, kind), within=30)
+        await system.until(lambda: is_subject_gone(system, kind), within=30)
         await asyncio.sleep(60)
-        assert [path.rpartition("/")[2] for path in await kinds.deletes(system)] == [resource]
-        assert len(await kinds.posts(system, kind)) == 1
+        assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [resource]
+        assert len(await kinds.create_requests(system, kind)) == 1
         child = await system.kube.get(f"{CHILD}/child")
         assert child.status_code == (200 if policy == "Orphan" else 404)
         assert "ownerReferences" not in child.json().get("metadata", {})
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_60_another_finalizer_keeps_the_object_for_an_hour(kind: str) -> None:
+@pytest.mark.field_case(60)
+async def test_another_finalizer_keeps_the_object_for_an_hour(kind: str) -> None:
     """The object is edited in the meantime. The operator sends one DELETE and creates nothing.
 
     Every later finalize call, also of a new replica, returns `finalized: true` after at most one GET.
     """
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         item["metadata"]["finalizers"] = ["example.com/hold"]
         await system.apply(item)
         await system.until(system.all_active)
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: _ours_is_off(system, kind), within=60)
-        since = await last_call(system)
+        since = await last_call_number(system)
         for minute in range(60):
             await asyncio.sleep(60)
             if minute % 10 == 5:
@@ -80,14 +81,14 @@ async def test_case_60_another_finalizer_keeps_the_object_for_an_hour(kind: str)
         assert await system.writes(since) == []
         assert len([row for row in await system.calls(since) if _about(row, kind)]) <= len(calls)
         await _finalize_again(system, kind)
-        assert len(await kinds.deletes(system)) == 1
-        assert len(await kinds.posts(system, kind)) == 1
+        assert len(await kinds.deleted_paths(system)) == 1
+        assert len(await kinds.create_requests(system, kind)) == 1
         await system.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})
-        await system.until(lambda: absent(system, kind), within=5)
+        await system.until(lambda: is_subject_gone(system, kind), within=5)
 
 
 async def _ours_is_off(system: System, kind: str) -> bool:
-    return (await shown(system, kind))["metadata"]["finalizers"] == ["example.com/hold"]
+    return (await live_subject(system, kind))["metadata"]["finalizers"] == ["example.com/hold"]
 
 
 def _finalizes(system: System, kind: str) -> list[Object]:
@@ -103,11 +104,11 @@ def _about(row: Object, kind: str) -> bool:
 
 async def _finalize_again(system: System, kind: str) -> None:
     """Sends finalize calls to a new replica."""
-    system.start_hooks(HAND)
-    hand = Caller(system, kind, kinds.name(kind))
+    system.start_hooks(MANUAL_HOOKS)
+    hand = HookCaller(system, kind, kinds.name(kind))
     parent = await hand.parent()
     for _ in range(3):
-        since = await last_call(system)
+        since = await last_call_number(system)
         answer = await hand.call("finalize", parent)
         assert (answer.code, answer.body["finalized"]) == (200, True)
         assert len(await system.calls(since)) <= 1
@@ -117,19 +118,19 @@ async def _finalize_again(system: System, kind: str) -> None:
 async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None:
     """`kubectl replace` removed it, and the operator sees that late. Nothing is left behind."""
     async with running_system(delivery=Lagging(kind, 3)) as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(10)
         await system.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=200)
-        await no_leftovers(system)
+        await assert_no_leftovers(system)
 
 
 async def test_the_finalizer_of_another_metacontroller_controller_is_not_ours() -> None:
     """That controller may let the child go at once, and its resource would stay."""
     theirs, name = "metacontroller.io/decoratorcontroller-backup", kinds.name("VPC")
     async with running_system(delivery=Lagging("VPC", 3)) as system:
-        await kinds.active(system, "VPC")
+        await kinds.create_subject(system, "VPC")
         await asyncio.sleep(10)
         await system.patch("VPC", name, {"metadata": {"finalizers": [theirs]}})
         await system.delete("Project", "shop")
@@ -138,4 +139,4 @@ async def test_the_finalizer_of_another_metacontroller_controller_is_not_ours() 
         await asyncio.sleep(60)
         await system.patch("VPC", name, {"metadata": {"finalizers": None}})
         await system.until(system.all_gone, within=200)
-        await no_leftovers(system)
+        await assert_no_leftovers(system)

@@ -12,7 +12,7 @@ from tests.support import kinds
 from tests.support.databases import until_reason
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.stacks import stack_of
-from tests.support.system import STACK, System, running_system
+from tests.support.system import SERVER_KINDS, System, running_system
 
 FOREVER = 1e6
 
@@ -29,17 +29,17 @@ async def left_behind(system: System) -> list[str]:
 @pytest.mark.parametrize("kind", ["KaaS", "VPNTunnel", "VPCPeeringRoute"])
 async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_response(kind: str) -> None:
     async with running_system() as system:
-        await system.quirks(partsLinger=FOREVER, partsWithoutUri=True, mirrorStays=True)
-        item = await kinds.prepared(system, kind)
+        await system.set_quirks(partsLinger=FOREVER, partsWithoutUri=True, mirrorStays=True)
+        item = await kinds.create_prerequisites(system, kind)
         before = await ids(system)
         await up(system, item)
         for group in await system.resources("SecurityGroup"):
             rule = {"kind": "SecurityRule", "name": "nodes", "projectId": group["projectId"], "parentId": group["id"]}
             await system.admin("POST", "resources", rule)
         await delete(system, (kind, "shop"))
-        await system.until(lambda: kinds.deletes(system))
+        await system.until(lambda: kinds.deleted_paths(system))
         kill_operator(system)
-        await system.faults({"match": {"method": "DELETE"}, "times": 1, "then": {"drop": "after"}})
+        await system.inject_faults({"match": {"method": "DELETE"}, "times": 1, "then": {"drop": "after"}})
         await asyncio.sleep(10)
         restart_operator(system)
         await until_gone(system, (kind, "shop"), within=120)
@@ -49,8 +49,8 @@ async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_res
 @pytest.mark.kinds("VPNTunnel", "Subnet")
 async def test_a_part_without_a_uri_does_not_block_the_project() -> None:
     async with running_system() as system:
-        await system.quirks(partsLinger=20, partsWithoutUri=True)
-        await kinds.active(system, "VPNTunnel")
+        await system.set_quirks(partsLinger=20, partsWithoutUri=True)
+        await kinds.create_subject(system, "VPNTunnel")
         await delete(system, ("Project", "shop"))
         await system.until(system.all_gone)
 
@@ -58,32 +58,32 @@ async def test_a_part_without_a_uri_does_not_block_the_project() -> None:
 @pytest.mark.kinds("KaaS", "SecurityGroup")
 async def test_parts_are_kept_while_another_cluster_has_the_owner_tag() -> None:
     async with running_system() as system:
-        await system.quirks(partsLinger=FOREVER)
-        await kinds.active(system, "KaaS")
+        await system.set_quirks(partsLinger=FOREVER)
+        await kinds.create_subject(system, "KaaS")
         [cluster], [network] = await system.resources("KaaS"), await system.resources("VPC")
         references = {"vpc": {"uri": network["uri"]}, "subnet": {"uri": (await system.resources("Subnet"))[0]["uri"]}}
         twin = {"kind": "KaaS", "name": "twin", "projectId": cluster["projectId"], "tags": cluster["tags"]}
         await system.admin("POST", "resources", twin | {"properties": references})
         await delete(system, ("KaaS", "shop"))
         await asyncio.sleep(45)
-        assert await kinds.deletes(system) == [cluster["uri"]]
+        assert await kinds.deleted_paths(system) == [cluster["uri"]]
 
 
 @pytest.mark.kinds("VPCPeering")
 async def test_the_mirror_in_another_project_is_deleted() -> None:
     async with running_system() as system:
-        await system.quirks(mirrorStays=True)
+        await system.set_quirks(mirrorStays=True)
         await up(system, *stack_of("vpc"), *stack_of("vpc", "tools"), peering("there", "shop", "tools"))
         await delete(system, ("VPCPeering", "there"))
         await until_gone(system, ("VPCPeering", "there"))
         assert {row["kind"] for row in await system.resources()} == {"Project", "VPC"}
 
 
-@pytest.mark.kinds("KaaS", *STACK)
+@pytest.mark.kinds("KaaS", *SERVER_KINDS)
 async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
     async with running_system() as system:
-        await system.quirks(partsLinger=FOREVER, clusterLeavesVolume=True)
-        await kinds.active(system, "KaaS")
+        await system.set_quirks(partsLinger=FOREVER, clusterLeavesVolume=True)
+        await kinds.create_subject(system, "KaaS")
         [group] = await system.resources("SecurityGroup")
         await system.apply(*(item for item in stack_of("server") if item["kind"] not in ("Project", "VPC", "Subnet")))
         await system.until(system.all_active)
@@ -100,7 +100,7 @@ async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
 @pytest.mark.parametrize(("stack", "lists_omit_tags"), [("project", True), ("subnet", False)])
 async def test_the_presets_of_a_created_project_are_deleted(stack: str, lists_omit_tags: bool) -> None:
     async with running_system() as system:
-        await system.quirks(projectPreset=True, listsOmitTags=lists_omit_tags)
+        await system.set_quirks(projectPreset=True, listsOmitTags=lists_omit_tags)
         await up(system, *stack_of(stack))
         await delete(system, ("Project", "shop"))
         await system.until(system.all_gone, within=200)
@@ -109,7 +109,7 @@ async def test_the_presets_of_a_created_project_are_deleted(stack: str, lists_om
 
 async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
     async with running_system() as system:
-        await system.quirks(projectPreset=True, listsOmitTags=True)
+        await system.set_quirks(projectPreset=True, listsOmitTags=True)
         await up(system, *stack_of("address"))
         [preset] = await system.resources("VPC")
         await system.admin("POST", f"resources/{preset['id']}", {"metadata": {"tags": ["mine"]}})
@@ -120,7 +120,7 @@ async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
 
 async def test_a_preset_to_which_somebody_has_added_is_kept_and_named() -> None:
     async with running_system() as system:
-        await system.quirks(projectPreset=True)
+        await system.set_quirks(projectPreset=True)
         await up(system, *stack_of("address"))
         await asyncio.sleep(60)
         [preset] = await system.resources("VPC")

@@ -1,4 +1,4 @@
-"""Deletion when the whole project is lost, or when the cloud hides the result with a 403 (cases 55, 56)."""
+"""Deletion when the whole project is lost, or when the cloud hides the result with a 403."""
 
 from __future__ import annotations
 
@@ -8,10 +8,9 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.console import last_call
-from tests.support.kinds import absent, reason_is, shown
-from tests.support.running_system import running_system
-from tests.support.system import ALL_EVENTS, System
+from tests.support.console import last_call_number
+from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
+from tests.support.system import ALL_EVENTS, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -24,7 +23,7 @@ RELEASE = "arubacloud.com/delete-policy=orphan"
 
 
 async def ready(system: System, kind: str) -> Object:
-    return condition(await shown(system, kind), "Ready")
+    return condition(await live_subject(system, kind), "Ready")
 
 
 async def lose_the_project(system: System, company: bool) -> str:
@@ -47,22 +46,23 @@ LOSSES = [(kind, company) for company in (True, False) for kind in kinds.CHILDRE
 
 
 @pytest.mark.parametrize(("kind", "company"), LOSSES)
-async def test_case_55_the_project_was_deleted_in_the_console(kind: str, company: bool) -> None:
+@pytest.mark.field_case(55)
+async def test_the_project_was_deleted_in_the_console(kind: str, company: bool) -> None:
     """The operator must see the loss for two propagation windows before it removes the object.
 
-    The key or the gateway could be wrong for a moment (cases 14), whether other projects are visible or not.
+    The key or the gateway could be wrong for a moment, whether other projects are visible or not.
     """
     async with running_system(environ=ALL_EVENTS) as system:
-        await kinds.active(system, kind)
-        uid = (await shown(system, kind))["metadata"]["uid"]
+        await kinds.create_subject(system, kind)
+        uid = (await live_subject(system, kind))["metadata"]["uid"]
         await asyncio.sleep(120)
-        lost, since = await lose_the_project(system, company), await last_call(system)
+        lost, since = await lose_the_project(system, company), await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(2 * WINDOW - 5)
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         assert (item["status"]["phase"], item["metadata"]["uid"]) == ("Deleting", uid)
         assert condition(item, "Ready")["reason"] == "TenantUnreadable"
-        await system.until(lambda: absent(system, kind), within=100, every=1)
+        await system.until(lambda: is_subject_gone(system, kind), within=100, every=1)
         assert [row["status"] for row in await system.writes(since)] in ([], [404])
         await has_deleted_event(system, uid)
         looks = [
@@ -71,75 +71,79 @@ async def test_case_55_the_project_was_deleted_in_the_console(kind: str, company
         assert len(looks) >= 2
 
 
-async def test_case_55_the_only_project_of_an_account_was_deleted() -> None:
+@pytest.mark.field_case(55)
+async def test_the_only_project_of_an_account_was_deleted() -> None:
     """An empty account looks like a wrong API key, so the operator waits before it removes the object."""
     async with running_system(environ=ALL_EVENTS) as system:
-        await kinds.active(system, "Project")
-        uid = (await shown(system, "Project"))["metadata"]["uid"]
+        await kinds.create_subject(system, "Project")
+        uid = (await live_subject(system, "Project"))["metadata"]["uid"]
         await lose_the_project(system, company=False)
         await system.delete("Project", kinds.name("Project"))
-        await system.until(lambda: absent(system, "Project"), within=200)
+        await system.until(lambda: is_subject_gone(system, "Project"), within=200)
         await has_deleted_event(system, uid)
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_55_the_project_answers_403_and_the_resource_404(kind: str) -> None:
+@pytest.mark.field_case(55)
+async def test_the_project_answers_403_and_the_resource_404(kind: str) -> None:
     """This does not prove that the resource is gone. The object stays and its message names the way out."""
     async with running_system() as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(120)
         lost = await lose_the_project(system, company=True)
-        await system.faults({"match": {"path": f"/projects/{lost}$"}, "then": FORBIDDEN})
+        await system.inject_faults({"match": {"path": f"/projects/{lost}$"}, "then": FORBIDDEN})
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: reason_is(system, kind, "Forbidden"), within=60)
-        since = await last_call(system)
+        await system.until(lambda: has_ready_reason(system, kind, "Forbidden"), within=60)
+        since = await last_call_number(system)
         await asyncio.sleep(300)
-        assert await reason_is(system, kind, "Forbidden")
+        assert await has_ready_reason(system, kind, "Forbidden")
         await asyncio.sleep(600)
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         assert item["status"]["resourceID"]
         assert RELEASE in item["status"]["message"]
         looks = [row for row in await system.calls(since) if kinds.KINDS[kind].collection.name in row["path"]]
         assert 3 <= len(looks) <= 65
         assert await system.writes(since) == []
         await system.admin("DELETE", "faults")
-        await system.until(lambda: absent(system, kind), within=400, every=5)
+        await system.until(lambda: is_subject_gone(system, kind), within=400, every=5)
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_55_everything_in_the_project_answers_403(kind: str) -> None:
+@pytest.mark.field_case(55)
+async def test_everything_in_the_project_answers_403(kind: str) -> None:
     """The resource still exists. The object stays, and the resource is deleted when access is back."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(120)
         place = (await system.status("Project", kinds.name("Project")))["resourceID"]
-        await system.faults({"match": {"path": f"/projects/{place}"}, "then": FORBIDDEN})
+        await system.inject_faults({"match": {"path": f"/projects/{place}"}, "then": FORBIDDEN})
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(400)
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         assert (condition(item, "Ready")["reason"], item["status"]["resourceID"]) == ("Forbidden", resource)
-        assert [row["deletedAt"] for row in await kinds.ever(system, kind)] == [None]
+        assert [row["deletedAt"] for row in await kinds.resources_ever_created(system, kind)] == [None]
         await system.admin("DELETE", "faults")
-        await system.until(lambda: absent(system, kind), within=400, every=5)
-        assert [row["deletedAt"] is None for row in await kinds.ever(system, kind)] == [False]
+        await system.until(lambda: is_subject_gone(system, kind), within=400, every=5)
+        assert [row["deletedAt"] is None for row in await kinds.resources_ever_created(system, kind)] == [False]
 
 
 async def deleted_and_hidden(system: System, kind: str) -> str:
     """The DELETE succeeds, but every later GET gets a 403, also of the list."""
-    resource = await kinds.active(system, kind)
+    resource = await kinds.create_subject(system, kind)
     await system.delete(kind, kinds.name(kind))
     await system.until(lambda: _asked(system, kind), every=0.05)
     hidden = f"/{system.catalog[kind].collection.name}(/{resource})?$"
-    await system.faults({"match": {"method": "GET", "path": hidden}, "then": FORBIDDEN})
+    await system.inject_faults({"match": {"method": "GET", "path": hidden}, "then": FORBIDDEN})
     return resource
 
 
 async def _asked(system: System, kind: str) -> bool:
-    return bool(await kinds.deletes(system, kind))
+    return bool(await kinds.deleted_paths(system, kind))
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
-async def test_case_56_a_403_follows_the_successful_delete(kind: str) -> None:
+@pytest.mark.field_case(56)
+async def test_a_403_follows_the_successful_delete(kind: str) -> None:
     """The operator sends no second DELETE and removes the object soon after a 404.
 
     Projects and key pairs are gone immediately, so there is nothing to test.
@@ -147,23 +151,24 @@ async def test_case_56_a_403_follows_the_successful_delete(kind: str) -> None:
     async with running_system() as system:
         await deleted_and_hidden(system, kind)
         await asyncio.sleep(180)
-        assert await reason_is(system, kind, "Forbidden")
-        assert (await shown(system, kind))["status"]["phase"] == "Deleting"
+        assert await has_ready_reason(system, kind, "Forbidden")
+        assert (await live_subject(system, kind))["status"]["phase"] == "Deleting"
         await system.admin("DELETE", "faults")
-        await system.until(lambda: absent(system, kind), within=40)
-        assert len(await kinds.deletes(system)) == 1
+        await system.until(lambda: is_subject_gone(system, kind), within=40)
+        assert len(await kinds.deleted_paths(system)) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
-async def test_case_56_the_403_after_the_delete_never_ends(kind: str) -> None:
+@pytest.mark.field_case(56)
+async def test_the_403_after_the_delete_never_ends(kind: str) -> None:
     """The message names the annotation that releases the object. It works at once and without a call."""
     async with running_system() as system:
         await deleted_and_hidden(system, kind)
         await asyncio.sleep(1200)
-        assert RELEASE in (await shown(system, kind))["status"]["message"]
-        assert len(await kinds.deletes(system)) == 1
-        since = await last_call(system)
+        assert RELEASE in (await live_subject(system, kind))["status"]["message"]
+        assert len(await kinds.deleted_paths(system)) == 1
+        since = await last_call_number(system)
         name, _, value = RELEASE.partition("=")
         await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {name: value}}})
-        await system.until(lambda: absent(system, kind), within=5)
+        await system.until(lambda: is_subject_gone(system, kind), within=5)
         assert await system.calls(since) == []

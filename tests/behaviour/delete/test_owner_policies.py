@@ -6,27 +6,26 @@ import asyncio
 
 import pytest
 
-from tests.support.console import last_call
+from tests.support.console import last_call_number
 from tests.support.databases import database, until_reason
-from tests.support.manifests import make, ref
-from tests.support.running_system import running_system
+from tests.support.manifests import cloud_object, ref
 from tests.support.shop import (
     KINDS,
     ORPHAN,
     PROTECTED,
     annotate,
+    apply_and_wait,
+    database_server,
+    delete_objects,
+    key_store,
     network,
-    prune,
     renamed,
     resource_ids,
-    server,
     shop,
-    start,
     until_gone,
-    vault,
     volume,
 )
-from tests.support.system import System
+from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
 ORDERS = ("owner first", "owner last", "everything")
@@ -34,16 +33,18 @@ ORDERS = ("owner first", "owner last", "everything")
 
 async def delete_in_order(system: System, items: list[dict], order: str) -> None:
     if order == "everything":
-        await prune(system, network())
-    await prune(system, items[::-1] if order == "owner last" else items, pause=5 if order == "owner last" else 0)
+        await delete_objects(system, network())
+    await delete_objects(
+        system, items[::-1] if order == "owner last" else items, pause=5 if order == "owner last" else 0
+    )
 
 
 @pytest.mark.parametrize("order", [ORDERS[0], pytest.param(ORDERS[1], marks=pytest.mark.quick), ORDERS[2]])
-@pytest.mark.parametrize("owner", [server, vault])
+@pytest.mark.parametrize("owner", [database_server, key_store])
 async def test_a_protected_owner_keeps_all_its_contents(owner, order):
     async with running_system() as system:
         items = owner(**PROTECTED)
-        await start(system, *network(), *items)
+        await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
         message = await until_reason(system, items[1]["kind"], "DeletionBlocked")
@@ -56,11 +57,11 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
 
 
 @pytest.mark.parametrize("order", [ORDERS[0], pytest.param(ORDERS[1], marks=pytest.mark.quick), ORDERS[2]])
-@pytest.mark.parametrize("owner", [server, vault])
+@pytest.mark.parametrize("owner", [database_server, key_store])
 async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, order):
     async with running_system() as system:
         items = owner(**ORPHAN)
-        await start(system, *network(), *items)
+        await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)
         await until_gone(system, items[0]["kind"])
@@ -70,16 +71,16 @@ async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner, orde
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
 async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(policy):
     async with running_system() as system:
-        await system.namespace("team")
-        items = [*network(), *vault(), *volume()]
+        await system.ensure_namespace("team")
+        items = [*network(), *key_store(), *volume()]
         for item in items:
             item["metadata"]["namespace"] = "team"
             item["spec"] = {
                 name: {"name": "shop"} if name.endswith("Reference") else value for name, value in item["spec"].items()
             }
-        await start(system, *items)
+        await apply_and_wait(system, *items)
         await annotate(system, "Project", "shop", "team", **policy)
-        since = await last_call(system)
+        since = await last_call_number(system)
         (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
         await (system.until(system.all_gone) if policy is ORPHAN else asyncio.sleep(120))
         assert await system.writes(since) == []
@@ -87,7 +88,7 @@ async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(pol
 
 async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
     async with running_system() as system:
-        await start(system, *network(), *server(**ORPHAN)[:2])
+        await apply_and_wait(system, *network(), *database_server(**ORPHAN)[:2])
         await annotate(system, "DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
         await until_gone(system, "DBaaSDatabase")
@@ -99,13 +100,13 @@ async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
 @pytest.mark.quick
 async def test_the_command_in_the_status_drops_one_database():
     async with running_system() as system:
-        await start(
+        await apply_and_wait(
             system,
             *network(),
-            *server(**PROTECTED),
+            *database_server(**PROTECTED),
             renamed(database(), "other") | {"spec": database()["spec"] | {"name": "other"}},
         )
-        await prune(system, [database(), database("other")])
+        await delete_objects(system, [database(), database("other")])
         message = await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
         assert "dbaasdatabase.arubacloud.com/shop -n default --overwrite arubacloud.com/allow-delete=shop" in message
         for name in ("shop", "other"):  # the value names one object, so a common annotation allows nothing else
@@ -118,9 +119,9 @@ async def test_the_command_in_the_status_drops_one_database():
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
 async def test_removing_only_a_grant_and_a_user_revokes_the_access(policy):
     async with running_system() as system:
-        items = server(**policy)
-        await start(system, *network(), *items)
-        await prune(system, items[2:])
+        items = database_server(**policy)
+        await apply_and_wait(system, *network(), *items)
+        await delete_objects(system, items[2:])
         await until_gone(system, "DBaaSUser")
         assert await resource_ids(system, "DBaaSUser", "DBaaSGrant") == set()
         assert len(await system.resources("DBaaSDatabase")) == 1
@@ -129,10 +130,10 @@ async def test_removing_only_a_grant_and_a_user_revokes_the_access(policy):
 async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was_refused():
     """The chart's admission policy refuses to delete the protected server, but not the other objects of its file."""
     async with running_system() as system:
-        items = server(**PROTECTED)
-        await start(system, *network(), *items)
-        since = await last_call(system)
-        await prune(system, items[1:])
+        items = database_server(**PROTECTED)
+        await apply_and_wait(system, *network(), *items)
+        since = await last_call_number(system)
+        await delete_objects(system, items[1:])
         await until_reason(system, "DBaaSGrant", "DeletionBlocked")
         await asyncio.sleep(120)
         assert await system.writes(since) == []
@@ -140,7 +141,7 @@ async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was
 
 async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_protected_project():
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
+        await apply_and_wait(system, network()[0], volume()[0])
         await annotate(system, "Project", "shop", **PROTECTED)
         await system.delete("BlockStorage", "shop")
         await until_gone(system, "BlockStorage")
@@ -149,7 +150,7 @@ async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_pro
 
 async def test_an_object_still_overrides_the_default_of_its_namespace():
     async with running_system() as system:
-        await start(system, *network(), *server()[:2])
+        await apply_and_wait(system, *network(), *database_server()[:2])
         await annotate(system, "Namespace", "default", **PROTECTED)
         await annotate(system, "DBaaSDatabase", "shop", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
@@ -159,9 +160,9 @@ async def test_an_object_still_overrides_the_default_of_its_namespace():
 
 async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its_databases():
     async with running_system() as system:
-        items = server(**PROTECTED)[:2]
-        await start(system, *network(), *items)
-        await prune(system, items)
+        items = database_server(**PROTECTED)[:2]
+        await apply_and_wait(system, *network(), *items)
+        await delete_objects(system, items)
         await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
         await system.patch("DBaaS", "shop", {"metadata": {"finalizers": None}})
         await asyncio.sleep(120)
@@ -184,11 +185,11 @@ async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its
 )
 async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(kind, made, inside):
     async with running_system() as system:
-        await start(system, *shop())
+        await apply_and_wait(system, *shop())
         [project], [parent] = await system.resources("Project"), await system.resources(inside)
         place = {"projectId": project["id"]} | ({} if inside == "Project" else {"parentId": parent["id"]})
         row = await system.admin("POST", "resources", {"kind": made, "name": "console", **place})
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.delete(kind, "shop")
         await asyncio.sleep(120)
         assert "'console" in (await system.status(kind, "shop"))["message"]
@@ -201,9 +202,9 @@ async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(
 @pytest.mark.parametrize("annotations", [{"suspend": "true"}, {"mode": "observe"}], ids=["suspend", "observe"])
 async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(annotations):
     async with running_system() as system:
-        await start(system, *shop())
+        await apply_and_wait(system, *shop())
         await annotate(system, "KMSKey", "shop", **annotations)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.delete("Project", "shop")
         assert "KMSKey default/shop is" in await until_reason(system, "Project", "DeletionBlocked")
         await asyncio.sleep(60)
@@ -212,7 +213,7 @@ async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(
 
 async def test_a_deletion_that_waited_for_something_else_continues_without_the_object_of_its_owner():
     async with running_system() as system:
-        await start(system, *network())
+        await apply_and_wait(system, *network())
         [project], [vpc] = await system.resources("Project"), await system.resources("VPC")
         place = {"projectId": project["id"], "parentId": vpc["id"]}
         row = await system.admin("POST", "resources", {"kind": "Subnet", "name": "console", **place})
@@ -229,11 +230,11 @@ async def test_a_deletion_that_waited_for_something_else_continues_without_the_o
 async def test_a_protected_owner_counts_if_the_reference_to_it_cannot_be_read():
     async with running_system() as system:
         items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]
-        await start(system, *items)
+        await apply_and_wait(system, *items)
         stored = await system.get("BlockStorage", items[1]["metadata"]["name"])
         stored["spec"]["projectReference"] = {}  # as a looser schema would have stored it
         system.kubernetes._store.put("blockstorages.arubacloud.com", stored)
-        await prune(system, items)
+        await delete_objects(system, items)
         await asyncio.sleep(120)
         assert len(await system.resources("BlockStorage")) == 1
 
@@ -241,8 +242,8 @@ async def test_a_protected_owner_counts_if_the_reference_to_it_cannot_be_read():
 async def test_removing_the_finalizer_of_a_protected_project_does_not_release_its_volumes():
     async with running_system() as system:
         items = [renamed(network()[0], "shop", **PROTECTED), volume()[0]]
-        await start(system, *items)
-        await prune(system, items)
+        await apply_and_wait(system, *items)
+        await delete_objects(system, items)
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
         await asyncio.sleep(120)
@@ -255,10 +256,10 @@ async def test_removing_the_finalizer_of_a_protected_project_does_not_release_it
 @pytest.mark.kinds("VPCPeering")
 async def test_a_descendant_that_another_project_uses_stops_the_deletion_before_it_begins():
     async with running_system() as system:
-        other = [make("Project", "other", {}), make("VPC", "other", {"projectReference": ref("other")})]
-        peering = make("VPCPeering", "link", {"vpcReference": ref("other"), "remoteVpcReference": ref("shop")})
-        await start(system, *network()[:2], volume()[0], *other, peering)
-        since = await last_call(system)
+        other = [cloud_object("Project", "other", {}), cloud_object("VPC", "other", {"projectReference": ref("other")})]
+        peering = cloud_object("VPCPeering", "link", {"vpcReference": ref("other"), "remoteVpcReference": ref("shop")})
+        await apply_and_wait(system, *network()[:2], volume()[0], *other, peering)
+        since = await last_call_number(system)
         await system.delete("Project", "shop")
         assert "still used by VPCPeering default/link" in await until_reason(system, "Project", "DeletionBlocked")
         await asyncio.sleep(60)

@@ -11,18 +11,18 @@ from hooks.aruba.model.annotations import DELETE_POLICY
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
 from tests.support.checks import condition
-from tests.support.importing import imported
+from tests.support.importing import run_import
 from tests.support.system import System, running_system
 
 
 async def with_presets(system: System) -> list[dict[str, Any]]:
     """Imports such a project, and allows the deletion of everything."""
-    await system.quirks(projectPreset=True)
-    project = await kinds.active(system, "Project")
+    await system.set_quirks(projectPreset=True)
+    project = await kinds.create_subject(system, "Project")
     await system.patch("Project", "shop", {"metadata": {"annotations": {DELETE_POLICY: "orphan"}}})
     await system.delete("Project", "shop")
     await system.until(system.all_gone)
-    _, items = await imported(system, project, take_over=True)
+    _, items = await run_import(system, project, take_over=True)
     for item in items:
         item["metadata"]["annotations"][DELETE_POLICY] = "delete"
     await system.apply(*items)
@@ -48,12 +48,12 @@ async def test_a_preset_rule_alone_names_the_way_out() -> None:
         message = condition(await system.get("SecurityRule", name, "adopted"), "Ready")["message"]
         assert "only together with its SecurityGroup" in message
         assert f"{DELETE_POLICY}=orphan" in message
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
 
 
 async def test_a_project_without_an_object_keeps_its_default_vpc() -> None:
     async with running_system() as system:
-        vpc = await kinds.active(system, "VPC")
+        vpc = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{vpc}", {"properties": {"default": True}})
         await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/suspend": "true"}}})
         await asyncio.sleep(5)

@@ -11,7 +11,7 @@ from starlette.responses import JSONResponse
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.checks import condition
-from tests.support.kinds import absent, reason_is, shown
+from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
 from tests.support.stacks import stack_of
 from tests.support.system import KUBE, System, running_system
 
@@ -38,9 +38,9 @@ async def held(system: System, parent: str, since: int, *words: str) -> None:
     """Deletes the parent and checks that it waits, names the reason, and that nothing else is deleted."""
     before = {item["metadata"]["uid"] for item in await system.objects()}
     await system.delete(parent, kinds.name(parent))
-    await system.until(lambda: reason_is(system, parent, "DeletionBlocked"), within=10)
+    await system.until(lambda: has_ready_reason(system, parent, "DeletionBlocked"), within=10)
     await asyncio.sleep(700)
-    item = await shown(system, parent)
+    item = await live_subject(system, parent)
     assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Deleting", "True")
     for word in words:
         assert word in item["status"]["message"]
@@ -53,12 +53,12 @@ async def held(system: System, parent: str, since: int, *words: str) -> None:
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_protected_object_is_not_deleted(kind: str) -> None:
     async with running_system() as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         since = int((await system.calls())[-1]["n"])
         await system.patch(kind, kinds.name(kind), annotations_patch(deletion_protection="true"))
         await held(system, kind, since, "arubacloud.com/deletion-protection", "delete-policy=orphan")
         await system.patch(kind, kinds.name(kind), annotations_patch(deletion_protection=None))
-        await system.until(lambda: absent(system, kind), within=60)
+        await system.until(lambda: is_subject_gone(system, kind), within=60)
 
 
 @pytest.mark.parametrize(("parent", "child"), OWNED)
@@ -68,14 +68,14 @@ async def test_a_protected_child_blocks_the_whole_deletion(parent: str, child: s
         await system.patch(child, kinds.name(child), annotations_patch(deletion_protection="true"))
         await held(system, parent, since, f"{child} default/{kinds.name(child)} is protected")
         await system.patch(child, kinds.name(child), annotations_patch(deletion_protection=None))
-        await system.until(lambda: absent(system, parent), within=200)
+        await system.until(lambda: is_subject_gone(system, parent), within=200)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("where", ["namespace", "everywhere"])
 async def test_protection_of_a_namespace_or_of_all_objects(where: str) -> None:
     async with running_system(environ={"ARUBA_DELETION_PROTECTION": "true"} if where == "everywhere" else {}) as system:
-        await system.apply(*kinds.needs("VPC"))
+        await system.apply(*kinds.prerequisites("VPC"))
         vpc = kinds.subject("VPC")
         vpc["metadata"]["namespace"] = "team-b"
         await system.apply(vpc)
@@ -97,7 +97,7 @@ async def test_a_child_with_delete_policy_orphan_blocks_its_parent(parent: str, 
         await system.patch(child, kinds.name(child), annotations_patch(delete_policy="orphan"))
         await held(system, parent, since, f"the resource of {child} default/{kinds.name(child)} must be kept")
         await system.patch(child, kinds.name(child), annotations_patch(delete_policy="delete"))
-        await system.until(lambda: absent(system, parent), within=200)
+        await system.until(lambda: is_subject_gone(system, parent), within=200)
 
 
 @pytest.mark.quick
@@ -112,7 +112,7 @@ async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
         objects = len(await system.objects())
         await system.patch(parent, kinds.name(parent), annotations_patch(delete_policy="orphan"))
         await system.delete(parent, kinds.name(parent))
-        await system.until(lambda: absent(system, parent), within=120)
+        await system.until(lambda: is_subject_gone(system, parent), within=120)
         assert await system.writes(since) == []
         assert {row["id"] for row in await system.resources()} == resources
         assert objects - len(await system.objects()) >= below - 1
@@ -122,14 +122,14 @@ async def test_children_inherit_delete_policy_orphan(parent: str) -> None:
 async def test_orphan_releases_an_object_without_credentials(kind: str) -> None:
     """The deletion cannot get a token. The object waits and its message names the way out."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
-        await system.faults({"match": {"path": "openid-connect/token"}, "then": {"status": 401, "body": {}}})
+        resource = await kinds.create_subject(system, kind)
+        await system.inject_faults({"match": {"path": "openid-connect/token"}, "then": {"status": 401, "body": {}}})
         await system.admin("POST", "tokens", {"revoke": "all"})
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(120)
-        assert "delete-policy=orphan" in (await shown(system, kind))["status"]["message"]
+        assert "delete-policy=orphan" in (await live_subject(system, kind))["status"]["message"]
         await system.patch(kind, kinds.name(kind), annotations_patch(delete_policy="orphan"))
-        await system.until(lambda: absent(system, kind), within=10)
+        await system.until(lambda: is_subject_gone(system, kind), within=10)
         assert resource in {row["id"] for row in await system.resources()}
 
 
@@ -139,30 +139,33 @@ async def test_a_running_server_blocks_the_deletion_of_its_network(network: str)
     async with running_system() as system:
         since = await set_of(system)
         await system.delete(network, kinds.name(network))
-        await system.until(lambda: reason_is(system, network, "InUse"), within=10)
+        await system.until(lambda: has_ready_reason(system, network, "InUse"), within=10)
         await asyncio.sleep(60)
-        assert f"CloudServer default/{kinds.name('CloudServer')}" in (await shown(system, network))["status"]["message"]
+        assert (
+            f"CloudServer default/{kinds.name('CloudServer')}"
+            in (await live_subject(system, network))["status"]["message"]
+        )
         leaving = [i["kind"] for i in await system.objects() if i["metadata"].get("deletionTimestamp")]
         assert leaving == [network]
         assert await system.writes(since) == []
         await system.delete("CloudServer", kinds.name("CloudServer"))
-        await system.until(lambda: absent(system, network), within=120)
+        await system.until(lambda: is_subject_gone(system, network), within=120)
 
 
 @pytest.mark.parametrize("forbidden", ["namespaces", "customresourcedefinitions"])
 async def test_a_missing_right_blocks_a_deletion_until_the_object_is_orphaned(forbidden: str) -> None:
     """An old role lacks the right to read the Namespace or CRD. The message names the right, and nothing is deleted."""
     async with running_system() as system:
-        resource = await kinds.active(system, "VPC")
+        resource = await kinds.create_subject(system, "VPC")
         since = int((await system.calls())[-1]["n"])
         refuse(system, forbidden)
         await system.delete("VPC", kinds.name("VPC"))
         await asyncio.sleep(120)
-        message = (await shown(system, "VPC"))["status"]["message"]
+        message = (await live_subject(system, "VPC"))["status"]["message"]
         assert message.startswith("Kubernetes refused a request of the operator")
         assert await system.writes(since) == []
         await system.patch("VPC", kinds.name("VPC"), annotations_patch(delete_policy="orphan"))
-        await system.until(lambda: absent(system, "VPC"), within=60)
+        await system.until(lambda: is_subject_gone(system, "VPC"), within=60)
         assert resource in {row["id"] for row in await system.resources()}
 
 

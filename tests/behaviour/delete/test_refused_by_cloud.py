@@ -1,4 +1,4 @@
-"""The cloud rejects a DELETE: the object shows the cloud's message and what is in the way at once (cases 28, 29)."""
+"""The cloud rejects a DELETE: the object shows the cloud's message and what is in the way at once."""
 
 from __future__ import annotations
 
@@ -10,12 +10,11 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.console import last_call
+from tests.support.console import last_call_number
 from tests.support.databases import until_reason
-from tests.support.kinds import absent, shown
-from tests.support.running_system import running_system
+from tests.support.kinds import is_subject_gone, live_subject
 from tests.support.shop import annotate
-from tests.support.system import STACK, System
+from tests.support.system import SERVER_KINDS, System, running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -38,7 +37,7 @@ async def by_somebody(system: System, parent: str, kind: str, name: str) -> str:
 
 
 async def refused(system: System, kind: str) -> bool:
-    return condition(await shown(system, kind), "Ready").get("reason") == "DeleteRefused"
+    return condition(await live_subject(system, kind), "Ready").get("reason") == "DeleteRefused"
 
 
 async def tries(system: System, since: int) -> list[float]:
@@ -57,17 +56,18 @@ async def at_growing_intervals(system: System, since: int) -> None:
     assert 240 <= max(pauses) <= 365
 
 
-@pytest.mark.kinds(*STACK)
+@pytest.mark.kinds(*SERVER_KINDS)
 @pytest.mark.parametrize("kind", sorted(PARENTS))
-async def test_case_28_resources_without_an_object_are_named(kind: str) -> None:
+@pytest.mark.field_case(28)
+async def test_resources_without_an_object_are_named(kind: str) -> None:
     """The operator never deletes them. When a person has, the deletion finishes automatically."""
     async with running_system() as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         left = {(one, name): await by_somebody(system, kind, one, name) for one, name in PARENTS[kind]}
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: refused(system, kind), within=10)
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         named = item["status"]["message"].partition(INSIDE)[2]
         assert sorted(named.partition(". ")[0].split(", ")) == sorted(
             f"{one} {name!r} ({resource})" for (one, name), resource in left.items()
@@ -81,15 +81,16 @@ async def test_case_28_resources_without_an_object_are_named(kind: str) -> None:
         assert {row["id"] for row in await system.resources()} >= set(left.values())
         for resource in left.values():
             await system.admin("DELETE", f"resources/{resource}")
-        await system.until(lambda: absent(system, kind), within=400, every=2)
+        await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)
 
 
-async def test_case_28_at_most_five_resources_are_named() -> None:
+@pytest.mark.field_case(28)
+async def test_at_most_five_resources_are_named() -> None:
     """Resources that have an object are not named. They are deleted first only on request."""
     async with running_system() as system:
-        await kinds.active(system, "Subnet")
+        await kinds.create_subject(system, "Subnet")
         left = [await by_somebody(system, "VPC", "SecurityGroup", f"left-{number}") for number in range(7)]
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.delete("VPC", "shop")
         message = await until_reason(system, "VPC", "DeletionBlocked")
         assert (sum(resource in message for resource in left), await system.writes(since)) == (5, [])
@@ -107,34 +108,35 @@ DEFAULTS = {"VPC": "VPC", "Subnet": "subnet", "SecurityGroup": "securityGroup"}
 
 async def default(system: System, kind: str) -> str:
     """Makes the subject the default of its kind and creates another resource beside it. Returns the other's ID."""
-    resource = await kinds.active(system, kind)
+    resource = await kinds.create_subject(system, kind)
     sibling = await by_somebody(system, "Project" if kind == "VPC" else "VPC", kind, "the-other-one")
     await system.admin("POST", f"resources/{resource}", {"properties": {"default": True}})
     return sibling
 
 
 @pytest.mark.parametrize("kind", sorted(DEFAULTS))
-async def test_case_29_the_default_resource_cannot_be_deleted(kind: str) -> None:
+@pytest.mark.field_case(29)
+async def test_the_default_resource_cannot_be_deleted(kind: str) -> None:
     """The first response is shown at once. The operator retries at growing intervals of up to five minutes.
 
     The deletion finishes when somebody has chosen another default in the console.
     """
     async with running_system() as system:
         sibling = await default(system, kind)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: refused(system, kind), within=10)
         assert len(await tries(system, since)) == 1
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
         assert (item["status"]["phase"], condition(item, "Ready")["status"]) == ("Deleting", "False")
         await asyncio.sleep(1500)
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         assert f"To delete a default {DEFAULTS[kind]}" in item["status"]["message"]
         await at_growing_intervals(system, since)
         await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": {"default": False}})
         await system.admin("POST", f"resources/{sibling}", {"properties": {"default": True}})
-        await system.until(lambda: absent(system, kind), within=400, every=2)
+        await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)
 
 
 LISTED = {
@@ -146,17 +148,18 @@ LISTED = {
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_29_a_rejected_delete_with_field_errors(kind: str) -> None:
+@pytest.mark.field_case(29)
+async def test_a_rejected_delete_with_field_errors(kind: str) -> None:
     """The message has field and text at once. The operator retries at growing intervals until the DELETE succeeds."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
-        since = await last_call(system)
+        resource = await kinds.create_subject(system, kind)
+        since = await last_call_number(system)
         match = {"method": "DELETE", "path": f"/{resource}$"}
-        await system.faults({"match": match, "then": {"status": 400, "body": LISTED}})
+        await system.inject_faults({"match": match, "then": {"status": 400, "body": LISTED}})
         await system.delete(kind, kinds.name(kind))
         await system.until(lambda: refused(system, kind), within=10)
         assert len(await tries(system, since)) == 1
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         words = "Bad Request: Validation: Default: must indicate a new default vpc (HTTP 400, trace 00-aa-bb-00)"
         assert words in item["status"]["message"]
         assert condition(item, "Stalled")["status"] == "True"
@@ -164,6 +167,6 @@ async def test_case_29_a_rejected_delete_with_field_errors(kind: str) -> None:
         assert told == ["Warning"]
         await asyncio.sleep(1500)
         await at_growing_intervals(system, since)
-        assert (await shown(system, kind))["status"]["resourceID"] == resource
+        assert (await live_subject(system, kind))["status"]["resourceID"] == resource
         await system.admin("DELETE", "faults")
-        await system.until(lambda: absent(system, kind), within=400, every=2)
+        await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)

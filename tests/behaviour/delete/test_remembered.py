@@ -6,10 +6,9 @@ import pytest
 
 from hooks.aruba.engine.read.remembered import read_remembered
 from tests.support.databases import until_reason
-from tests.support.kubernetes_faults import FaultyKubernetes, refused
-from tests.support.running_system import running_system
-from tests.support.shop import KINDS, PROTECTED, annotate, network, prune, start, until_gone, volume
-from tests.support.system import CLOUD
+from tests.support.faults import FaultyKubernetes, respond_with_status
+from tests.support.shop import KINDS, PROTECTED, annotate, apply_and_wait, delete_objects, network, until_gone, volume
+from tests.support.system import CLOUD, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
 
@@ -24,7 +23,7 @@ def annotated(**annotations):
 
 
 async def forbidden(system, kind):
-    api, deny = FaultyKubernetes(system), refused(403, "Forbidden")
+    api, deny = FaultyKubernetes(system), respond_with_status(403, "Forbidden")
 
     async def deny_projects(app, scope, receive, send):
         await (deny(app, scope, receive, send) if "/projects/shop" in scope["path"] else app(scope, receive, send))
@@ -55,9 +54,9 @@ INTERRUPTIONS = {
 async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(name):
     async with running_system() as system:
         items = [network()[0], volume()[0]]
-        await start(system, *items)
+        await apply_and_wait(system, *items)
         await annotate(system, "Project", "shop", **PROTECTED)
-        await prune(system, items)
+        await delete_objects(system, items)
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
         await INTERRUPTIONS[name](system, "BlockStorage")
@@ -73,9 +72,9 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
 @pytest.mark.parametrize("name", INTERRUPTIONS)
 async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
     async with running_system() as system:
-        await start(system, network()[0], *volume())
+        await apply_and_wait(system, network()[0], *volume())
         await annotate(system, "BlockStorage", "shop", **PROTECTED)
-        await prune(system, volume())
+        await delete_objects(system, volume())
         await until_reason(system, "Backup", "WaitingForSource")
         await annotate(system, "BlockStorage", "shop", delete_policy="orphan")
         await until_gone(system, "BlockStorage")

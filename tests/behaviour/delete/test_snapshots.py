@@ -1,4 +1,4 @@
-"""A volume with snapshots is not deleted, since its snapshots could never be deleted afterwards (cases 31)."""
+"""A volume with snapshots is not deleted, since its snapshots could never be deleted afterwards."""
 
 from __future__ import annotations
 
@@ -8,11 +8,10 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.console import last_call
+from tests.support.console import last_call_number
 from tests.support.databases import until_reason
-from tests.support.manifests import make
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.manifests import cloud_object
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 RETRY = ". The operator retries at"
@@ -31,7 +30,9 @@ LISTS: dict[str, Object] = {
 
 
 def data_volume(name: str) -> Object:
-    return make("BlockStorage", name, {**kinds.subject("BlockStorage")["spec"], "bootable": False, "image": None})
+    return cloud_object(
+        "BlockStorage", name, {**kinds.subject("BlockStorage")["spec"], "bootable": False, "image": None}
+    )
 
 
 async def up(system: System, *volumes: str) -> str:
@@ -40,7 +41,7 @@ async def up(system: System, *volumes: str) -> str:
     for item in items:
         del item["spec"]["image"]
     await system.apply(*items)
-    return await kinds.active(system, "BlockStorage")
+    return await kinds.create_subject(system, "BlockStorage")
 
 
 async def snapshot(system: System, name: str, of: str = "shop") -> str:
@@ -65,7 +66,8 @@ async def absent(system: System) -> bool:
 
 
 @pytest.mark.quick
-async def test_case_31_snapshots_on_the_second_page() -> None:
+@pytest.mark.field_case(31)
+async def test_snapshots_on_the_second_page() -> None:
     """The volume's snapshots are on later pages, after those of another volume.
 
     The operator sends no DELETE and names them. The deletion finishes when a person has deleted all of them.
@@ -75,8 +77,8 @@ async def test_case_31_snapshots_on_the_second_page() -> None:
         for number in range(4):
             await snapshot(system, f"of-another-{number}", of="other-volume")
         ours = {name: await snapshot(system, name) for name in ("before-upgrade", "after-upgrade")}
-        await system.quirks(pageLimit=2)
-        since = await last_call(system)
+        await system.set_quirks(pageLimit=2)
+        since = await last_call_number(system)
         await system.delete("BlockStorage", "shop")
         await system.until(lambda: reason_is(system, "SnapshotsExist"), within=7)
         first = await system.status("BlockStorage", "shop")
@@ -103,13 +105,14 @@ async def test_case_31_snapshots_on_the_second_page() -> None:
 
 
 @pytest.mark.parametrize("failure", sorted(LISTS))
-async def test_case_31_the_snapshots_cannot_be_listed(failure: str) -> None:
+@pytest.mark.field_case(31)
+async def test_the_snapshots_cannot_be_listed(failure: str) -> None:
     """The operator sends no DELETE until it knows whether there are snapshots."""
     async with running_system() as system:
         await up(system)
         await asyncio.sleep(20)
-        since = await last_call(system)
-        await system.faults({"match": {"method": "GET", "path": "/snapshots$"}, "then": LISTS[failure]})
+        since = await last_call_number(system)
+        await system.inject_faults({"match": {"method": "GET", "path": "/snapshots$"}, "then": LISTS[failure]})
         await system.delete("BlockStorage", "shop")
         await asyncio.sleep(300)
         assert await system.writes(since) == []
@@ -121,43 +124,46 @@ async def test_case_31_the_snapshots_cannot_be_listed(failure: str) -> None:
 
 
 @pytest.mark.quick
-async def test_case_31_the_list_of_snapshots_changes_between_its_pages() -> None:
+@pytest.mark.field_case(31)
+async def test_the_list_of_snapshots_changes_between_its_pages() -> None:
     """The only snapshot moves to another page while the operator reads. It sends no DELETE until two reads agree."""
     async with running_system() as system:
         await up(system, "other-volume")
         await snapshot(system, "first-of-another", of="other-volume")
         await snapshot(system, "second-of-another", of="other-volume")
         made = await snapshot(system, "first-of-third-page")
-        await system.quirks(pageLimit=2, skipOnPaging=True)
-        since = await last_call(system)
+        await system.set_quirks(pageLimit=2, skipOnPaging=True)
+        since = await last_call_number(system)
         await system.delete("BlockStorage", "shop")
         await asyncio.sleep(120)
         assert len(await system.calls(since, path="/snapshots")) >= 4
         assert await system.writes(since) == []
-        await system.quirks(skipOnPaging=False)
+        await system.set_quirks(skipOnPaging=False)
         await system.until(lambda: reason_is(system, "SnapshotsExist"), within=150)
         await system.admin("DELETE", f"resources/{made}")
         await system.until(lambda: absent(system), within=400)
 
 
-async def test_case_31_a_404_for_an_empty_list_of_snapshots() -> None:
+@pytest.mark.field_case(31)
+async def test_a_404_for_an_empty_list_of_snapshots() -> None:
     """Some lists answer 404 when they are empty. The volume is deleted."""
     async with running_system() as system:
         await up(system)
-        await system.quirks(emptyListIs404=True)
+        await system.set_quirks(emptyListIs404=True)
         await system.delete("BlockStorage", "shop")
         await system.until(lambda: absent(system), within=30)
 
 
 @pytest.mark.quick
-async def test_case_31_a_project_waits_for_a_volume_with_snapshots() -> None:
+@pytest.mark.field_case(31)
+async def test_a_project_waits_for_a_volume_with_snapshots() -> None:
     """The project names the snapshot and is deleted when that is gone."""
     async with running_system() as system:
         await up(system)
         made = await snapshot(system, "kept-for-audit")
         await system.delete("Project", "shop")
         assert f"Snapshot 'kept-for-audit' ({made})" in await until_reason(system, "Project", "DeletionBlocked")
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         await system.admin("DELETE", f"resources/{made}")
         await system.until(system.all_gone, within=400)
         assert await system.resources() == []

@@ -1,4 +1,4 @@
-"""Resources that another server uses are not requested, and the object waits for them (cases 45)."""
+"""Resources that another server uses are not requested, and the object waits for them."""
 
 from __future__ import annotations
 
@@ -10,11 +10,10 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.console import last_call
-from tests.support.edits import spares, up_to_date
+from tests.support.console import last_call_number
+from tests.support.edits import is_up_to_date, spare_objects
 from tests.support.manifests import ref
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 SECOND = "second-server"
@@ -51,8 +50,8 @@ def everything(field: str) -> list[Object]:
     """Returns everything that both servers refer to."""
     boot = kinds.subject("BlockStorage")
     boot["metadata"]["name"] = "second-boot"
-    more = [] if field == "bootVolumeReference" else spares("CloudServer", field)
-    return [*kinds.needs("CloudServer"), boot, *more]
+    more = [] if field == "bootVolumeReference" else spare_objects("CloudServer", field)
+    return [*kinds.prerequisites("CloudServer"), boot, *more]
 
 
 async def first_has_it(system: System, field: str) -> tuple[Object, str]:
@@ -108,7 +107,8 @@ async def continues_when_free(system: System, field: str, since: int) -> None:
 
 
 @pytest.mark.parametrize("field", sorted(KINDS))
-async def test_case_45_another_server_uses_the_referenced_resource(field: str) -> None:
+@pytest.mark.field_case(45)
+async def test_another_server_uses_the_referenced_resource(field: str) -> None:
     """The message names the other server and no call is sent. When that server is gone, the second continues.
 
     Data volumes are attached to an existing server.
@@ -121,10 +121,10 @@ async def test_case_45_another_server_uses_the_referenced_resource(field: str) -
             bare["spec"].pop(field)
             await system.apply(bare)
             await system.until(system.all_active)
-            since = await last_call(system)
+            since = await last_call_number(system)
             await system.patch("CloudServer", SECOND, {"spec": {field: second["spec"][field]}})
         else:
-            since = await last_call(system)
+            since = await last_call_number(system)
             await system.apply(second)
         await says_who(system, field, holder)
         assert await system.writes(since) == []
@@ -132,7 +132,8 @@ async def test_case_45_another_server_uses_the_referenced_resource(field: str) -
         await continues_when_free(system, field, since)
 
 
-async def test_case_45_another_server_uses_the_data_volume_of_a_new_server() -> None:
+@pytest.mark.field_case(45)
+async def test_another_server_uses_the_data_volume_of_a_new_server() -> None:
     """The server is created and shows `WaitingCondition` until the volume is free."""
     field = "dataVolumeReferences"
     async with running_system() as system:
@@ -141,12 +142,13 @@ async def test_case_45_another_server_uses_the_data_volume_of_a_new_server() -> 
         await system.apply(second)
         await says_who(system, field, holder)
         assert (await system.status("CloudServer", SECOND))["phase"] == "WaitingCondition"
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.delete("CloudServer", "shop")
         await continues_when_free(system, field, since)
 
 
-async def test_case_45_another_server_uses_the_elastic_ip_that_an_edit_adds() -> None:
+@pytest.mark.field_case(45)
+async def test_another_server_uses_the_elastic_ip_that_an_edit_adds() -> None:
     """The operator sends no request. When an edit of the first server releases the address, the second gets it."""
     field = "elasticIPReference"
     async with running_system() as system:
@@ -155,17 +157,18 @@ async def test_case_45_another_server_uses_the_elastic_ip_that_an_edit_adds() ->
         await system.apply(second)
         await system.until(system.all_active)
         await asyncio.sleep(20)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.patch("CloudServer", SECOND, {"spec": {field: ref("next")}})
         await says_who(system, field, holder)
         assert await system.writes(since) == []
         await system.patch("CloudServer", "shop", {"spec": {field: None}})
         await system.until(lambda: called(system, since), within=5)
-        await continues_when_free(system, field, await last_call(system))
-        assert await up_to_date(system, "CloudServer")
+        await continues_when_free(system, field, await last_call_number(system))
+        assert await is_up_to_date(system, "CloudServer")
 
 
-async def test_case_45_two_new_servers_want_one_elastic_ip() -> None:
+@pytest.mark.field_case(45)
+async def test_two_new_servers_want_one_elastic_ip() -> None:
     """The cloud gives it to one of them. The other names the holder and does not repeat the request."""
     async with running_system() as system:
         first, second = servers("elasticIPReference")

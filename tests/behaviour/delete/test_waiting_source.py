@@ -10,7 +10,7 @@ import pytest
 from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
 from tests.support import databases, kinds, shop
 from tests.support.databases import until_reason
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds("DBaaSGrant", "DBaaSBackup", "Backup", "Snapshot", "CloudServer", "ContainerRegistry")
@@ -18,20 +18,20 @@ VOLUME, BACKUP = ("BlockStorage", "shop"), ("Backup", "shop")
 
 
 def database_backup(name: str = "shop", **annotations: str) -> dict[str, Any]:
-    return make("DBaaSBackup", name, {"databaseReference": ref("shop")}, **annotations)
+    return cloud_object("DBaaSBackup", name, {"databaseReference": ref("shop")}, **annotations)
 
 
 async def adopted_project(system: System) -> dict[str, Any]:
-    await system.namespace("default")
-    await databases.allow_adoption(system)
+    await system.ensure_namespace("default")
+    await databases.allow_any_adoption(system)
     row = await system.admin("POST", "resources", {"kind": "Project", "name": "shop"})
-    return make("Project", "shop", {}, resource_id=row["id"], adoption_policy="always")
+    return cloud_object("Project", "shop", {}, resource_id=row["id"], adoption_policy="always")
 
 
 @pytest.mark.quick
 async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -> None:
     async with running_system() as system:
-        await shop.start(system, shop.network()[0], *shop.volume())
+        await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
         await shop.annotate(system, *VOLUME, deletion_protection="true")
         await delete(system, BACKUP, VOLUME)
         await nothing_is_deleted(system)
@@ -41,7 +41,9 @@ async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -
 
 async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpose() -> None:
     async with running_system() as system:
-        await shop.start(system, *kinds.needs("CloudServer"), kinds.subject("CloudServer"), shop.volume()[1])
+        await shop.apply_and_wait(
+            system, *kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"), shop.volume()[1]
+        )
         await delete(system, VOLUME, BACKUP)
         await nothing_is_deleted(system)
         assert "still used by CloudServer default/shop" in await until_reason(system, "Backup", "WaitingForSource")
@@ -51,9 +53,9 @@ async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpos
 
 async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
     async with running_system() as system:
-        folder = [*shop.server(), database_backup(), database_backup("year", deletion_protection="true")]
-        await shop.start(system, *shop.network(), *folder)
-        await shop.prune(system, folder)
+        folder = [*shop.database_server(), database_backup(), database_backup("year", deletion_protection="true")]
+        await shop.apply_and_wait(system, *shop.network(), *folder)
+        await shop.delete_objects(system, folder)
         await nothing_is_deleted(system)
         await shop.annotate(system, "DBaaSBackup", "year", deletion_protection=None)
         await until_gone(system, ("DBaaS", "shop"), within=180)
@@ -62,10 +64,10 @@ async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
 @pytest.mark.parametrize("deleted", ["folder", "adopted Project"])
 async def test_a_database_without_an_object_keeps_the_backups_of_its_server(deleted: str) -> None:
     async with running_system() as system:
-        folder, project = [*shop.server(), database_backup()], await adopted_project(system)
-        await shop.start(system, project, *shop.network()[1:], *folder)
-        await databases.by_hand(system, "DBaaSDatabase", "console")
-        await shop.prune(system, folder if deleted == "folder" else [project])
+        folder, project = [*shop.database_server(), database_backup()], await adopted_project(system)
+        await shop.apply_and_wait(system, project, *shop.network()[1:], *folder)
+        await databases.create_in_console(system, "DBaaSDatabase", "console")
+        await shop.delete_objects(system, folder if deleted == "folder" else [project])
         await nothing_is_deleted(system)
         await until_reason(system, "DBaaS" if deleted == "folder" else "Project", "DatabasesExist")
 
@@ -76,12 +78,12 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
     kind: str, deleted: str
 ) -> None:
     async with running_system() as system:
-        project, other = await adopted_project(system), make(kind, "console", {"volumeReference": ref("shop")})
-        await shop.start(system, project, *shop.volume(), other)
+        project, other = await adopted_project(system), cloud_object(kind, "console", {"volumeReference": ref("shop")})
+        await shop.apply_and_wait(system, project, *shop.volume(), other)
         await shop.annotate(system, kind, "console", delete_policy="orphan")
         await delete(system, (kind, "console"))
         await until_gone(system, (kind, "console"))
-        await shop.prune(system, shop.volume() if deleted == "folder" else [project])
+        await shop.delete_objects(system, shop.volume() if deleted == "folder" else [project])
         await nothing_is_deleted(system)
         assert "'console'" in await until_reason(
             system, "BlockStorage" if deleted == "folder" else "Project", f"{kind}sExist"
@@ -91,17 +93,17 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
 @pytest.mark.parametrize("annotation", [{"delete_policy": "orphan"}, {"suspend": "true"}])
 async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annotation: dict[str, str]) -> None:
     async with running_system() as system:
-        folder = [*shop.volume(), make("Backup", "year", {"volumeReference": ref("shop")})]
-        await shop.start(system, shop.network()[0], *folder)
+        folder = [*shop.volume(), cloud_object("Backup", "year", {"volumeReference": ref("shop")})]
+        await shop.apply_and_wait(system, shop.network()[0], *folder)
         await shop.annotate(system, "Backup", "year", **annotation)
-        await shop.prune(system, folder)
+        await shop.delete_objects(system, folder)
         await nothing_is_deleted(system)
 
 
 @pytest.mark.parametrize("orphaned", ["before", "while it waits"])
 async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(orphaned: str) -> None:
     async with running_system() as system:
-        await shop.start(system, shop.network()[0], *shop.volume())
+        await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
         policy = {"delete_policy": "orphan"} if orphaned == "before" else {"deletion_protection": "true"}
         await shop.annotate(system, *VOLUME, **policy)
         await delete(system, BACKUP, VOLUME)
@@ -117,8 +119,8 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
 
 async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
     async with running_system() as system:
-        await shop.start(system, shop.network()[0], *shop.volume())
-        await system.apply(make("BlockStorage", "disk", shop.volume()[0]["spec"], moved_from="shop"))
+        await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
+        await system.apply(cloud_object("BlockStorage", "disk", shop.volume()[0]["spec"], moved_from="shop"))
         await delete(system, VOLUME)
         await until_gone(system, VOLUME)
         await shop.annotate(
@@ -132,7 +134,9 @@ async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
 
 async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> None:
     async with running_system() as system:
-        await shop.start(system, await adopted_project(system), *shop.network()[1:], *shop.server(), *shop.volume())
+        await shop.apply_and_wait(
+            system, await adopted_project(system), *shop.network()[1:], *shop.database_server(), *shop.volume()
+        )
         await shop.annotate(system, "DBaaSDatabase", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await nothing_is_deleted(system)
@@ -141,10 +145,10 @@ async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> N
 
 async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_nothing() -> None:
     async with running_system() as system:
-        await system.namespace("team")
-        project, spec = make("Project", "shop", {}, "team"), {"projectReference": ref("shop", "team")}
-        kept = make("BlockStorage", "kept", spec, "team", deletion_protection="true")
-        await shop.start(system, project, kept, make("BlockStorage", "shop", spec, "team"))
+        await system.ensure_namespace("team")
+        project, spec = cloud_object("Project", "shop", {}, "team"), {"projectReference": ref("shop", "team")}
+        kept = cloud_object("BlockStorage", "kept", spec, "team", deletion_protection="true")
+        await shop.apply_and_wait(system, project, kept, cloud_object("BlockStorage", "shop", spec, "team"))
         await system.delete("Project", "shop", "team")
         await asyncio.sleep(60)
         (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
@@ -154,9 +158,11 @@ async def test_a_namespace_that_is_deleted_after_its_blocked_project_destroys_no
 
 async def test_a_project_deletes_the_snapshot_of_a_registry_before_the_registry() -> None:
     async with running_system() as system:
-        await system.quirks(registryTakesVolume=True)
-        snapshot = make("Snapshot", "shop", {"volumeReference": ref("registry")})
-        await shop.start(system, *kinds.needs("ContainerRegistry"), kinds.subject("ContainerRegistry"), snapshot)
+        await system.set_quirks(registryTakesVolume=True)
+        snapshot = cloud_object("Snapshot", "shop", {"volumeReference": ref("registry")})
+        await shop.apply_and_wait(
+            system, *kinds.prerequisites("ContainerRegistry"), kinds.subject("ContainerRegistry"), snapshot
+        )
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=300)
         assert await system.resources() == []

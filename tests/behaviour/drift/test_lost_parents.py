@@ -7,8 +7,8 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition, settled
-from tests.support.databases import set_password, word
+from tests.support.checks import condition, is_settled
+from tests.support.databases import set_password, valid_password
 from tests.support.manifests import name_of
 from tests.support.system import System, running_system
 
@@ -29,17 +29,17 @@ CASES = [
 
 
 async def start(system: System, child: str, annotations: dict[str, str], age: float) -> None:
-    items = [*kinds.needs(child), kinds.subject(child)]
+    items = [*kinds.prerequisites(child), kinds.subject(child)]
     for item in items:
         item["metadata"]["annotations"] = item["metadata"].get("annotations", {}) | annotations
-    await set_password(system, word())
+    await set_password(system, valid_password())
     await system.apply(*items)
     await system.until(system.all_active)
     await asyncio.sleep(age)
 
 
 async def lose(system: System, kind: str, noticed_by: str) -> None:
-    made = (await kinds.shown(system, kind))["status"]["resourceID"]
+    made = (await kinds.live_subject(system, kind))["status"]["resourceID"]
     [row] = [row for row in await system.resources(kind) if made.partition("~")[0] in (row["id"], row["name"])]
     await system.admin("DELETE", f"resources/{row['id']}")
     await system.patch(noticed_by, kinds.name(noticed_by), NOW)
@@ -49,7 +49,9 @@ async def comes_back(system: System, child: str, old: str, within: float) -> Non
     async def back() -> bool:
         objects = await system.objects()
         assert [name_of(item) for item in objects if condition(item, "ChangeRefused")] == []
-        return all(map(settled, objects)) and (await kinds.shown(system, child))["status"]["resourceID"] != old
+        return (
+            all(map(is_settled, objects)) and (await kinds.live_subject(system, child))["status"]["resourceID"] != old
+        )
 
     await system.until(back, within=within)
 
@@ -58,7 +60,7 @@ async def comes_back(system: System, child: str, old: str, within: float) -> Non
 async def test_children_come_back_with_their_parent(child: str, lost: str) -> None:
     async with running_system() as system:
         await start(system, child, RECREATE, age=65)
-        old = (await kinds.shown(system, child))["status"]["resourceID"]
+        old = (await kinds.live_subject(system, child))["status"]["resourceID"]
         await lose(system, lost, noticed_by=lost)
         await comes_back(system, child, old, within=30)
 
@@ -67,7 +69,7 @@ async def test_children_come_back_with_their_parent(child: str, lost: str) -> No
 async def test_a_child_that_notices_the_loss_first_does_not_wait_for_its_backoff(child: str, lost: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "30m"}) as system:
         await start(system, child, RECREATE, age=65)
-        old = (await kinds.shown(system, child))["status"]["resourceID"]
+        old = (await kinds.live_subject(system, child))["status"]["resourceID"]
         await lose(system, lost, noticed_by=child)
         await asyncio.sleep(120)
         await system.patch(lost, kinds.name(lost), NOW)
@@ -81,7 +83,7 @@ async def test_nothing_inside_a_lost_server_stays_ready() -> None:
         await lose(system, "DBaaS", noticed_by="DBaaS")
         await asyncio.sleep(5)
         for kind in ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant"):
-            assert condition(await kinds.shown(system, kind), "Ready")["status"] == "False", kind
+            assert condition(await kinds.live_subject(system, kind), "Ready")["status"] == "False", kind
 
 
 @pytest.mark.kinds("SecurityRule")
@@ -90,11 +92,11 @@ async def test_young_children_are_not_ready_while_their_absence_is_no_proof_yet(
         await start(system, "VPC", {}, age=65)
         await system.apply(kinds.subject("SecurityGroup"), kinds.subject("SecurityRule"))
         await system.until(system.all_active)
-        old = (await kinds.shown(system, "SecurityRule"))["status"]["resourceID"]
+        old = (await kinds.live_subject(system, "SecurityRule"))["status"]["resourceID"]
         await lose(system, "VPC", noticed_by="VPC")
         await asyncio.sleep(5)
         for kind in ("SecurityGroup", "SecurityRule"):
-            assert await kinds.reason_is(system, kind, "ResourceMissing"), kind
+            assert await kinds.has_ready_reason(system, kind, "ResourceMissing"), kind
         await comes_back(system, "SecurityRule", old, within=90)
 
 
@@ -103,9 +105,11 @@ async def test_a_create_that_was_refused_as_invalid_is_repeated_for_a_new_parent
     """The cloud may call a request invalid because what it refers to is gone. That must not cost an hour."""
     async with running_system() as system:
         await start(system, "VPC", RECREATE, age=65)
-        await system.faults({"match": {"method": "POST", "path": "/subnets$"}, "times": 1, "then": {"status": 422}})
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": "/subnets$"}, "times": 1, "then": {"status": 422}}
+        )
         await system.apply(kinds.subject("Subnet"))
-        await system.until(lambda: kinds.reason_is(system, "Subnet", "ValidationFailed"))
+        await system.until(lambda: kinds.has_ready_reason(system, "Subnet", "ValidationFailed"))
         await asyncio.sleep(60)
         await lose(system, "VPC", noticed_by="VPC")
         await comes_back(system, "Subnet", "", within=30)

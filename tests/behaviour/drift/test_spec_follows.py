@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from tests.support import kinds
-from tests.support.console import last_call
-from tests.support.edits import attempt, edit, present, up_to_date
+from tests.support.console import last_call_number
+from tests.support.edits import edit, initial_value, is_up_to_date, try_patch
 from tests.support.system import System, running_system
 
 NOW = {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}}
@@ -17,15 +17,15 @@ NOW = {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}}
 
 async def follow(system: System, kind: str, field: str, member: str, value: Any) -> None:
     """Changes a value in the console and then in the spec. Nothing is sent."""
-    made, since = await kinds.active(system, kind), await last_call(system)
+    made, since = await kinds.create_subject(system, kind), await last_call_number(system)
     await system.admin("POST", f"resources/{made}", {"properties": {member: value}})
     await system.patch(kind, kinds.name(kind), NOW)
-    await system.until(lambda: kinds.reason_is(system, kind, "ChangeRefused"))
-    message = (await kinds.shown(system, kind))["status"]["message"]
+    await system.until(lambda: kinds.has_ready_reason(system, kind, "ChangeRefused"))
+    message = (await kinds.live_subject(system, kind))["status"]["message"]
     assert "Set the spec to the cloud's value" in message
     assert [word for word in ("restore the old", "delete") if word in message.lower()] == []
     await edit(system, kind, field, value)
-    await system.until(lambda: up_to_date(system, kind), within=10)
+    await system.until(lambda: is_up_to_date(system, kind), within=10)
     await asyncio.sleep(30)
     assert await system.writes(since) == []
 
@@ -34,7 +34,7 @@ async def follow(system: System, kind: str, field: str, member: str, value: Any)
 async def test_the_spec_follows_a_new_flavor_and_is_fixed_again_afterwards() -> None:
     async with running_system() as system:
         await follow(system, "CloudServer", "flavorName", "flavorName", "CSO1A2")
-        assert (await attempt(system, "CloudServer", {"flavorName": "CSO8A16"})).status_code == 422
+        assert (await try_patch(system, "CloudServer", {"flavorName": "CSO8A16"})).status_code == 422
 
 
 async def test_the_spec_follows_a_volume_that_has_grown() -> None:
@@ -46,6 +46,6 @@ async def test_the_spec_follows_a_volume_that_has_grown() -> None:
 async def test_the_spec_follows_a_cron_and_can_return_to_the_old_one() -> None:
     async with running_system() as system:
         await follow(system, "ScheduledJob", "cron", "cron", "5 5 * * *")
-        await edit(system, "ScheduledJob", "cron", present("ScheduledJob", "cron"))
-        await system.until(lambda: up_to_date(system, "ScheduledJob"))
-        assert len(await kinds.posts(system, "ScheduledJob")) == 2
+        await edit(system, "ScheduledJob", "cron", initial_value("ScheduledJob", "cron"))
+        await system.until(lambda: is_up_to_date(system, "ScheduledJob"))
+        assert len(await kinds.create_requests(system, "ScheduledJob")) == 2

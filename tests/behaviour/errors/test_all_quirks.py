@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from tests.support import kinds
-from tests.support.checks import no_leftovers, settled
+from tests.support.checks import assert_no_leftovers, is_settled
 from tests.support.pages import TOP
-from tests.support.plausible import plausible_quirks
+from tests.support.plausible_quirks import plausible_quirks
 from tests.support.system import running_system
 
 
@@ -32,10 +32,10 @@ async def test_a_stack_is_created_once_changed_and_deleted(manifests, more: dict
     names = {item["kind"]: item["metadata"]["name"] for item in items}
 
     async def all_ready() -> bool:
-        return all(map(settled, await system.objects()))
+        return all(map(is_settled, await system.objects()))
 
     async with running_system() as system:
-        await system.quirks(**plausible_quirks(lag=10.0) | more)
+        await system.set_quirks(**plausible_quirks(lag=10.0) | more)
         await system.apply(*items)
         await system.until(all_ready, within=600, every=1)
         await system.patch("VPC", names["VPC"], {"spec": {"tags": ["website", "production"]}})
@@ -43,4 +43,4 @@ async def test_a_stack_is_created_once_changed_and_deleted(manifests, more: dict
         assert len([call for call in await system.writes() if call["status"] == 201]) == len(items)
         await system.delete("Project", names["Project"])
         await system.until(system.all_gone, within=600, every=1)
-        await no_leftovers(system)
+        await assert_no_leftovers(system)

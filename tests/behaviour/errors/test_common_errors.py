@@ -11,10 +11,10 @@ from hooks.aruba.kinds import discover
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, apply_all, delete_all, order
-from tests.support.checks import condition, no_duplicates
+from tests.support.apply_and_delete import all_settled, apply_all, delete_all, seeded_rng
+from tests.support.backoff import assert_invalid_request_backoff, times_of
+from tests.support.checks import assert_no_duplicates, condition
 from tests.support.manifests import name_of, project
-from tests.support.pacing import paced_as_invalid, times_of
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, System, running_system
 from tests.support.tag_in_name import metadata
@@ -41,11 +41,11 @@ def at(call: Object) -> float:
 async def test_a_429_pauses_the_requests(kind: str) -> None:
     """The operator sends nothing until the time in `Retry-After` is over, and then continues."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(2)  # a volume reads which server uses it
         answer = {"status": 429, "headers": {"Retry-After": str(RETRY_AFTER)}}
         place = f"/{COLLECTIONS[kind]}$"
-        await system.faults({"match": {"method": "POST", "path": place}, "times": 1, "then": answer})
+        await system.inject_faults({"match": {"method": "POST", "path": place}, "times": 1, "then": answer})
         await system.apply(item)
         await system.until(lambda: throttled(system), within=20)
         refused = next(c for c in await system.calls() if c["status"] == 429)
@@ -56,7 +56,7 @@ async def test_a_429_pauses_the_requests(kind: str) -> None:
         later = [at(call) for call in await system.calls(since=refused["n"])]
         assert min(later) - at(refused) >= RETRY_AFTER
         assert min(later) - at(refused) <= 2 * RETRY_AFTER
-        await no_duplicates(system)
+        await assert_no_duplicates(system)
 
 
 async def throttled(system: System) -> bool:
@@ -67,10 +67,10 @@ async def throttled(system: System) -> bool:
 async def test_tokens_are_revoked_during_creates_and_deletes() -> None:
     """A revoked token costs one 401 and one new token. No object shows an error."""
     async with running_system() as system:
-        await apply_all(system, stack_of("project"), order(0))
+        await apply_all(system, stack_of("project"), seeded_rng(0))
         revoked = asyncio.create_task(keep_revoking(system))
-        await apply_all(system, [i for i in stack_of("server") if i["kind"] != "Project"], order(1))
-        await delete_all(system, order(2))
+        await apply_all(system, [i for i in stack_of("server") if i["kind"] != "Project"], seeded_rng(1))
+        await delete_all(system, seeded_rng(2))
         revoked.cancel()
         calls = await system.admin("GET", "calls")
         tokens = [call for call in calls if call["path"] == token_path()]
@@ -102,10 +102,10 @@ async def test_a_rejected_request_is_corrected(kind: str) -> None:
         "errors": [{"fieldName": "Tag", "errorMessage": "length must be at least 4"}],
     }
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         match = {"method": "POST", "path": f"/{COLLECTIONS[kind]}$"}
-        await system.quirks(dropsTags={})
-        await system.faults({"match": match, "then": {"status": 400, "body": body}})
+        await system.set_quirks(dropsTags={})
+        await system.inject_faults({"match": match, "then": {"status": 400, "body": body}})
         await system.apply(item)
         await system.until(lambda: failed(system, kind), within=20)
         status = await system.status(kind, kinds.name(kind))
@@ -115,7 +115,7 @@ async def test_a_rejected_request_is_corrected(kind: str) -> None:
         assert told["message"].startswith("Failed ValidationFailed - ERROR [semantic]: ")
         assert condition({"status": status}, "Stalled")["status"] == "True"
         await asyncio.sleep(400)
-        paced_as_invalid(times_of(await kinds.posts(system, kind)), attempts=9)
+        assert_invalid_request_backoff(times_of(await kinds.create_requests(system, kind)), attempts=9)
         await system.admin("DELETE", "faults")
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["shop-front"]}})
         await system.until(lambda: all_settled(system), within=20)
@@ -132,7 +132,7 @@ async def failed(system: System, kind: str) -> bool:
 async def test_wrong_credentials_are_corrected(kind: str) -> None:
     """The object shows `CredentialsUnavailable` and becomes Active when the credentials are correct."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         await system.admin("POST", "tokens", {"clients": {CLIENT: "another"}, "revoke": "all"})
         await system.apply(item)
         await system.until(lambda: reason_is(system, kind, "CredentialsUnavailable"), within=30)
@@ -142,7 +142,7 @@ async def test_wrong_credentials_are_corrected(kind: str) -> None:
         assert SECRET not in str(status)
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
         await system.until(lambda: all_settled(system), within=180)
-        await no_duplicates(system)
+        await assert_no_duplicates(system)
 
 
 async def reason_is(system: System, kind: str, wanted: str) -> bool:
@@ -153,7 +153,7 @@ async def reason_is(system: System, kind: str, wanted: str) -> bool:
 async def test_the_cloud_is_unreachable_during_a_create(kind: str) -> None:
     """The object shows `ApiUnreachable` and becomes Active about a minute after the cloud is back."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         system.net.cut(CLOUD)
         await system.apply(item)
         await system.until(lambda: reason_is(system, kind, "ApiUnreachable"), within=60)
@@ -169,7 +169,7 @@ async def test_the_cloud_is_unreachable_during_a_create(kind: str) -> None:
 async def test_the_cloud_is_unreachable_while_all_objects_are_active() -> None:
     """The phase stays Active. Ready is Unknown until the cloud is back."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:
-        await apply_all(system, stack_of("server"), order(3))
+        await apply_all(system, stack_of("server"), seeded_rng(3))
         system.net.cut(CLOUD)
         await asyncio.sleep(60)
         for item in await system.objects():
@@ -190,7 +190,7 @@ async def test_readyz_shows_rejected_credentials() -> None:
             assert answer.status_code == 200
             return dict(answer.json()["peers"]["token endpoint"])
 
-        await system.faults({"match": {"path": "openid-connect/token"}, "then": {"status": 401, "body": {}}})
+        await system.inject_faults({"match": {"path": "openid-connect/token"}, "then": {"status": 401, "body": {}}})
         await system.apply(project())
         await asyncio.sleep(20)
         shown = await peer()

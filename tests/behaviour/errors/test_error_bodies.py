@@ -1,4 +1,4 @@
-"""Error responses of any format reach the user as one readable line, with the right advice (cases 35, 36)."""
+"""Error responses of any format reach the user as one readable line, with the right advice."""
 
 from __future__ import annotations
 
@@ -11,11 +11,10 @@ import pytest
 
 from tests.behaviour.errors.test_every_refusal import NAME, entries
 from tests.support import kinds
+from tests.support.backoff import assert_invalid_request_backoff
 from tests.support.checks import condition
-from tests.support.pacing import paced_as_invalid
-from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse, StubbedCloud
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -111,17 +110,18 @@ MOMENTS = [("VPC", "create"), ("BlockStorage", "change"), ("ElasticIP", "delete"
 
 
 @pytest.mark.parametrize(("kind", "moment"), MOMENTS)
-async def test_case_35_error_bodies_of_rejected_writes(kind: str, moment: str) -> None:
+@pytest.mark.field_case(35)
+async def test_error_bodies_of_rejected_writes(kind: str, moment: str) -> None:
     """The message has field, text and trace ID if there are any. The HTTP status counts, not the one in the body."""
     async with running_system() as system:
         crowd = ObjectPerResponse(system, kind, answers())
         if moment == "create":
-            await crowd.meet(by_id=False)
+            await crowd.start_responding(by_id=False)
             await crowd.apply()
         else:
             await crowd.apply()
             await system.until(system.all_active)
-            await crowd.meet(by_id=True)
+            await crowd.start_responding(by_id=True)
             for name in crowd.names:
                 await (crowd.edit(name) if moment == "change" else crowd.delete(name))
         await asyncio.sleep(20)
@@ -135,10 +135,11 @@ async def test_case_35_error_bodies_of_rejected_writes(kind: str, moment: str) -
         await told_cleanly(system)
 
 
-async def test_case_35_error_bodies_of_failed_reads() -> None:
+@pytest.mark.field_case(35)
+async def test_error_bodies_of_failed_reads() -> None:
     """An Active object shows the same message and keeps its ID."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        resource = await kinds.active(system, "VPC")
+        resource = await kinds.create_subject(system, "VPC")
         front = StubbedCloud(system)
         for name, then in answers().items():
             front.reads = then
@@ -163,7 +164,8 @@ ORDER = ("Ecommerce.SubscriptionServices.OrderId", "invalid")
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
-async def test_case_36_the_account_blocks_a_create(kind: str) -> None:
+@pytest.mark.field_case(36)
+async def test_the_account_blocks_a_create(kind: str) -> None:
     """The object shows `AccountOrBilling`, not a wrong spec. The operator retries at growing intervals.
 
     If the spec is invalid too, the object shows that instead.
@@ -171,18 +173,18 @@ async def test_case_36_the_account_blocks_a_create(kind: str) -> None:
     bodies = {"order": entries(ORDER), "order and spec": entries(ORDER, NAME)}
     async with running_system() as system:
         crowd = ObjectPerResponse(system, kind, {name: {"status": 400, "body": body} for name, body in bodies.items()})
-        await crowd.meet(by_id=False)
+        await crowd.start_responding(by_id=False)
         await crowd.apply()
         await asyncio.sleep(500)
         spec = await crowd.ready("order and spec"), condition(await crowd.shown("order and spec"), "Stalled")
         assert [spec[0]["reason"], spec[1]["status"]] == ["ValidationFailed", "True"]
-        paced_as_invalid(await crowd.tries("order and spec"), attempts=9)
+        assert_invalid_request_backoff(await crowd.attempt_times("order and spec"), attempts=9)
         assert (await crowd.ready("order"))["reason"] == "AccountOrBilling"
         assert (await crowd.shown("order"))["status"]["phase"] == "Creating"
         await nobody_needed(crowd)
         await asyncio.sleep(2500)
         await nobody_needed(crowd)
-        pauses = [later - earlier for earlier, later in pairwise(await crowd.tries("order"))]
+        pauses = [later - earlier for earlier, later in pairwise(await crowd.attempt_times("order"))]
         assert 10 <= len(pauses) <= 30
         grown = [pause for pause in pauses if pause > 10]
         assert [pair for pair in pairwise(grown) if pair[1] < 0.6 * pair[0]] == []
@@ -202,13 +204,14 @@ async def _active(crowd: ObjectPerResponse) -> bool:
 
 
 @pytest.mark.parametrize("kind", ["BlockStorage", "ElasticIP", "Project"])
-async def test_case_36_the_account_blocks_an_update(kind: str) -> None:
+@pytest.mark.field_case(36)
+async def test_the_account_blocks_an_update(kind: str) -> None:
     """The resource stays unchanged until the account is fixed."""
     async with running_system() as system:
         crowd = ObjectPerResponse(system, kind, {"order": {"status": 400, "body": entries(ORDER)}})
         await crowd.apply()
         await system.until(system.all_active)
-        await crowd.meet(by_id=True)
+        await crowd.start_responding(by_id=True)
         resource = await crowd.id("order")
         await crowd.edit("order")
         await asyncio.sleep(500)
@@ -216,6 +219,6 @@ async def test_case_36_the_account_blocks_an_update(kind: str) -> None:
         assert (ready["status"], ready["reason"]) == ("False", "AccountOrBilling")
         await nobody_needed(crowd)
         assert (shown["status"]["phase"], shown["status"]["resourceID"]) == ("Updating", resource)
-        assert 8 <= len(await crowd.tries("order")) <= 20
+        assert 8 <= len(await crowd.attempt_times("order")) <= 20
         crowd.front.answers.clear()
         await system.until(lambda: _active(crowd), within=370, every=5)

@@ -1,4 +1,4 @@
-"""How the operator reacts to each error response to a create, update or delete (cases 7)."""
+"""How the operator reacts to each error response to a create, update or delete."""
 
 from __future__ import annotations
 
@@ -9,11 +9,10 @@ from typing import NamedTuple
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition, no_duplicates
-from tests.support.pacing import paced_as_invalid
-from tests.support.running_system import running_system
+from tests.support.backoff import assert_invalid_request_backoff
+from tests.support.checks import assert_no_duplicates, condition
 from tests.support.stubbed_cloud import ObjectPerResponse
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -117,12 +116,12 @@ class Trial(ObjectPerResponse):
         After a 401 the request is repeated at once with a new token, except for a create.
         """
         for answer, meaning in self.meanings.items():
-            tries = await self.tries(answer)
+            tries = await self.attempt_times(answer)
             apart = [later - earlier for earlier, later in pairwise(tries)]
             assert 1 <= len(apart) <= 14, answer
             if meaning is INVALID:
                 assert len(tries) in (3, 4), answer
-                paced_as_invalid(tries, attempts=len(tries))
+                assert_invalid_request_backoff(tries, attempts=len(tries))
             at_once = answer == "401" and self.moment != "creating"
             assert (apart[0] < 0.5) if at_once else (min(apart) >= 0.5), answer
 
@@ -137,7 +136,7 @@ class Trial(ObjectPerResponse):
             await (self.delete(answer) if answer == DELETED_AFTER_REJECTION else self.edit(answer, edit))
         await self.system.until(lambda: self.settled(invalid), within=15)
         await self.system.until(lambda: self.settled([*self.meanings]), within=200, every=2)
-        await no_duplicates(self.system)
+        await assert_no_duplicates(self.system)
 
     async def settled(self, answers: list[str]) -> bool:
         return all([await self._settled(answer) for answer in answers])
@@ -155,52 +154,55 @@ class Trial(ObjectPerResponse):
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
 @pytest.mark.usual_bodies
-async def test_case_07_error_responses_to_a_create(kind: str) -> None:
+@pytest.mark.field_case(7)
+async def test_error_responses_to_a_create(kind: str) -> None:
     """All requests are retried, an invalid one at once after an edit. No error blocks the deletion.
 
     If the result is unknown, the operator searches for the resource before it retries (protocol §6).
     """
     async with running_system() as system:
         crowd = Trial(system, kind, "creating", CREATING)
-        await crowd.meet(by_id=False)
+        await crowd.start_responding(by_id=False)
         await crowd.apply()
         await crowd.shows_reason(kept=False)
         await crowd.retries_are_paced()
-        first, second = (await crowd.tries("503"))[:2]
+        first, second = (await crowd.attempt_times("503"))[:2]
         assert second - first >= 60
         await crowd.recovers("first")
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if kinds.KINDS[kind].mutable])
 @pytest.mark.without_consent
 @pytest.mark.usual_bodies
-async def test_case_07_error_responses_to_an_update(kind: str) -> None:
+@pytest.mark.field_case(7)
+async def test_error_responses_to_an_update(kind: str) -> None:
     """The same rules apply to PUTs and to a server's actions, but no object fails. Key pairs have no updates."""
     async with running_system() as system:
         crowd = Trial(system, kind, "changing", WRITING)
         await crowd.apply()
         await system.until(system.all_active)
-        await crowd.meet(by_id=True)
+        await crowd.start_responding(by_id=True)
         for answer in crowd.names:
             await crowd.edit(answer)
         await crowd.shows_reason(kept=True)
         await crowd.retries_are_paced()
         gone = await crowd.id(DELETED_AFTER_REJECTION)
         await crowd.recovers("second")
-        assert [path.rpartition("/")[2] for path in await kinds.deletes(system)] == [gone]
+        assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [gone]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
-async def test_case_07_error_responses_to_a_delete(kind: str) -> None:
+@pytest.mark.field_case(7)
+async def test_error_responses_to_a_delete(kind: str) -> None:
     """The operator always retries. A resource that the API still shows contradicts a 404, and the object says so."""
     async with running_system() as system:
         crowd = Trial(system, kind, "deleting", DELETING)
         await crowd.apply()
         await system.until(system.all_active)
         await asyncio.sleep(LOOK_ON)  # a 404 for a new resource says that it is not known everywhere yet
-        await crowd.meet(by_id=True)
+        await crowd.start_responding(by_id=True)
         for answer in crowd.names:
             await crowd.delete(answer)
         await crowd.shows_reason(kept=True)
@@ -208,4 +210,4 @@ async def test_case_07_error_responses_to_a_delete(kind: str) -> None:
         ids = [await crowd.id(answer) for answer in crowd.meanings]
         crowd.front.answers.clear()
         await system.until(crowd.gone, within=400, every=2)
-        assert sorted(path.rpartition("/")[2] for path in await kinds.deletes(system, kind)) == sorted(ids)
+        assert sorted(path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)) == sorted(ids)

@@ -8,10 +8,9 @@ import pytest
 
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
-from tests.support.go_operator import post_of
-from tests.support.kinds import absent, shown
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.go_operator import match_create
+from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.system import System, running_system
 
 FAR = "9999-12-31T23:59:59Z"
 VALUES: dict[str, str] = {
@@ -36,32 +35,32 @@ def errors(system: System) -> list[str]:
 @pytest.mark.parametrize("name", VALUES)
 async def test_any_value_of_an_annotation_leaves_the_object_manageable(name: str) -> None:
     async with running_system() as system:
-        await kinds.active(system, "VPC")
-        uid = (await shown(system, "VPC"))["metadata"]["uid"]
+        await kinds.create_subject(system, "VPC")
+        uid = (await live_subject(system, "VPC"))["metadata"]["uid"]
         value = VALUES[name].replace("{uid}", uid)
         await system.patch("VPC", "shop", {"metadata": {"annotations": {f"arubacloud.com/{name}": value}}})
         await system.until(lambda: _noticed(system), within=60)
         await system.delete("Project", "shop")
         await system.patch("VPC", "shop", annotations_patch(installation="this", delete_policy="orphan"))
         await system.patch("Project", "shop", annotations_patch(delete_policy="orphan"))
-        await system.until(lambda: absent(system, "Project"), within=700, every=2)
+        await system.until(lambda: is_subject_gone(system, "Project"), within=700, every=2)
         assert errors(system) == []
 
 
 async def _noticed(system: System) -> bool:
     """Whether a pass has seen the present version of the object."""
-    version = (await shown(system, "VPC"))["metadata"]["resourceVersion"]
+    version = (await live_subject(system, "VPC"))["metadata"]["resourceVersion"]
     return f'"resourceVersion": "{version}"' in system.log.getvalue()
 
 
 async def test_a_create_mark_from_the_future_counts_as_lost() -> None:
     """The clock was an hour ahead and was corrected. The object waits for one window, not for an hour."""
     async with running_system() as system:
-        item = await kinds.prepared(system, "VPC")
-        await system.faults({"match": post_of("VPC"), "times": 1, "then": {"drop": "before"}})
+        item = await kinds.create_prerequisites(system, "VPC")
+        await system.inject_faults({"match": match_create("VPC"), "times": 1, "then": {"drop": "before"}})
         await system.apply(item)
-        await system.until(lambda: kinds.posted(system, "VPC"), within=20)
-        uid = (await shown(system, "VPC"))["metadata"]["uid"]
+        await system.until(lambda: kinds.was_create_sent(system, "VPC"), within=20)
+        uid = (await live_subject(system, "VPC"))["metadata"]["uid"]
         await system.patch("VPC", "shop", annotations_patch(create_pending=f"2026-07-01T09:00:10Z {uid}"))
         await system.until(system.all_active, within=200)
-        assert len(await kinds.ever(system, "VPC")) == 1
+        assert len(await kinds.resources_ever_created(system, "VPC")) == 1

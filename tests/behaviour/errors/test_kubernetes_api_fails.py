@@ -16,40 +16,40 @@ from typing import Any
 import pytest
 
 from hooks.kube import lists
-from tests.support import kubernetes_faults as trouble
+from tests.support import faults as trouble
 from tests.support import system as world_system
-from tests.support.apply_and_delete import all_settled, apply_all, ended, order
-from tests.support.checks import condition, no_duplicates, settled
-from tests.support.console import last_call
-from tests.support.kubernetes_faults import READS, WRITES, FaultyKubernetes, Trouble, refused
-from tests.support.manifests import make, name_of, project, ref
+from tests.support.apply_and_delete import all_settled, apply_all, seeded_rng, until_all_deleted
+from tests.support.checks import assert_no_duplicates, condition, is_settled
+from tests.support.console import last_call_number
+from tests.support.faults import READS, WRITES, Fault, FaultyKubernetes, respond_with_status
+from tests.support.manifests import cloud_object, name_of, project, ref
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
 FULL = "etcdserver: mvcc: database space exceeded"
-BLINDING: Mapping[str, Trouble] = MappingProxyType(
+BLINDING: Mapping[str, Fault] = MappingProxyType(
     {
-        "away": trouble.lost,
-        "silent": trouble.silent,
-        "done, and the answer lost": trouble.done_and_lost,
-        "done when nobody waits any more": trouble.late(40.0),
-        "every write a conflict": refused(409, "Conflict", WRITES),
-        "too many requests": refused(429, "TooManyRequests", retry_after="3"),
-        "errors": refused(500, "InternalError"),
-        "a proxy's errors": refused(503, "ServiceUnavailable", text="<html>503</html>"),
-        "writes refused": refused(500, "InternalError", WRITES, said=FULL),
-        "reads refused": refused(500, "InternalError", READS),
+        "away": trouble.drop_connection,
+        "silent": trouble.never_respond,
+        "done, and the answer lost": trouble.lose_response,
+        "done when nobody waits any more": trouble.delay_request(40.0),
+        "every write a conflict": respond_with_status(409, "Conflict", WRITES),
+        "too many requests": respond_with_status(429, "TooManyRequests", retry_after="3"),
+        "errors": respond_with_status(500, "InternalError"),
+        "a proxy's errors": respond_with_status(503, "ServiceUnavailable", text="<html>503</html>"),
+        "writes refused": respond_with_status(500, "InternalError", WRITES, message=FULL),
+        "reads refused": respond_with_status(500, "InternalError", READS),
     }
 )
 """Nothing can be verified during these failures."""
-LAMING: Mapping[str, Trouble] = MappingProxyType(
+LAMING: Mapping[str, Fault] = MappingProxyType(
     {
-        "slow": trouble.late(4.0),
-        "writes done, and told as timed out": refused(504, "Timeout", WRITES, work=True),
-        "every version too old": trouble.expired,
-        "watches that end at once": trouble.no_watch,
-        "watches that say nothing": trouble.dumb_watch,
+        "slow": trouble.delay_request(4.0),
+        "writes done, and told as timed out": respond_with_status(504, "Timeout", WRITES, is_performed=True),
+        "every version too old": trouble.expire_versions,
+        "watches that end at once": trouble.end_watches,
+        "watches that say nothing": trouble.stall_watches,
     }
 )
 """The operator can continue during these failures, but slowly. It reads objects again before it deletes."""
@@ -75,7 +75,7 @@ async def bring_to(system: System, moment: str, items: list[Object]) -> None:
         await system.apply(*items)
         await asyncio.sleep(3.0)
         return
-    await apply_all(system, items, order(1))
+    await apply_all(system, items, seeded_rng(1))
     await asyncio.sleep(REST)
     if moment == "delete":
         for item in await system.objects():
@@ -87,7 +87,7 @@ async def matches_the_cloud(system: System) -> None:
     """Checks that each object has exactly one resource, which its status names."""
     rows = await system.resources(everything=True)
     items = await system.objects()
-    assert all(settled(item) for item in items)
+    assert all(is_settled(item) for item in items)
     assert sorted(item["status"]["resourceID"] for item in items) == sorted(row["id"] for row in rows)
     assert [row for row in rows if row["deletedAt"]] == []
 
@@ -95,10 +95,10 @@ async def matches_the_cloud(system: System) -> None:
 async def finishes(system: System, moment: str) -> None:
     """Checks that everything finishes as without the failure."""
     if moment == "delete":
-        await ended(system, 400)
+        await until_all_deleted(system, 400)
         return
     await system.until(lambda: all_settled(system), 400)
-    await no_duplicates(system)
+    await assert_no_duplicates(system)
     await matches_the_cloud(system)
 
 
@@ -114,14 +114,14 @@ async def test_the_kubernetes_api_fails(kind: str, moment: str) -> None:
         front.begin(ALL[kind])
         began = system.clock.monotonic()
         await asyncio.sleep(UNDER_WAY)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await asyncio.sleep(LASTING - UNDER_WAY)
         if kind in BLINDING:
             assert await system.writes(since) == []
         if moment == "rest":
             assert await system.writes() == [row for row in await system.writes() if row["method"] == "POST"]
             assert [item["status"] for item in await system.objects()] == [item["status"] for item in before]
-        assert front.busiest(began) <= most(len(items))
+        assert front.peak_requests(began) <= most(len(items))
         front.end()
         await finishes(system, moment)
 
@@ -133,7 +133,7 @@ async def test_the_kubernetes_api_fails_repeatedly(moment: str) -> None:
         front = FaultyKubernetes(system)
         await bring_to(system, moment, stack_of("full"))
         for turn in range(40):
-            front.begin([trouble.lost, trouble.done_and_lost][turn % 2])
+            front.begin([trouble.drop_connection, trouble.lose_response][turn % 2])
             await asyncio.sleep(0.7)
             front.end()
             await asyncio.sleep(0.9)
@@ -148,10 +148,10 @@ def apart(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Gives the webhooks their own host name for the API, so that only they see a failure."""
 
     def separate(system: System) -> FaultyKubernetes:
-        monkeypatch.setattr(world_system, "KUBE", trouble.OF_HOOKS)
+        monkeypatch.setattr(world_system, "KUBE", trouble.KUBE_FOR_HOOKS)
         system.operator = system.start_hooks()
         monkeypatch.undo()
-        return FaultyKubernetes(system, trouble.OF_HOOKS)
+        return FaultyKubernetes(system, trouble.KUBE_FOR_HOOKS)
 
     return separate
 
@@ -166,18 +166,18 @@ async def test_only_the_webhooks_cannot_reach_the_kubernetes_api(kind: str, mome
         front.begin(ALL[kind])
         began = system.clock.monotonic()
         await asyncio.sleep(UNDER_WAY)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await asyncio.sleep(LASTING - UNDER_WAY)
         assert await system.writes(since) == []
-        assert front.busiest(began) <= len(items) * 40
+        assert front.peak_requests(began) <= len(items) * 40
         if kind == "too many requests":
             assert _shortest_wait(front, began + UNDER_WAY) >= 3
         claimed = [item["status"].get("resourceID") for item in await system.objects() if "status" in item]
         there = {row["id"] for row in await system.resources(everything=True)}
         assert {claim for claim in claimed if claim} <= there
         front.end()
-        await (ended(system, 400) if moment == "delete" else system.until(lambda: all_settled(system), 400))
-        await no_duplicates(system)
+        await (until_all_deleted(system, 400) if moment == "delete" else system.until(lambda: all_settled(system), 400))
+        await assert_no_duplicates(system)
 
 
 def _shortest_wait(front: FaultyKubernetes, since: float) -> float:
@@ -205,13 +205,13 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(how: str, monkey
         front = FaultyKubernetes(system)
         names = [f"ip-{n}" for n in range(5)]
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
-        await system.apply(project(), *(make("ElasticIP", name, spec) for name in names))
+        await system.apply(project(), *(cloud_object("ElasticIP", name, spec) for name in names))
         await system.until(system.all_active)
         protection = "arubacloud.com/deletion-protection"
         await system.patch("ElasticIP", names[-1], {"metadata": {"annotations": {protection: "true"}}})
         await asyncio.sleep(5)
-        since = await last_call(system)
-        front.begin(trouble.expired if how == "expired" else trouble.no_more_pages)
+        since = await last_call_number(system)
+        front.begin(trouble.expire_versions if how == "expired" else trouble.fail_later_pages)
         await system.delete("Project", "prj-a")
         await asyncio.sleep(300)
         assert await system.writes(since) == []
@@ -222,7 +222,7 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(how: str, monkey
         await system.until(lambda: _names(system, names[-1]), 60)
         assert await system.writes(since) == []
         await system.patch("ElasticIP", names[-1], {"metadata": {"annotations": {protection: None}}})
-        await ended(system, 120)
+        await until_all_deleted(system, 120)
 
 
 async def _names(system: System, name: str) -> bool:

@@ -11,9 +11,17 @@ import pytest
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
-from tests.support.checks import condition, refused
-from tests.support.databases import database, grant, set_password, until_reason, user, with_service, word
-from tests.support.edits import up_to_date
+from tests.support.checks import condition, rejected_writes
+from tests.support.databases import (
+    create_dbaas,
+    database,
+    dbaas_user,
+    grant,
+    set_password,
+    until_reason,
+    valid_password,
+)
+from tests.support.edits import is_up_to_date
 from tests.support.system import System, running_system
 
 INVALID = {"status": 400, "body": {"title": "Invalid", "errors": [{"field": "Anything", "message": "invalid"}]}}
@@ -33,13 +41,13 @@ async def edit(system: System, kind: str, **spec: object) -> None:
 @pytest.mark.parametrize("method", ["POST", "PUT"])
 async def test_an_invalid_request_is_repeated_within_a_minute_at_first_and_then_seldom(method: str) -> None:
     async with running_system() as system:
-        await system.faults({"match": {"method": method, "path": "/vpcs"}, "then": INVALID})
-        await system.apply(await kinds.prepared(system, "VPC"))
+        await system.inject_faults({"match": {"method": method, "path": "/vpcs"}, "then": INVALID})
+        await system.apply(await kinds.create_prerequisites(system, "VPC"))
         if method == "PUT":
             await system.until(system.all_active)
             await edit(system, "VPC", tags=["other"])
         await asyncio.sleep(3600)
-        waits = gaps(await refused(system))
+        waits = gaps(await rejected_writes(system))
         assert (waits[0] < 20, max(waits[:8]) < 60, waits[-1] > 1000, len(waits) < 15) == (True,) * 4, waits
         await system.admin("DELETE", "faults")
         await edit(system, "VPC", tags=["corrected"])
@@ -49,47 +57,47 @@ async def test_an_invalid_request_is_repeated_within_a_minute_at_first_and_then_
 
 async def test_a_server_is_created_soon_after_a_new_rule_has_made_its_group_busy() -> None:
     async with running_system() as system:
-        await system.quirks(ruleBusiesGroup=20.0)
-        server = await kinds.prepared(system, "CloudServer")
+        await system.set_quirks(ruleBusiesGroup=20.0)
+        server = await kinds.create_prerequisites(system, "CloudServer")
         await system.apply(kinds.subject("SecurityRule"))
         await system.until(system.all_active)
         await system.apply(server)
         await system.until(system.all_active, within=60)
-        assert await refused(system)
+        assert await rejected_writes(system)
 
 
 async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> None:
     async with running_system() as system:
-        await system.quirks(releaseLag=1200.0)
-        await kinds.active(system, "CloudServer")
+        await system.set_quirks(releaseLag=1200.0)
+        await kinds.create_subject(system, "CloudServer")
         await edit(system, "CloudServer", resizePolicy="Replace", flavorName="CSO2A4")
         assert "kept" not in await until_reason(system, "CloudServer", "ValidationFailed")
-        await system.until(lambda: up_to_date(system, "CloudServer"), within=1280, every=5)
-        assert max(gaps(await refused(system))) < 60
+        await system.until(lambda: is_up_to_date(system, "CloudServer"), within=1280, every=5)
+        assert max(gaps(await rejected_writes(system))) < 60
 
 
 @pytest.mark.kinds("VPNTunnel")
 async def test_a_tunnel_is_created_again_once_the_cloud_has_released_its_peer() -> None:
     async with running_system() as system:
-        await system.quirks(peerReserved=180.0)
-        await kinds.active(system, "VPNTunnel")
+        await system.set_quirks(peerReserved=180.0)
+        await kinds.create_subject(system, "VPNTunnel")
         await system.delete("VPNTunnel", "shop")
-        await system.until(lambda: kinds.absent(system, "VPNTunnel"))
+        await system.until(lambda: kinds.is_subject_gone(system, "VPNTunnel"))
         await system.apply(kinds.subject("VPNTunnel"))
         await system.until(system.all_active, within=240, every=2)
-        assert await refused(system)
+        assert await rejected_writes(system)
 
 
 @pytest.mark.kinds("VolumeRestore")
 async def test_an_edit_of_a_backup_is_applied_after_its_restore() -> None:
     slow = Timings({**FAST.durations, "VolumeRestore": {**FAST.durations["VolumeRestore"], "create": AfterSeconds(90)}})
     async with running_system(timings=slow) as system:
-        await system.quirks(restoreLocksBackup=True)
-        await system.apply(await kinds.prepared(system, "VolumeRestore"))
-        await system.until(lambda: kinds.posted(system, "VolumeRestore"))
+        await system.set_quirks(restoreLocksBackup=True)
+        await system.apply(await kinds.create_prerequisites(system, "VolumeRestore"))
+        await system.until(lambda: kinds.was_create_sent(system, "VolumeRestore"))
         await edit(system, "Backup", tags=["other"])
-        await system.until(lambda: up_to_date(system, "Backup"), within=150)
-        assert await refused(system)
+        await system.until(lambda: is_up_to_date(system, "Backup"), within=150)
+        assert await rejected_writes(system)
 
 
 @pytest.mark.kinds("VPC")
@@ -97,19 +105,19 @@ async def test_an_edit_of_a_backup_is_applied_after_its_restore() -> None:
 async def test_a_delete_that_the_cloud_refuses_because_of_a_dependent_does_not_call_for_a_person(field: str) -> None:
     body = {"title": "Invalid", "errors": [{"field": field, "message": "can't be deleted"}]}
     async with running_system() as system:
-        await kinds.active(system, "VPC")
-        await system.faults({"match": {"method": "DELETE"}, "times": 3, "then": {"status": 400, "body": body}})
+        await kinds.create_subject(system, "VPC")
+        await system.inject_faults({"match": {"method": "DELETE"}, "times": 3, "then": {"status": 400, "body": body}})
         await system.delete("VPC", "shop")
         await until_reason(system, "VPC", "DeleteRefused")
-        assert condition(await kinds.shown(system, "VPC"), "Stalled")["status"] == "False"
-        await system.until(lambda: kinds.absent(system, "VPC"), within=90)
+        assert condition(await kinds.live_subject(system, "VPC"), "Stalled")["status"] == "False"
+        await system.until(lambda: kinds.is_subject_gone(system, "VPC"), within=90)
 
 
 @pytest.mark.kinds("BlockStorage")
 async def test_a_volume_that_takes_half_an_hour_does_not_time_out() -> None:
     slow = dict.fromkeys(("create", "createBootable", "update", "delete"), AfterSeconds(1800))
     async with running_system(timings=Timings({**FAST.durations, "BlockStorage": slow})) as system:
-        await system.apply(await kinds.prepared(system, "BlockStorage"))
+        await system.apply(await kinds.create_prerequisites(system, "BlockStorage"))
         await asyncio.sleep(1500)
         assert (await system.status("BlockStorage", "shop"))["phase"] == "Provisioning"
 
@@ -133,8 +141,8 @@ async def test_a_volume_that_takes_half_an_hour_does_not_time_out() -> None:
 )
 async def test_what_only_a_person_can_resolve_is_explained(subject, quirks, spec, reason, text) -> None:
     async with running_system() as system:
-        await kinds.prepared(system, subject)
-        await system.quirks(**quirks)
+        await kinds.create_prerequisites(system, subject)
+        await system.set_quirks(**quirks)
         await system.apply(kinds.subject(subject, **spec))
         assert text in await until_reason(system, subject, reason)
 
@@ -142,10 +150,10 @@ async def test_what_only_a_person_can_resolve_is_explained(subject, quirks, spec
 @pytest.mark.parametrize("value", ["198.51.100.7", "198.51.100.0/255.255.255.0"])
 async def test_the_target_of_a_rule_is_sent_as_a_cidr(value: str) -> None:
     async with running_system() as system:
-        await system.quirks(targetKindAsSent=True)
-        await kinds.prepared(system, "SecurityRule")
+        await system.set_quirks(targetKindAsSent=True)
+        await kinds.create_prerequisites(system, "SecurityRule")
         await system.apply(kinds.subject("SecurityRule", target={"type": "Ip", "value": value}))
-        await system.until(lambda: up_to_date(system, "SecurityRule"))
+        await system.until(lambda: is_up_to_date(system, "SecurityRule"))
         [rule] = await system.resources("SecurityRule")
         assert system.simulator.world.store.find(rule["id"]).properties["target"]["value"] in (
             "198.51.100.7/32",
@@ -157,28 +165,28 @@ async def test_the_target_of_a_rule_is_sent_as_a_cidr(value: str) -> None:
 async def test_a_dbaas_works_with_the_response_that_the_sdk_expects() -> None:
     async with running_system() as system:
         omitted = [{"kind": "DBaaS", "member": "properties.dataCenter"}]
-        await system.quirks(addressInEngine=True, hiddenNetworking=True, omitted=omitted)
-        await with_service(system, database(), user(), grant(connectionSecret={"name": "login"}))
+        await system.set_quirks(addressInEngine=True, hiddenNetworking=True, omitted=omitted)
+        await create_dbaas(system, database(), dbaas_user(), grant(connectionSecret={"name": "login"}))
         await edit(system, "DBaaS", tags=["other"])
-        await system.until(lambda: up_to_date(system, "DBaaSGrant"))
-        await system.until(lambda: up_to_date(system, "DBaaS"))
-        assert await refused(system) == []
+        await system.until(lambda: is_up_to_date(system, "DBaaSGrant"))
+        await system.until(lambda: is_up_to_date(system, "DBaaS"))
+        assert await rejected_writes(system) == []
 
 
 @pytest.mark.kinds("DBaaSUser")
 async def test_a_403_may_mean_that_the_cloud_lacks_the_call() -> None:
     async with running_system() as system:
-        await system.quirks(noPasswordCall=403)
-        await with_service(system, user())
-        await set_password(system, word(2))
+        await system.set_quirks(noPasswordCall=403)
+        await create_dbaas(system, dbaas_user())
+        await set_password(system, valid_password(2))
         assert "the cloud may lack this call" in await until_reason(system, "DBaaSUser", "Forbidden")
 
 
 @pytest.mark.kinds("VPC")
 async def test_a_vpc_that_stays_the_default_gets_advice() -> None:
     async with running_system() as system:
-        await system.quirks(firstVpcDefault=True, defaultStays=True)
-        await kinds.active(system, "VPC")
+        await system.set_quirks(firstVpcDefault=True, defaultStays=True)
+        await kinds.create_subject(system, "VPC")
         await system.delete("Project", "shop")
         await asyncio.sleep(120)
         assert "make another resource the default" in (await system.status("VPC", "shop"))["message"]
@@ -187,7 +195,7 @@ async def test_a_vpc_that_stays_the_default_gets_advice() -> None:
 @pytest.mark.kinds("VPC")
 async def test_a_default_vpc_is_deleted_although_the_cloud_does_not_show_the_flag() -> None:
     async with running_system() as system:
-        await system.quirks(firstVpcDefault=True, omitted=[{"kind": "VPC", "member": "properties.default"}])
-        await kinds.active(system, "VPC")
+        await system.set_quirks(firstVpcDefault=True, omitted=[{"kind": "VPC", "member": "properties.default"}])
+        await kinds.create_subject(system, "VPC")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)

@@ -1,4 +1,4 @@
-"""The operator uses the API key of another account for a while (cases 14).
+"""The operator uses the API key of another account for a while.
 
 That account does not see the resources, and its answers prove nothing about them.
 """
@@ -10,12 +10,11 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import no_duplicates
-from tests.support.console import last_call
-from tests.support.empty_tenant import another_project, only_this_project
-from tests.support.kinds import absent, reason_is, shown
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.checks import assert_no_duplicates
+from tests.support.console import last_call_number
+from tests.support.empty_tenant import another_project, faults_hiding_project
+from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
+from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -35,13 +34,13 @@ async def test_a_resource_outlives_a_minute_with_a_wrong_key(kind: str) -> None:
     """The project is invisible and another one is listed. The deletion waits, and finishes with the right key."""
     async with running_system() as system:
         await system.apply(another_project())
-        resource = await kinds.active(system, kind)
-        await system.faults(*await only_this_project(system))
+        resource = await kinds.create_subject(system, kind)
+        await system.inject_faults(*await faults_hiding_project(system))
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(70)
-        assert await reason_is(system, kind, "TenantUnreadable")
+        assert await has_ready_reason(system, kind, "TenantUnreadable")
         await system.admin("DELETE", "faults")
-        await system.until(lambda: absent(system, kind), within=100)
+        await system.until(lambda: is_subject_gone(system, kind), within=100)
         assert resource not in {row["id"] for row in await system.resources()}
 
 
@@ -49,16 +48,16 @@ async def test_a_resource_outlives_a_minute_with_a_wrong_key(kind: str) -> None:
 async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
         await system.apply(another_project())
-        resource = await kinds.active(system, kind)
-        since = await last_call(system)
-        await system.faults(*await only_this_project(system))
-        await system.until(lambda: reason_is(system, kind, "TenantUnreadable"), within=100)
+        resource = await kinds.create_subject(system, kind)
+        since = await last_call_number(system)
+        await system.inject_faults(*await faults_hiding_project(system))
+        await system.until(lambda: has_ready_reason(system, kind, "TenantUnreadable"), within=100)
         await asyncio.sleep(100)
-        assert (await shown(system, kind))["status"]["resourceID"] == resource
+        assert (await live_subject(system, kind))["status"]["resourceID"] == resource
         await system.admin("DELETE", "faults")
         await system.until(system.all_active, within=100)
         assert await system.writes(since) == []
-        await no_duplicates(system)
+        await assert_no_duplicates(system)
 
 
 @pytest.mark.quick
@@ -66,18 +65,18 @@ async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> Non
 async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(kind: str) -> None:
     """However long it is in use. The deletion finishes when the right key is back."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         clients = {"other-account": "other-secret"}
         await system.admin("POST", "tokens", {"clients": clients})
         await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})
-        await system.faults(*await only_this_project(system))
+        await system.inject_faults(*await faults_hiding_project(system))
         right = dict(system.environ)
         restart(system, right | OTHER)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
-        assert not await absent(system, kind)
-        assert "until that API key is restored" in (await shown(system, kind))["status"]["message"]
+        assert not await is_subject_gone(system, kind)
+        assert "until that API key is restored" in (await live_subject(system, kind))["status"]["message"]
         await system.admin("DELETE", "faults")
         restart(system, right)
-        await system.until(lambda: absent(system, kind), within=100)
+        await system.until(lambda: is_subject_gone(system, kind), within=100)
         assert resource not in {row["id"] for row in await system.resources()}

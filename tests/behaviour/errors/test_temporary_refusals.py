@@ -1,4 +1,4 @@
-"""Errors that end without a change of the spec, and their effect on Ready (cases 7, 97, 104)."""
+"""Errors that end without a change of the spec, and their effect on Ready."""
 
 from __future__ import annotations
 
@@ -13,17 +13,16 @@ from tests.behaviour.errors.test_every_refusal import NAME, entries
 from tests.behaviour.status.test_while_waiting import History
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.kinds import absent, reason_is, shown
+from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
 from tests.support.manual_calls import restart_operator
-from tests.support.running_system import running_system
-from tests.support.system import STACK, System
+from tests.support.system import SERVER_KINDS, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
 
 async def ready(system: System, kind: str) -> Object:
-    return condition(await shown(system, kind), "Ready")
+    return condition(await live_subject(system, kind), "Ready")
 
 
 def waited_for(item: Object) -> bool:
@@ -45,15 +44,18 @@ FAILURES = {
 
 @pytest.mark.parametrize("reason", sorted(FAILURES))
 @pytest.mark.parametrize("kind", sorted(CHANGED))
-async def test_case_97_ready_is_false_while_an_update_fails(kind: str, reason: str) -> None:
+@pytest.mark.field_case(97)
+async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> None:
     """Every write has exactly one Ready condition. It becomes True only when the cloud has accepted the update."""
     history = History(kind)
     async with running_system(delivery=history) as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(5)
         history.system = system
         match = {"path": f"/{resource}(/|$)"}
-        await system.faults(*({"match": {**match, "method": m}, "then": FAILURES[reason]} for m in ("PUT", "POST")))
+        await system.inject_faults(
+            *({"match": {**match, "method": m}, "then": FAILURES[reason]} for m in ("PUT", "POST"))
+        )
         since = (await system.calls())[-1]["n"]
         await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
         await asyncio.sleep(40)
@@ -66,7 +68,7 @@ async def test_case_97_ready_is_false_while_an_update_fails(kind: str, reason: s
             await system.patch(
                 kind, kinds.name(kind), {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "1"}}}
             )
-        await system.until(lambda: reason_is(system, kind, "Available"), within=60)
+        await system.until(lambda: has_ready_reason(system, kind, "Available"), within=60)
         waited = [waited_for(sample.item) for sample in history.samples]
         assert waited == sorted(waited), "once Ready is True, it stays True"
         assert [row["status"] for row in await system.writes(since)][-1] in (200, 202)
@@ -81,18 +83,19 @@ WHERE = {"reads": {"method": "GET", "path": "/projects"}, "everything": {}, "tok
 
 @pytest.mark.parametrize("where", sorted(WHERE))
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_104_a_429_does_not_change_ready(kind: str, where: str) -> None:
+@pytest.mark.field_case(104)
+async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
     """Reads get a 429 for some minutes, also after a restart. Ready stays True with the same reason.
 
     The operator retries each collection only as often as the cloud allows.
     """
     history = History(kind)
     async with running_system(delivery=history, environ={"ARUBA_LISTING_AGE": "20s"}) as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(45)
         history.system = system
         before = await ready(system, kind)
-        await system.faults({"match": WHERE[where], "then": {"status": 429, "headers": {"retry-after": "25"}}})
+        await system.inject_faults({"match": WHERE[where], "then": {"status": 429, "headers": {"retry-after": "25"}}})
         if where == "token":
             await system.admin("POST", "tokens", {"revoke": "all"})
         since = (await system.admin("GET", "calls"))[-1]["n"]
@@ -103,7 +106,7 @@ async def test_case_104_a_429_does_not_change_ready(kind: str, where: str) -> No
         tries = Counter(path for path, _ in {(row["path"], row["time"][:19]) for row in limited})
         assert 2 <= max(tries.values()) <= 8
         assert await system.writes(since) == []
-        for item in (await shown(system, kind), *(sample.item for sample in history.samples)):
+        for item in (await live_subject(system, kind), *(sample.item for sample in history.samples)):
             now = condition(item, "Ready")
             assert {**now, "message": ""} == {**before, "message": ""}
             assert item["status"]["phase"] == "Active"
@@ -113,7 +116,7 @@ async def test_case_104_a_429_does_not_change_ready(kind: str, where: str) -> No
 
 
 async def _quiet(system: System, kind: str) -> bool:
-    return "message" not in (await shown(system, kind))["status"]
+    return "message" not in (await live_subject(system, kind))["status"]
 
 
 async def _paused(system: System, since: int) -> float:
@@ -126,57 +129,61 @@ async def _paused(system: System, since: int) -> float:
 
 
 @pytest.mark.parametrize("kind", sorted(CHANGED))
-async def test_case_07_a_429_to_an_update_or_delete(kind: str) -> None:
+@pytest.mark.field_case(7)
+async def test_a_429_to_an_update_or_delete(kind: str) -> None:
     """The object shows `Throttled`. The operator waits as long as the cloud asks and then repeats the request once."""
     limit = {"status": 429, "headers": {"retry-after": "20"}}
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         once = {"path": f"/{resource}(/|$)"}, {"times": 1, "then": limit}
-        await system.faults(*({"match": {**once[0], "method": verb}, **once[1]} for verb in ("PUT", "POST")))
+        await system.inject_faults(*({"match": {**once[0], "method": verb}, **once[1]} for verb in ("PUT", "POST")))
         since = (await system.calls())[-1]["n"]
         await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
-        await system.until(lambda: reason_is(system, kind, "Throttled"), within=15)
-        assert condition(await shown(system, kind), "Stalled")["status"] == "False"
-        await system.until(lambda: reason_is(system, kind, "Available"), within=45)
+        await system.until(lambda: has_ready_reason(system, kind, "Throttled"), within=15)
+        assert condition(await live_subject(system, kind), "Stalled")["status"] == "False"
+        await system.until(lambda: has_ready_reason(system, kind, "Available"), within=45)
         assert 20 <= await _paused(system, since) < 40
-        await system.faults({"match": {**once[0], "method": "DELETE"}, **once[1]})
+        await system.inject_faults({"match": {**once[0], "method": "DELETE"}, **once[1]})
         since = (await system.calls())[-1]["n"]
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: reason_is(system, kind, "Throttled"), within=15)
-        assert condition(await shown(system, kind), "Stalled")["status"] == "False"
-        await system.until(lambda: absent(system, kind), within=60)
+        await system.until(lambda: has_ready_reason(system, kind, "Throttled"), within=15)
+        assert condition(await live_subject(system, kind), "Stalled")["status"] == "False"
+        await system.until(lambda: is_subject_gone(system, kind), within=60)
         assert 20 <= await _paused(system, since) < 40
         assert [row["status"] for row in await system.writes(since)][:2] == [429, 204 if kind == "Project" else 202]
-        assert len(await kinds.deletes(system, kind)) == 2
+        assert len(await kinds.deleted_paths(system, kind)) == 2
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_grants
 @pytest.mark.without_consent
-async def test_case_07_a_409_to_a_create(kind: str) -> None:
+@pytest.mark.field_case(7)
+async def test_a_409_to_a_create(kind: str) -> None:
     """The operator finds the resource that has the same name, names it in the message, and stops. It does not adopt it.
 
     Before that it may retry a few times, while its list of resources is up to a minute old.
     """
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         unique = {"status": 409, "body": {"title": "Must be unique"}}
-        await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "then": unique})
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "then": unique}
+        )
         await system.apply(item)
-        await system.until(lambda: reason_is(system, kind, "Conflict"), within=20)
+        await system.until(lambda: has_ready_reason(system, kind, "Conflict"), within=20)
         foreign = {"kind": kind, "name": kinds.name(kind), **await _place(system, kind)}
         other = (await system.admin("POST", "resources", foreign))["id"]
-        await system.until(lambda: reason_is(system, kind, "AlreadyExists"), within=100)
-        item = await shown(system, kind)
+        await system.until(lambda: has_ready_reason(system, kind, "AlreadyExists"), within=100)
+        item = await live_subject(system, kind)
         assert other in item["status"]["message"]
         assert (condition(item, "Stalled")["status"], item["status"].get("resourceID")) == ("True", None)
-        tries = len(await kinds.posts(system, kind))
+        tries = len(await kinds.create_requests(system, kind))
         assert tries <= 12
         await system.admin("DELETE", "faults")
         await asyncio.sleep(120)
-        assert len(await kinds.posts(system, kind)) == tries
+        assert len(await kinds.create_requests(system, kind)) == tries
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=30)
+        await system.until(lambda: is_subject_gone(system, kind), within=30)
         assert [row["id"] for row in await system.resources(kind) if row["name"] == kinds.name(kind)] == [other]
 
 
@@ -185,8 +192,8 @@ async def _place(system: System, kind: str) -> Object:
     if kind == "Project":
         return {}
     place = {"projectId": (await system.status("Project", kinds.name("Project")))["resourceID"]}
-    if kind in STACK and kind != "CloudServer":
+    if kind in SERVER_KINDS and kind != "CloudServer":
         return place
     if kind in ("VPCPeering", "VPCPeeringRoute"):  # there are two VPCs, and a mirror
-        place["parentId"] = (await kinds.posts(system, kind))[0]["path"].split("/")[-2]
-    return {**place, "properties": (await kinds.posts(system, kind))[0]["requestBody"]["properties"]}
+        place["parentId"] = (await kinds.create_requests(system, kind))[0]["path"].split("/")[-2]
+    return {**place, "properties": (await kinds.create_requests(system, kind))[0]["requestBody"]["properties"]}

@@ -8,15 +8,15 @@ import pytest
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled, ended
+from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.checks import owner_tags
-from tests.support.console import last_call
-from tests.support.edits import attempt, up_to_date
-from tests.support.history import recording, walk
-from tests.support.kinds import shown
-from tests.support.manifests import name_of, spread
-from tests.support.running_system import running_system
+from tests.support.console import last_call_number
+from tests.support.edits import is_up_to_date, try_patch
+from tests.support.history import phase_sequence, recording
+from tests.support.kinds import live_subject
+from tests.support.manifests import name_of, spread_over_namespaces
 from tests.support.stacks import stack_of
+from tests.support.system import running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -24,16 +24,17 @@ TAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
 
 
 @pytest.mark.parametrize("kind", TAGGED)
-async def test_s16_tags_edited(kind: str) -> None:
+@pytest.mark.go_scenario(16)
+async def test_tags_edited(kind: str) -> None:
     """One PUT sends the new tags, also of a SecurityRule (W14) and if the last tag is removed (W19)."""
     async with running_system() as system:
-        made = await kinds.active(system, kind)
+        made = await kinds.create_subject(system, kind)
         for tags in (["other-tag", "more-tags"], []):
-            since = await last_call(system)
+            since = await last_call_number(system)
             async with recording(system) as history:
                 await system.patch(kind, kinds.name(kind), {"spec": {"tags": tags}})
-                await system.until(lambda: up_to_date(system, kind), within=20)
-            assert walk(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
+                await system.until(lambda: is_up_to_date(system, kind), within=20)
+            assert phase_sequence(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
             [put] = await system.writes(since)
             assert (put["method"], put["path"].rsplit("/", 1)[1]) == ("PUT", made)
             [row] = [row for row in await system.resources(kind) if row["id"] == made]
@@ -46,82 +47,87 @@ FIXED = {"KeyPair": {"value": "ssh-ed25519 AAAAC3other ops"}}
 
 
 @pytest.mark.parametrize("kind", sorted(FIXED))
-async def test_s17_an_immutable_field_is_edited(kind: str) -> None:
+@pytest.mark.go_scenario(17)
+async def test_an_immutable_field_is_edited(kind: str) -> None:
     """The API server rejects the edit and names the field. The Go operator rolls the spec back instead (W14)."""
     [field] = FIXED[kind]
     async with running_system() as system:
-        await kinds.active(system, kind)
-        before, since = await shown(system, kind), await last_call(system)
-        answer = await attempt(system, kind, FIXED[kind])
+        await kinds.create_subject(system, kind)
+        before, since = await live_subject(system, kind), await last_call_number(system)
+        answer = await try_patch(system, kind, FIXED[kind])
         assert answer.status_code == 422
         assert f"spec.{field}" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert await shown(system, kind) == before
+        assert await live_subject(system, kind) == before
         assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.usual_bodies
-async def test_s18_the_region_is_edited(kind: str) -> None:
+@pytest.mark.go_scenario(18)
+async def test_the_region_is_edited(kind: str) -> None:
     """The API server rejects the edit and names the field. With the Go operator it is silently ignored (W2)."""
     async with running_system() as system:
-        await kinds.active(system, kind)
-        since = await last_call(system)
-        answer = await attempt(system, kind, {"region": "ITBG-Other"})
+        await kinds.create_subject(system, kind)
+        since = await last_call_number(system)
+        answer = await try_patch(system, kind, {"region": "ITBG-Other"})
         assert answer.status_code == 422
         assert "spec.region" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert await up_to_date(system, kind)
+        assert await is_up_to_date(system, kind)
         assert await system.writes(since) == []
 
 
-async def test_s19_a_volume_can_grow_and_not_shrink() -> None:
+@pytest.mark.go_scenario(19)
+async def test_a_volume_can_grow_and_not_shrink() -> None:
     """One PUT changes 40 GB to 80. The API server rejects the change back to 40 and names the field (W2)."""
     async with running_system() as system:
-        await kinds.active(system, "BlockStorage")
-        since = await last_call(system)
+        await kinds.create_subject(system, "BlockStorage")
+        since = await last_call_number(system)
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 80}})
-        await system.until(lambda: up_to_date(system, "BlockStorage"), within=20)
+        await system.until(lambda: is_up_to_date(system, "BlockStorage"), within=20)
         [put] = await system.writes(since)
         assert (put["method"], put["requestBody"]["properties"]["sizeGb"]) == ("PUT", 80)
-        answer = await attempt(system, "BlockStorage", {"sizeGB": 40})
+        answer = await try_patch(system, "BlockStorage", {"sizeGB": 40})
         assert answer.status_code == 422
         assert "spec.sizeGB" in answer.json()["message"]
         await asyncio.sleep(60)
-        assert await up_to_date(system, "BlockStorage")
+        assert await is_up_to_date(system, "BlockStorage")
         assert len(await system.writes(since)) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_s20_a_new_generation_without_a_difference(kind: str) -> None:
+@pytest.mark.go_scenario(20)
+async def test_a_new_generation_without_a_difference(kind: str) -> None:
     """The edit only writes down a value that already applies. Only observedGeneration changes; no PUT is sent."""
     added = {"description": ""} if kind == "Project" else {"tenant": "ARU-000001"}
     [field] = added
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         del item["spec"][field]
         await system.apply(item)
         await system.until(system.all_active)
-        since = await last_call(system)
+        since = await last_call_number(system)
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": added})
-            await system.until(lambda: up_to_date(system, kind), within=5)
+            await system.until(lambda: is_up_to_date(system, kind), within=5)
             await asyncio.sleep(30)
-        assert (await shown(system, kind))["status"]["observedGeneration"] == 2
-        assert walk(history.of(kind, kinds.name(kind))) == ["Active"]
+        assert (await live_subject(system, kind))["status"]["observedGeneration"] == 2
+        assert phase_sequence(history.of(kind, kinds.name(kind))) == ["Active"]
         assert await system.writes(since) == []
 
 
-async def test_s21_a_project_with_children_in_two_namespaces_is_deleted() -> None:
+@pytest.mark.go_scenario(21)
+async def test_a_project_with_children_in_two_namespaces_is_deleted() -> None:
     """The operator deletes all children before their parent, in an order in which the cloud rejects nothing."""
-    items = spread(stack_of("full"), ["team-blue", "team-green"])
+    items = spread_over_namespaces(stack_of("full"), ["team-blue", "team-green"])
     async with running_system(timings=REALISTIC) as system:
         await system.apply(*items)
         await system.until(lambda: all_settled(system), within=300)
         project = next(item for item in items if item["kind"] == "Project")
         async with recording(system) as history:
             await system.delete("Project", name_of(project), project["metadata"]["namespace"])
-            await ended(system)
+            await until_all_deleted(system)
     deletes = history.sent("DELETE")
     assert {call["status"] for call in deletes} <= {202, 204}
     assert len(deletes) == len(items)

@@ -8,14 +8,13 @@ import json
 import pytest
 
 from tests.support import kinds
-from tests.support.adoption import foreign_resource
+from tests.support.adoption import create_foreign_resource
 from tests.support.checks import condition
-from tests.support.console import last_call
-from tests.support.go_operator import post_of, standing, until_standing
-from tests.support.history import first, recording, when
-from tests.support.kinds import absent, shown
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.console import last_call_number
+from tests.support.go_operator import match_create, phase_and_reason, until_phase
+from tests.support.history import arrival_time, first_in_phase, recording
+from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.system import System, running_system
 from tests.support.tag_in_name import metadata
 
 pytestmark = pytest.mark.every_kind
@@ -23,38 +22,40 @@ pytestmark = pytest.mark.every_kind
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.own_names
-async def test_s22_two_resources_of_one_name(kind: str) -> None:
+@pytest.mark.go_scenario(22)
+async def test_two_resources_of_one_name(kind: str) -> None:
     """A name proves no ownership (W10). The operator names a resource, changes neither and creates no third."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        ids = [await foreign_resource(system, kind, []) for _ in range(2)]
-        since = await last_call(system)
+        item = await kinds.create_prerequisites(system, kind)
+        ids = [await create_foreign_resource(system, kind, []) for _ in range(2)]
+        since = await last_call_number(system)
         await system.apply(item)
-        await until_standing(system, kind, "Failed/IntentionValidationFailed")
+        await until_phase(system, kind, "Failed/IntentionValidationFailed")
         await asyncio.sleep(60)
-        told = await shown(system, kind)
+        told = await live_subject(system, kind)
         assert condition(told, "Ready")["reason"] == "AlreadyExists"
         assert any(entry in told["status"]["message"] for entry in ids)
         assert await system.writes(since) == []
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: absent(system, kind), within=20)
+        await system.until(lambda: is_subject_gone(system, kind), within=20)
         assert {row["id"] for row in await system.resources(kind)} >= set(ids)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_s22_two_resources_have_the_objects_owner_tag(kind: str) -> None:
+@pytest.mark.go_scenario(22)
+async def test_two_resources_have_the_objects_owner_tag(kind: str) -> None:
     """The operator reports `Ambiguous` and chooses neither. When one of them is gone, the object gets the other."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        await system.faults({"match": post_of(kind), "times": 1, "then": {"drop": "before"}})
+        item = await kinds.create_prerequisites(system, kind)
+        await system.inject_faults({"match": match_create(kind), "times": 1, "then": {"drop": "before"}})
         await system.apply(item)
-        await system.until(lambda: kinds.posts(system, kind))
-        [attempted] = await kinds.posts(system, kind)
+        await system.until(lambda: kinds.create_requests(system, kind))
+        [attempted] = await kinds.create_requests(system, kind)
         tags = metadata(attempted["requestBody"])["tags"]
-        ids = [await foreign_resource(system, kind, tags) for _ in range(2)]
-        since = await last_call(system)
-        await until_standing(system, kind, "Failed/IntentionValidationFailed")
-        told = await shown(system, kind)
+        ids = [await create_foreign_resource(system, kind, tags) for _ in range(2)]
+        since = await last_call_number(system)
+        await until_phase(system, kind, "Failed/IntentionValidationFailed")
+        told = await live_subject(system, kind)
         assert condition(told, "Ready")["reason"] == "Ambiguous"
         assert any(entry in told["status"]["message"] for entry in ids)
         await system.admin("DELETE", f"resources/{ids[0]}")
@@ -66,59 +67,62 @@ async def test_s22_two_resources_have_the_objects_owner_tag(kind: str) -> None:
 
 async def _is(system: System, kind: str, resource_id: str) -> bool:
     """Checks that the object is Active with this resource, which may differ from the spec."""
-    status = (await shown(system, kind))["status"]
+    status = (await live_subject(system, kind))["status"]
     return status["phase"] == "Active" and status["resourceID"] == resource_id
 
 
-async def test_s23_the_boot_volume_is_not_ready_yet() -> None:
+@pytest.mark.go_scenario(23)
+async def test_the_boot_volume_is_not_ready_yet() -> None:
     """The operator sends the server's POST soon after the volume is ready, and not before."""
     async with running_system() as system:
-        await system.quirks(neverSettle="BlockStorage")
-        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer"))
+        await system.set_quirks(neverSettle="BlockStorage")
+        await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
         await asyncio.sleep(90)
-        assert await standing(system, "CloudServer") == "Pending/Synchronized"
-        told = (await shown(system, "CloudServer"))["status"]["message"]
+        assert await phase_and_reason(system, "CloudServer") == "Pending/Synchronized"
+        told = (await live_subject(system, "CloudServer"))["status"]["message"]
         assert told == "Waiting until BlockStorage default/shop is Active"
-        assert await kinds.posts(system, "CloudServer") == []
-        await system.quirks(neverSettle=None)
+        assert await kinds.create_requests(system, "CloudServer") == []
+        await system.set_quirks(neverSettle=None)
         async with recording(system) as history:
             await system.until(system.all_active, within=60)
-        ready = first(history.of("BlockStorage", "shop"), "Active").at
-        [post] = await kinds.posts(system, "CloudServer")
+        ready = first_in_phase(history.of("BlockStorage", "shop"), "Active").at
+        [post] = await kinds.create_requests(system, "CloudServer")
         assert post["status"] == 201
-        assert 0 < (when(post) - ready).total_seconds() < 3
+        assert 0 < (arrival_time(post) - ready).total_seconds() < 3
 
 
-async def test_s23_the_boot_volume_is_busy_again() -> None:
+@pytest.mark.go_scenario(23)
+async def test_the_boot_volume_is_busy_again() -> None:
     """The volume is Active but busy, so the cloud rejects the POST. The operator retries."""
     async with running_system() as system:
-        item = await kinds.prepared(system, "CloudServer")
+        item = await kinds.create_prerequisites(system, "CloudServer")
         volume = (await system.status("BlockStorage", "shop"))["resourceID"]
         await system.admin("POST", f"resources/{volume}", {"state": "Updating"})
         async with recording(system) as history:
             await system.apply(item)
             await asyncio.sleep(20)
             waits = ("DependencyNotReady", "WaitingForReferences")  # the cloud's answer, or the volume's new status
-            assert condition(await shown(system, "CloudServer"), "Ready")["reason"] in waits
+            assert condition(await live_subject(system, "CloudServer"), "Ready")["reason"] in waits
             await system.admin("POST", f"resources/{volume}", {"state": "NotUsed"})
             await system.until(system.all_active, within=60)
         assert "Failed" not in {frame.phase for frame in history.of("CloudServer")}
-        assert len(await kinds.ever(system, "CloudServer")) == 1
+        assert len(await kinds.resources_ever_created(system, "CloudServer")) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_s24_owner_annotation_and_label_are_removed_by_hand(kind: str) -> None:
+@pytest.mark.go_scenario(24)
+async def test_owner_annotation_and_label_are_removed_by_hand(kind: str) -> None:
     """The edit triggers a reconcile that restores both. Nothing is sent to the cloud."""
     owner = kinds.KINDS[kind].owner
     label = f"arubacloud.com/owner-{owner.to.kind.lower()}"
     async with running_system() as system:
-        await kinds.active(system, kind)
-        before = (await shown(system, kind))["metadata"]
-        since = await last_call(system)
+        await kinds.create_subject(system, kind)
+        before = (await live_subject(system, kind))["metadata"]
+        since = await last_call_number(system)
         keys = {"annotations": {"arubacloud.com/owner-references": None}, "labels": {label: None}}
         await system.patch(kind, kinds.name(kind), {"metadata": keys})
         await system.until(lambda: _owned(system, kind, label), within=5)
-        after = (await shown(system, kind))["metadata"]
+        after = (await live_subject(system, kind))["metadata"]
         assert (after["annotations"], after["labels"]) == (before["annotations"], before["labels"])
         [entry] = json.loads(after["annotations"]["arubacloud.com/owner-references"])
         parent = await system.get(owner.to.kind, kinds.name(owner.to.kind)) or {}
@@ -136,5 +140,5 @@ async def test_s24_owner_annotation_and_label_are_removed_by_hand(kind: str) -> 
 
 
 async def _owned(system: System, kind: str, label: str) -> bool:
-    meta = (await shown(system, kind))["metadata"]
+    meta = (await live_subject(system, kind))["metadata"]
     return label in meta.get("labels", {}) and "arubacloud.com/owner-references" in meta.get("annotations", {})

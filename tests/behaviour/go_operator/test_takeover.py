@@ -13,9 +13,9 @@ from typing import Any, NamedTuple
 import pytest
 
 from tests.support import kinds
-from tests.support.adoption import annotations_patch, foreign_resource, key, orphaned_resources
+from tests.support.adoption import annotations_patch, create_foreign_resource, create_orphaned_resources, kind_and_name
 from tests.support.checks import condition
-from tests.support.kinds import absent, reason_is, shown
+from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
 from tests.support.system import API, HOOKS, PLURALS, System, running_system
 from tests.support.types import Object
 
@@ -74,7 +74,7 @@ def status_of(left: Left, item: Object, ids: dict[tuple[str, str], str]) -> Obje
         }
         for phase, reason in left.visited
     ]
-    known = {"resourceID": ids[key(item)]} if left.known else {}
+    known = {"resourceID": ids[kind_and_name(item)]} if left.known else {}
     parents = {}
     for field in kinds.KINDS[item["kind"]].references:
         value = item["spec"].get(field.name)
@@ -107,13 +107,13 @@ async def left_by_go(kind: str, left: Left, **spec: Any) -> AsyncIterator[tuple[
     """
     async with running_system() as system:
         if "tags" in spec:  # other tags are drift only if the cloud shows tags
-            await system.quirks(dropsTags={})
-        items = [*kinds.needs(kind), kinds.subject(kind)]
-        ids = await orphaned_resources(system, *items)
+            await system.set_quirks(dropsTags={})
+        items = [*kinds.prerequisites(kind), kinds.subject(kind)]
+        ids = await create_orphaned_resources(system, *items)
         if not left.there:
             await system.admin("DELETE", f"resources/{ids[kind, kinds.name(kind)]}")
         system.net.cut(HOOKS)
-        for item in kinds.needs(kind):
+        for item in kinds.prerequisites(kind):
             await leave(system, ACTIVE, item, ids)
         await leave(system, left, kinds.subject(kind, **spec), ids)
         since = int((await system.calls())[-1]["n"])
@@ -131,7 +131,7 @@ async def test_an_object_with_an_id_is_taken_over(kind: str, left: str) -> None:
         begin(system)
         await system.until(system.all_active)
         await asyncio.sleep(400)
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         assert condition(item, "Ready")["status"] == "True", item["status"]["message"]
         assert (item["status"]["resourceID"], item["status"]["origin"]) == (resource, "TakenOver")
         assert await system.writes(since) == []
@@ -144,7 +144,7 @@ async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, 
     async with left_by_go(kind, FOUND[left]) as (system, resource, since):
         begin(system)
         await system.until(system.all_active, within=30)
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         assert (item["status"]["resourceID"], item["status"]["origin"]) == (resource, "TakenOver")
         assert await system.writes(since) == []
 
@@ -156,10 +156,10 @@ async def test_an_object_without_an_id_and_two_resources_of_its_name(kind: str) 
     async with left_by_go(kind, FOUND["creating, Synchronizing"]) as (system, resource, since):
         begin(system)
         system.net.cut(HOOKS)
-        twin = await foreign_resource(system, kind, [])
+        twin = await create_foreign_resource(system, kind, [])
         begin(system)
         await asyncio.sleep(60)
-        status = (await shown(system, kind))["status"]
+        status = (await live_subject(system, kind))["status"]
         assert (status["phase"], status.get("resourceID")) == ("Failed", None)
         assert resource in status["message"]
         assert twin in status["message"]
@@ -188,11 +188,11 @@ async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind
     """The operator does not correct this drift by default. The user's next edit is sent as usual."""
     async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (system, _, since):
         begin(system)
-        await system.until(lambda: reason_is(system, kind, "Drifted"))
+        await system.until(lambda: has_ready_reason(system, kind, "Drifted"))
         await asyncio.sleep(400)
         assert await system.writes(since) == []
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["edited"]}})
-        await system.until(lambda: reason_is(system, kind, "Available"))
+        await system.until(lambda: has_ready_reason(system, kind, "Available"))
         assert [row["method"] for row in await system.writes(since)] == ["PUT"]
 
 
@@ -200,9 +200,9 @@ async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind
 async def test_drift_from_the_go_operator_is_corrected_if_the_policy_says_so(kind: str) -> None:
     async with left_by_go(kind, ACTIVE, tags=["left", "over"]) as (system, _, since):
         begin(system)
-        await system.until(lambda: reason_is(system, kind, "Drifted"))
+        await system.until(lambda: has_ready_reason(system, kind, "Drifted"))
         await system.patch(kind, kinds.name(kind), annotations_patch(drift_policy="correct"))
-        await system.until(lambda: reason_is(system, kind, "Available"))
+        await system.until(lambda: has_ready_reason(system, kind, "Available"))
         assert [row["method"] for row in await system.writes(since)] == ["PUT"]
 
 
@@ -224,7 +224,7 @@ async def test_an_object_in_deletion_is_removed_with_its_resource(kind: str, lef
     async with left_by_go(kind, GOING[left]) as (system, resource, since):
         await system.delete(kind, kinds.name(kind))
         begin(system)
-        await system.until(lambda: absent(system, kind), within=400)
+        await system.until(lambda: is_subject_gone(system, kind), within=400)
         assert [row["path"].rpartition("/")[2] for row in await system.writes(since)] == [resource]
         assert resource not in {row["id"] for row in await system.resources()}
 
@@ -238,7 +238,7 @@ async def test_an_object_in_deletion_without_a_resource_is_removed(kind: str) ->
         async with left_by_go(kind, left) as (system, _, since):
             await system.delete(kind, kinds.name(kind))
             begin(system)
-            await system.until(lambda system=system: absent(system, kind), within=200)  # type: ignore[misc]
+            await system.until(lambda system=system: is_subject_gone(system, kind), within=200)  # type: ignore[misc]
             assert await system.writes(since) == []
 
 
@@ -280,9 +280,9 @@ async def test_a_deletion_waits_for_another_object_that_is_adopting_the_resource
         await system.delete("VPC", kinds.name("VPC"))
         begin(system)
         await asyncio.sleep(60)
-        message = (await shown(system, "VPC"))["status"]["message"]
+        message = (await live_subject(system, "VPC"))["status"]["message"]
         assert message.startswith("VPC default/younger also claims this resource, but is newer and will release it")
         assert resource in {row["id"] for row in await system.resources()}
         await system.patch("VPC", "younger", annotations_patch(adopting=None))
-        await system.until(lambda: absent(system, "VPC"), within=60)
+        await system.until(lambda: is_subject_gone(system, "VPC"), within=60)
         assert resource not in {row["id"] for row in await system.resources()}

@@ -13,12 +13,12 @@ from tests.behaviour.commands.test_probe import Cloud
 from tests.behaviour.databases.test_connection import OUT, until_value, url, values
 from tests.support import kinds
 from tests.support.adoption import allow_adoption, with_resource_id
-from tests.support.apply_and_delete import ended
-from tests.support.checks import no_refusals
-from tests.support.daily import annotate
-from tests.support.databases import by_hand, until_reason
+from tests.support.apply_and_delete import until_all_deleted
+from tests.support.checks import assert_no_rejected_writes
+from tests.support.cloud_commands import annotate
+from tests.support.databases import create_in_console, until_reason
 from tests.support.empty_tenant import EMPTY_TENANT
-from tests.support.importing import imported
+from tests.support.importing import run_import
 from tests.support.system import System, running_system
 from tests.support.types import Object
 from tests.unit.cli.test_plan_report import codes, plan
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.kinds("KMSKey", "KMIP")
 
 
 def family() -> list[Object]:
-    return [*kinds.needs("KMSKey"), kinds.subject("KMSKey"), kinds.subject("KMIP")]
+    return [*kinds.prerequisites("KMSKey"), kinds.subject("KMSKey"), kinds.subject("KMIP")]
 
 
 async def up(system: System, *items: Object) -> None:
@@ -37,16 +37,16 @@ async def up(system: System, *items: Object) -> None:
 
 async def test_the_name_has_the_tag_and_a_renamed_key_stays_the_objects() -> None:
     async with running_system() as system:
-        key = await kinds.active(system, "KMSKey")
-        [post] = await kinds.posts(system, "KMSKey")
+        key = await kinds.create_subject(system, "KMSKey")
+        [post] = await kinds.create_requests(system, "KMSKey")
         assert post["requestBody"].keys() == {"name", "algorithm"}
         assert re.fullmatch("shop-k8s-[a-z2-7]{16}", post["requestBody"]["name"])
         await system.admin("POST", f"resources/{key}", {"metadata": {"name": "renamed", "tags": []}})
-        theirs = await by_hand(system, "KMSKey")
+        theirs = await create_in_console(system, "KMSKey")
         await system.clock.sleep(400)
-        assert await kinds.reason_is(system, "KMSKey", "Available")
+        assert await kinds.has_ready_reason(system, "KMSKey", "Available")
         await system.delete("KMSKey", "shop")
-        await system.until(lambda: kinds.absent(system, "KMSKey"))
+        await system.until(lambda: kinds.is_subject_gone(system, "KMSKey"))
         assert [row["id"] for row in await system.resources("KMSKey")] == [theirs["id"]]
 
 
@@ -54,13 +54,15 @@ async def test_the_name_has_the_tag_and_a_renamed_key_stays_the_objects() -> Non
 @pytest.mark.parametrize("arrives", ["before", "after"])
 async def test_a_namesake_from_the_minute_of_a_lost_request_is_never_taken(arrives: str) -> None:
     async with running_system() as system:
-        item = await kinds.prepared(system, "KMSKey")
-        await system.faults({"match": {"method": "POST", "path": "/keys$"}, "times": 1, "then": {"drop": arrives}})
+        item = await kinds.create_prerequisites(system, "KMSKey")
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": "/keys$"}, "times": 1, "then": {"drop": arrives}}
+        )
         await system.apply(item)
-        await system.until(lambda: kinds.posted(system, "KMSKey"), every=0.01)
-        theirs = await by_hand(system, "KMSKey")
+        await system.until(lambda: kinds.was_create_sent(system, "KMSKey"), every=0.01)
+        theirs = await create_in_console(system, "KMSKey")
         await until_reason(system, "KMSKey", "Available" if arrives == "after" else "AdoptionNotAllowed")
-        assert len(await kinds.posts(system, "KMSKey")) == 1
+        assert len(await kinds.create_requests(system, "KMSKey")) == 1
         assert (await system.status("KMSKey", "shop")).get("resourceID") != theirs["id"]
         await annotate(system, "KMSKey", "shop", "delete-policy", "delete")
         await system.delete("KMSKey", "shop")
@@ -70,27 +72,27 @@ async def test_a_namesake_from_the_minute_of_a_lost_request_is_never_taken(arriv
 
 async def test_a_key_is_adopted_without_a_write() -> None:
     async with running_system() as system:
-        item = await kinds.prepared(system, "KMSKey")
-        theirs, writes = await by_hand(system, "KMSKey", "Old key"), await system.writes()
+        item = await kinds.create_prerequisites(system, "KMSKey")
+        theirs, writes = await create_in_console(system, "KMSKey", "Old key"), await system.writes()
         await allow_adoption(system, "KMSKey")
         await up(system, with_resource_id(item, theirs["id"]))
         await system.delete("KMSKey", "shop")
-        await system.until(lambda: kinds.absent(system, "KMSKey"))
+        await system.until(lambda: kinds.is_subject_gone(system, "KMSKey"))
         assert await system.writes() == writes
 
 
 @pytest.mark.quick
 async def test_a_key_without_an_object_holds_its_kms_whatever_the_policy() -> None:
     async with running_system() as system:
-        await system.quirks(deletedListed=True)
+        await system.set_quirks(deletedListed=True)
         await up(system, *family())
-        theirs = await by_hand(system, "KMSKey", "theirs")
+        theirs = await create_in_console(system, "KMSKey", "theirs")
         await annotate(system, "KMS", "shop", "delete-policy", "delete")
         await system.delete("Project", "shop")
         assert "'theirs'" in await until_reason(system, "Project", "KeysExist")
         await system.admin("DELETE", f"resources/{theirs['id']}")
-        await ended(system)
-        await no_refusals(system)
+        await until_all_deleted(system)
+        await assert_no_rejected_writes(system)
 
 
 @pytest.mark.quick
@@ -101,54 +103,57 @@ async def test_a_project_deletes_no_key_while_anything_else_stays() -> None:
         await annotate(system, "KMSKey", "shop", "deletion-protection", "true")
         await system.delete("Project", "shop")
         assert "KMSKey default/shop is protected" in await until_reason(system, "Project", "DeletionBlocked")
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
 
-        await system.quirks(neverSettle="BlockStorage")
+        await system.set_quirks(neverSettle="BlockStorage")
         await annotate(system, "KMSKey", "shop", "deletion-protection", "false")
-        await system.until(lambda: kinds.deletes(system))
+        await system.until(lambda: kinds.deleted_paths(system))
         await system.clock.sleep(60)
-        assert await kinds.deletes(system) == await kinds.deletes(system, "BlockStorage")
-        await system.quirks(neverSettle=None)
-        await ended(system)
+        assert await kinds.deleted_paths(system) == await kinds.deleted_paths(system, "BlockStorage")
+        await system.set_quirks(neverSettle=None)
+        await until_all_deleted(system)
 
 
 async def test_deletions_that_seem_to_fail_or_must_be_repeated() -> None:
     async with running_system() as system:
         await up(system, *family())
-        await system.quirks(kmipDeleteErrs=True, kmsIgnoresDeletes=2)
+        await system.set_quirks(kmipDeleteErrs=True, kmsIgnoresDeletes=2)
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=600, every=1)
         assert await system.resources() == []
-        assert [len(await kinds.deletes(system, kind)) for kind in ("KMSKey", "KMIP", "KMS")] == [1, 1, 3]
+        assert [len(await kinds.deleted_paths(system, kind)) for kind in ("KMSKey", "KMIP", "KMS")] == [1, 1, 3]
 
 
 async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped() -> None:
     async with running_system() as system:
-        await kinds.active(system, "KMS")
-        await system.quirks(kmsIgnoresDeletes=1)
+        await kinds.create_subject(system, "KMS")
+        await system.set_quirks(kmsIgnoresDeletes=1)
         await system.delete("KMS", "shop")
-        await system.until(lambda: kinds.deletes(system, "KMS"))
-        await system.faults(*EMPTY_TENANT["problem"])
+        await system.until(lambda: kinds.deleted_paths(system, "KMS"))
+        await system.inject_faults(*EMPTY_TENANT["problem"])
         await until_reason(system, "KMS", "TenantUnreadable")
         await system.admin("DELETE", "faults")
-        await system.until(lambda: kinds.absent(system, "KMS"), within=600, every=1)
+        await system.until(lambda: kinds.is_subject_gone(system, "KMS"), within=600, every=1)
         assert await system.resources("KMS") == []
 
 
 async def test_a_failed_order_is_told_and_not_repeated() -> None:
     async with running_system() as system:
-        await system.quirks(kmsOrderFails=True)
+        await system.set_quirks(kmsOrderFails=True)
         await system.apply(*family())
         assert "Failed: Ecommerce" in await until_reason(system, "KMS", "CloudFailed")
         await system.clock.sleep(400)
-        assert (len(await kinds.posts(system, "KMS")), await kinds.posts(system, "KMSKey")) == (1, [])
+        assert (len(await kinds.create_requests(system, "KMS")), await kinds.create_requests(system, "KMSKey")) == (
+            1,
+            [],
+        )
         await system.delete("Project", "shop")
-        await ended(system)
+        await until_all_deleted(system)
 
 
 async def test_a_kmip_may_take_35_minutes() -> None:
     async with running_system(timings=REALISTIC) as system:
-        await system.apply(*kinds.needs("KMIP"), kinds.subject("KMIP"))
+        await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP"))
         await system.clock.sleep(30 * 60)
         assert (await system.status("KMIP", "shop"))["phase"] == "Provisioning"
         await system.until(system.all_active, within=600, every=10)
@@ -157,8 +162,8 @@ async def test_a_kmip_may_take_35_minutes() -> None:
 async def test_certificate_and_key_come_from_one_download() -> None:
     async with running_system() as system:
         half = {"status": 200, "body": {"cert": "-----BEGIN A-----\n-----END A-----", "key": "pending"}}
-        await system.faults({"match": {"path": "/download$"}, "then": half})
-        await system.apply(*kinds.needs("KMIP"), kinds.subject("KMIP", **OUT))
+        await system.inject_faults({"match": {"path": "/download$"}, "then": half})
+        await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP", **OUT))
         await system.until(lambda: system.calls(path="/download"))
         assert "download" in await until_reason(system, "KMIP", "WaitingForSecret")
         assert await values(system) == {}
@@ -182,7 +187,7 @@ async def test_certificate_and_key_come_from_one_download() -> None:
 @pytest.mark.kinds("ContainerRegistry")
 async def test_plan_and_import() -> None:
     async with running_system() as system:
-        items = [*kinds.needs("ContainerRegistry"), kinds.subject("ContainerRegistry")]
+        items = [*kinds.prerequisites("ContainerRegistry"), kinds.subject("ContainerRegistry")]
         items = list({(item["kind"], item["metadata"]["name"]): item for item in [*family(), *items]}.values())
         made = await plan(system, *items)
         assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
@@ -192,12 +197,12 @@ async def test_plan_and_import() -> None:
         marked = {change["kind"] for change in made.data["changes"] if change.get("irreversible")}
         assert (codes(made), {"KMS", "KMSKey", "KMIP", "ContainerRegistry"} - marked) == ((0, 2), set()), made.lines
 
-        await by_hand(system, "KMSKey", "Old key", algorithm="Rsa")
+        await create_in_console(system, "KMSKey", "Old key", algorithm="Rsa")
         await annotate(system, "Project", "shop", "delete-policy", "orphan")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), await system.writes()
-        made, found = await imported(system, project["id"], take_over=True)
+        made, found = await run_import(system, project["id"], take_over=True)
         assert (made.skipped, len(found)) == ((), len(items) + 1)
         meta = {"name": "adopted", "annotations": {ADOPTION_GRANTS: project["id"]}}
         await system.kube.post("/api/v1/namespaces", json={"apiVersion": "v1", "kind": "Namespace", "metadata": meta})

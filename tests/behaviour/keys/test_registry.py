@@ -6,9 +6,9 @@ import pytest
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
-from tests.support.apply_and_delete import ended
-from tests.support.daily import annotate
-from tests.support.databases import by_hand, until_reason
+from tests.support.apply_and_delete import until_all_deleted
+from tests.support.cloud_commands import annotate
+from tests.support.databases import create_in_console, until_reason
 from tests.support.manifests import ref
 from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import codes, plan
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.kinds(REGISTRY)
 
 async def test_it_has_its_address_and_volume_for_itself() -> None:
     async with running_system() as system:
-        made = await kinds.active(system, REGISTRY)
+        made = await kinds.create_subject(system, REGISTRY)
         status = await system.status(REGISTRY, "shop")
         assert (status["url"], status["passwordState"]) == (f"https://{made}.registry.invalid", "Missing")
         second = kinds.subject(REGISTRY)
@@ -35,39 +35,39 @@ async def test_it_has_its_address_and_volume_for_itself() -> None:
 @pytest.mark.kinds("Snapshot")
 async def test_a_registry_without_an_object_keeps_the_copies_of_its_volume() -> None:
     async with running_system() as system:
-        made = await kinds.active(system, REGISTRY)
+        made = await kinds.create_subject(system, REGISTRY)
         await system.apply(kinds.subject("Snapshot", volumeReference=ref("registry")))
         await annotate(system, REGISTRY, "shop", "delete-policy", "orphan")
         await system.delete(REGISTRY, "shop")
         await system.until(system.all_active)
         await system.delete("Project", "shop")
         assert f"ContainerRegistry 'shop' ({made})" in await until_reason(system, "Project", "DeletionBlocked")
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
 
 
 async def test_a_failed_one_that_survives_its_deletion_is_told() -> None:
     async with running_system() as system:
-        await system.quirks(registryFails=True)
-        await system.apply(await kinds.prepared(system, REGISTRY))
+        await system.set_quirks(registryFails=True)
+        await system.apply(await kinds.create_prerequisites(system, REGISTRY))
         await until_reason(system, REGISTRY, "CloudFailed")
         await system.delete("Project", "shop")
         await system.clock.sleep(200)
         message = await until_reason(system, REGISTRY, "CloudFailed")
         assert ("accepted the deletion" in message, "orphan" in message) == (True, True)
-        assert await kinds.deletes(system, "BlockStorage") == []
-        await system.quirks(registryFails=False)
+        assert await kinds.deleted_paths(system, "BlockStorage") == []
+        await system.set_quirks(registryFails=False)
         await system.until(system.all_gone, within=600, every=1)
-        await ended(system)
+        await until_all_deleted(system)
 
 
 def needs_without_rules() -> list[kinds.Object]:
-    return [item for item in kinds.needs(REGISTRY) if item["kind"] != "SecurityRule"]
+    return [item for item in kinds.prerequisites(REGISTRY) if item["kind"] != "SecurityRule"]
 
 
 @pytest.mark.quick
 async def test_it_waits_for_the_rules_of_its_group_however_long_they_take() -> None:
     async with running_system(timings=REALISTIC) as system:
-        https_in, traffic_out = (item for item in kinds.needs(REGISTRY) if item["kind"] == "SecurityRule")
+        https_in, traffic_out = (item for item in kinds.prerequisites(REGISTRY) if item["kind"] == "SecurityRule")
         other_ports = kinds.subject("SecurityRule", direction="Ingress", port="8000-8100")
         await system.apply(*needs_without_rules(), other_ports, kinds.subject(REGISTRY))
         message = await until_reason(system, REGISTRY, "DependencyNotReady")
@@ -80,9 +80,9 @@ async def test_it_waits_for_the_rules_of_its_group_however_long_they_take() -> N
         await system.clock.sleep(4000)
         message = (await system.status(REGISTRY, "shop"))["message"]
         assert ("incoming HTTPS" in message, "outgoing traffic" in message) == (False, True)
-        assert await kinds.posts(system, REGISTRY) == []
+        assert await kinds.create_requests(system, REGISTRY) == []
         await system.apply(traffic_out)
-        await system.until(lambda: kinds.posted(system, REGISTRY), within=60)
+        await system.until(lambda: kinds.was_create_sent(system, REGISTRY), within=60)
         await system.clock.sleep(1500)
         assert (await system.status(REGISTRY, "shop"))["phase"] == "Provisioning"
         await system.until(system.all_active, within=600, every=10)
@@ -105,12 +105,12 @@ async def test_rules_from_the_console_count_too(rule: dict[str, str], state: str
     async with running_system() as system:
         await system.apply(*needs_without_rules())
         await system.until(system.all_active)
-        await by_hand(system, "SecurityRule", "rule-out", direction="Egress")
-        made = await by_hand(system, "SecurityRule", "rule-in", **rule)
+        await create_in_console(system, "SecurityRule", "rule-out", direction="Egress")
+        made = await create_in_console(system, "SecurityRule", "rule-in", **rule)
         await system.admin("POST", f"resources/{made['id']}", {"state": state})
         await system.apply(kinds.subject(REGISTRY))
         await until_reason(system, REGISTRY, "Available" if enough else "DependencyNotReady")
-        assert await kinds.posted(system, REGISTRY) is enough
+        assert await kinds.was_create_sent(system, REGISTRY) is enough
 
 
 async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
@@ -120,7 +120,7 @@ async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
         uris = {row["kind"]: {"uri": row["uri"]} for row in await system.resources()}
         uses = {"subnet": "Subnet", "securityGroup": "SecurityGroup", "publicIp": "ElasticIP"}
         properties = {member: uris[kind] for member, kind in (uses | {"blockStorage": "BlockStorage"}).items()}
-        made = await by_hand(system, REGISTRY, adminUser={"username": "keeper"}, **properties)
+        made = await create_in_console(system, REGISTRY, adminUser={"username": "keeper"}, **properties)
         assert made["state"] == "Failed"
 
 
@@ -131,5 +131,5 @@ async def test_a_plan_foresees_the_wait() -> None:
             1,
             True,
         ), made.lines
-        made = await plan(system, kinds.subject(REGISTRY), *kinds.needs(REGISTRY))
+        made = await plan(system, kinds.subject(REGISTRY), *kinds.prerequisites(REGISTRY))
         assert codes(made) == (0, 2), made.lines

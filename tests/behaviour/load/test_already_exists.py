@@ -9,12 +9,11 @@ import pytest
 
 from hooks.aruba.model.annotations import owner_tag
 from tests.support import kinds
-from tests.support.adoption import foreign_resource, with_resource_id
-from tests.support.kubernetes_faults import is_watch, refuse
+from tests.support.adoption import create_foreign_resource, with_resource_id
+from tests.support.faults import forbid, is_watch
 from tests.support.manifests import project
-from tests.support.running_system import running_system
-from tests.support.system import API, KUBE
-from tests.support.tenants import until_ready
+from tests.support.system import API, KUBE, running_system
+from tests.support.tenants import until_ready_reason
 
 TEAMS = ("team-a", "team-b", "team-c")
 
@@ -28,13 +27,15 @@ def lists_projects(scope: Any) -> bool:
 async def test_waiting_objects_list_nothing(by_id: bool, owned_here: bool) -> None:
     async with running_system() as system:
         taken = await (
-            kinds.active(system, "Project") if owned_here else foreign_resource(system, "Project", [owner_tag("x")])
+            kinds.create_subject(system, "Project")
+            if owned_here
+            else create_foreign_resource(system, "Project", [owner_tag("x")])
         )
         for team in TEAMS:
             await system.apply(with_resource_id(project("shop", team), taken) if by_id else project("shop", team))
-        before = [await until_ready(system, "Project", "AlreadyExists", team) for team in TEAMS]
+        before = [await until_ready_reason(system, "Project", "AlreadyExists", team) for team in TEAMS]
         requests: list[Any] = []
-        refuse(system, lambda scope: bool(requests.append(scope)))
+        forbid(system, lambda scope: bool(requests.append(scope)))
         await asyncio.sleep(125)
         assert sum(map(lists_projects, requests)) == 0
         # A pass reads object, owner and Namespace, and Metacontroller the object.
@@ -44,10 +45,10 @@ async def test_waiting_objects_list_nothing(by_id: bool, owned_here: bool) -> No
 
 async def test_a_failed_list_is_repeated() -> None:
     async with running_system() as system:
-        await kinds.active(system, "Project")
-        api = refuse(system, lists_projects)
+        await kinds.create_subject(system, "Project")
+        api = forbid(system, lists_projects)
         await system.apply(project("shop", "team-a"))
-        await until_ready(system, "Project", "AlreadyExists", "team-a")
+        await until_ready_reason(system, "Project", "AlreadyExists", "team-a")
         system.net.hosts[KUBE] = api
         await asyncio.sleep(35)
         assert "belongs to Project default/shop" in (await system.status("Project", "shop", "team-a"))["message"]

@@ -11,8 +11,8 @@ import pytest
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import shortest_time
-from tests.support.apply_and_delete import apply_all, delete_all, order
-from tests.support.checks import no_refusals
+from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng
+from tests.support.checks import assert_no_rejected_writes
 from tests.support.stacks import stack_of
 from tests.support.system import running_system
 
@@ -24,19 +24,19 @@ WRITES = {"POST": 12, "DELETE": 11}
 
 def test_shortest_possible_time_of_the_set() -> None:
     """VPC 5 s, subnet 150 s, server 67 s, attach 4 s; deleting the server 20 s, subnet or group 5 s, VPC 5 s."""
-    assert shortest_time.to_active(stack_of("full"), REALISTIC) == 5 + 150 + 67 + 4
-    assert shortest_time.to_gone(stack_of("full"), REALISTIC) == 20 + 5 + 5
+    assert shortest_time.seconds_to_active(stack_of("full"), REALISTIC) == 5 + 150 + 67 + 4
+    assert shortest_time.seconds_to_gone(stack_of("full"), REALISTIC) == 20 + 5 + 5
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3, 4])
 async def test_a_set_is_created_and_deleted_within_its_limits(seed: int) -> None:
-    chance, items = order(seed), stack_of("full")
+    chance, items = seeded_rng(seed), stack_of("full")
     async with running_system(timings=REALISTIC, seed=seed) as system:
         created = await apply_all(system, items, chance)
         gone = await delete_all(system, chance)
-        assert created <= 1.1 * shortest_time.to_active(items, REALISTIC)
-        assert gone <= DELAY + 1.1 * shortest_time.to_gone(items, REALISTIC)
+        assert created <= 1.1 * shortest_time.seconds_to_active(items, REALISTIC)
+        assert gone <= DELAY + 1.1 * shortest_time.seconds_to_gone(items, REALISTIC)
         everything = await system.admin("GET", "calls")
         assert len(everything) <= 120, Counter((c["method"], c["path"].rpartition("/")[2]) for c in everything)
         assert Counter(c["method"] for c in await system.writes()) == WRITES
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)

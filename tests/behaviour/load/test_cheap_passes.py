@@ -7,9 +7,9 @@ from itertools import pairwise
 
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME
 from hooks.fakes.aruba_cloud import FAST, REALISTIC
-from tests.support.apply_and_delete import apply_all, delete_all, order
-from tests.support.kubernetes_faults import FaultyKubernetes, late, straight
-from tests.support.manifests import make, project, ref, vpc
+from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng
+from tests.support.faults import FaultyKubernetes, delay_request, pass_through
+from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.watch_events import watching
@@ -26,7 +26,7 @@ def reads(system: System) -> float:
 
 
 async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
-    chance, items = order(1), stack_of("full")
+    chance, items = seeded_rng(1), stack_of("full")
     async with running_system() as system:
         assert await apply_all(system, items, chance) <= 3.5
         assert await delete_all(system, chance) <= 5 + 3.25  # with the setting deletion-delay
@@ -53,7 +53,7 @@ async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> Non
 
 async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
     async with running_system() as system:
-        await system.quirks(neverSettle="Subnet")
+        await system.set_quirks(neverSettle="Subnet")
         await system.apply(*stack_of("full"))
         await asyncio.sleep(MESSAGE_HOLD_TIME.total_seconds() + 35)
         message = (await system.status("CloudServer", "shop"))["message"]
@@ -84,12 +84,12 @@ async def test_lookups_follow_the_speed_of_the_cloud_in_both_directions() -> Non
 
 async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted() -> None:
     async def slow_deletes(app, scope, receive, send) -> None:
-        await (late(4) if scope["method"] == "DELETE" else straight)(app, scope, receive, send)
+        await (delay_request(4) if scope["method"] == "DELETE" else pass_through)(app, scope, receive, send)
 
     async with running_system() as system:
-        await system.faults({"match": {"method": "POST"}, "times": None, "then": {"status": 429}})
+        await system.inject_faults({"match": {"method": "POST"}, "times": None, "then": {"status": 429}})
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
-        await system.apply(project(), *(make("ElasticIP", f"ip-{number}", spec) for number in range(60)))
+        await system.apply(project(), *(cloud_object("ElasticIP", f"ip-{number}", spec) for number in range(60)))
         await asyncio.sleep(10)
         FaultyKubernetes(system).begin(slow_deletes)
         await system.delete("Project", "prj-a")

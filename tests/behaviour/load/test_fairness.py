@@ -1,4 +1,4 @@
-"""Users of one API key cannot stop each other (cases 52, 89). A low rate limit lets a small crowd exceed it."""
+"""Users of one API key cannot stop each other. A low rate limit lets a small crowd exceed it."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ import asyncio
 
 import pytest
 
-from tests.support.checks import no_duplicates
-from tests.support.crowding import CROWD, OTHER, Crowding
+from tests.support.checks import assert_no_duplicates
+from tests.support.noisy_neighbor import NOISY_NAMESPACE, OTHER_NAMESPACE, NoisyNeighbor
 from tests.support.system import running_system
 
 LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}
@@ -16,16 +16,16 @@ LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}
 @pytest.mark.parametrize(
     ("failing", "projects", "namespace", "project"),
     [
-        pytest.param(True, 1, OTHER, "prj-0", id="two Namespaces in one project"),
-        pytest.param(True, 20, OTHER, "prj-other", id="a Namespace with many projects"),
-        pytest.param(False, 1, CROWD, "prj-other", id="two projects of one Namespace"),
+        pytest.param(True, 1, OTHER_NAMESPACE, "prj-0", id="two Namespaces in one project"),
+        pytest.param(True, 20, OTHER_NAMESPACE, "prj-other", id="a Namespace with many projects"),
+        pytest.param(False, 1, NOISY_NAMESPACE, "prj-other", id="two projects of one Namespace"),
     ],
 )
 async def test_a_crowd_does_not_delay_another_user(failing: bool, projects: int, namespace: str, project: str) -> None:
     async with running_system(environ=LOW_RATE) as system:
-        crowd = Crowding(system, failing=failing)
+        crowd = NoisyNeighbor(system, failing=failing)
         usual = await crowd.prepare(projects)
-        await crowd.arrive(70)
+        await crowd.apply_addresses(70)
         for _ in range(2):
             assert await crowd.time_to_active(namespace, project) <= 2 * usual
             await asyncio.sleep(1)
@@ -33,41 +33,43 @@ async def test_a_crowd_does_not_delay_another_user(failing: bool, projects: int,
 
 async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
     async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:
-        crowd = Crowding(system)
+        crowd = NoisyNeighbor(system)
         await crowd.prepare(12)
-        await crowd.arrive(24)
+        await crowd.apply_addresses(24)
         await asyncio.sleep(40)
         before = crowd.requests
         await asyncio.sleep(60)
         assert 10 <= crowd.requests - before <= 60
         crowd.failing = False
         await system.until(system.all_active, within=300)
-        await no_duplicates(system)
+        await assert_no_duplicates(system)
 
 
 @pytest.mark.parametrize("hanging", ["reads", "creates"])
-async def test_case_52_a_hanging_project_holds_the_workers_only_once(hanging: str) -> None:
+@pytest.mark.field_case(52)
+async def test_a_hanging_project_holds_the_workers_only_once(hanging: str) -> None:
     async with running_system() as system:
-        crowd = Crowding(system, delay=8)
+        crowd = NoisyNeighbor(system, delay=8)
         usual = await crowd.prepare()
         if hanging == "reads":
             stuck = (await system.status("Project", "prj-0"))["resourceID"]
-            await system.faults({"match": {"path": stuck}, "then": {"delay": 1e6}})
-        await crowd.arrive(20)
+            await system.inject_faults({"match": {"path": stuck}, "then": {"delay": 1e6}})
+        await crowd.apply_addresses(20)
         await asyncio.sleep(10 if hanging == "reads" else 16)
         for _ in range(6):
             assert await crowd.time_to_active() <= 2 * usual
             await asyncio.sleep(5)
 
 
-async def test_case_89_a_throttled_project_does_not_pause_another() -> None:
+@pytest.mark.field_case(89)
+async def test_a_throttled_project_does_not_pause_another() -> None:
     async with running_system() as system:
-        crowd = Crowding(system, failing=False)
+        crowd = NoisyNeighbor(system, failing=False)
         usual = await crowd.prepare()
         limited = (await system.status("Project", "prj-0"))["resourceID"]
         then = {"status": 429, "body": {}, "headers": {"Retry-After": "60"}}
-        await system.faults({"match": {"path": limited}, "then": then})
-        await crowd.arrive(2)
+        await system.inject_faults({"match": {"path": limited}, "then": then})
+        await crowd.apply_addresses(2)
         await asyncio.sleep(1)
         assert await crowd.time_to_active() <= 2 * usual
         await asyncio.sleep(50)

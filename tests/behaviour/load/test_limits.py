@@ -1,4 +1,4 @@
-"""Rate limits, expired tokens, cancelled calls, a slow Vault and long lists (cases 76, 77, 88, 89, 93, 95)."""
+"""Rate limits, expired tokens, cancelled calls, a slow Vault and long lists."""
 
 from __future__ import annotations
 
@@ -22,15 +22,13 @@ from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.aruba_cloud import token_path
 from hooks.server import Server, assembly
 from tests.support import kinds
-from tests.support import system as whole
-from tests.support.checks import condition, no_duplicates
-from tests.support.manifests import make, ref
-from tests.support.manual_calls import HAND, manual_calls
-from tests.support.running_system import running_system
-from tests.support.system import KUBE, System
-from tests.support.tenants import OTHER, OWN, everything_since, last, two_tenants
+from tests.support.checks import assert_no_duplicates, condition
+from tests.support.manifests import cloud_object, ref
+from tests.support.manual_calls import MANUAL_HOOKS, manual_calls
+from tests.support.system import KUBE, System, running_system
+from tests.support.tenants import OTHER, OWN, last_request_number, requests_since, two_tenants
 from tests.support.types import Object
-from tests.support.vault import FakeVault, of_vault
+from tests.support.vault import FakeVault, vault_options
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
@@ -40,23 +38,26 @@ PAUSES = [("7", 7, 7), (SOON, 0, 60), (None, 1, 30), ("100000", 600, 600)]
 
 
 async def token_calls(system: System, since: int = 0) -> list[Object]:
-    return [row for row in await everything_since(system, since) if row["path"] == token_path()]
+    return [row for row in await requests_since(system, since) if row["path"] == token_path()]
 
 
 @pytest.mark.parametrize(("told", "least", "most"), PAUSES)
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_89_a_throttled_create_waits_as_long_as_the_cloud_asks(
+@pytest.mark.field_case(89)
+async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
     kind: str, told: str | None, least: int, most: int
 ) -> None:
     """The object shows `Throttled` and continues afterwards, also if `Retry-After` is missing or huge."""
     async with running_system(environ={"ARUBA_PHASE_TIMEOUT": "1h"}) as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         headers = {} if told is None else {"Retry-After": told}
-        match = {"method": "POST", "path": kinds.collection(kind)}
-        await system.faults({"match": match, "times": 1, "then": {"status": 429, "body": {}, "headers": headers}})
+        match = {"method": "POST", "path": kinds.collection_pattern(kind)}
+        await system.inject_faults(
+            {"match": match, "times": 1, "then": {"status": 429, "body": {}, "headers": headers}}
+        )
         await system.apply(item)
         await system.until(lambda: struck(system, kind))
-        since, at = await last(system), system.clock.monotonic()
+        since, at = await last_request_number(system), system.clock.monotonic()
         await asyncio.sleep(3)
         shown = await system.get(kind, kinds.name(kind)) or {}
         assert shown["status"]["phase"] == "Creating"
@@ -65,25 +66,26 @@ async def test_case_89_a_throttled_create_waits_as_long_as_the_cloud_asks(
         await system.until(system.all_active, within=most + 100)
         assert system.clock.monotonic() - at >= least
         assert [row for row in await system.calls(since) if row["status"] == 429] == []
-        assert len(await kinds.ever(system, kind)) == 1
+        assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
 async def struck(system: System, kind: str) -> bool:
     return any(row["status"] == 429 for row in await system.calls(path=kinds.KINDS[kind].collection.name))
 
 
-async def test_case_89_a_pause_applies_to_one_tenant() -> None:
+@pytest.mark.field_case(89)
+async def test_a_pause_applies_to_one_tenant() -> None:
     """The objects of the throttled collection wait. Objects of other tenants continue."""
     async with two_tenants(ARUBA_LISTING_AGE="5s") as system:
         for name, tenant in (("ours", OWN), ("theirs", OTHER)):
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
-            await system.apply(make("Project", name, {"tenant": tenant}), make("VPC", name, spec))
+            await system.apply(cloud_object("Project", name, {"tenant": tenant}), cloud_object("VPC", name, spec))
         await system.until(system.all_active)
         ours = (await system.status("Project", "ours"))["resourceID"]
         then = {"status": 429, "body": {}, "headers": {"Retry-After": "60"}}
-        await system.faults({"match": {"method": "GET", "path": ours}, "times": 1, "then": then})
+        await system.inject_faults({"match": {"method": "GET", "path": ours}, "times": 1, "then": then})
         await system.until(lambda: throttled(system))
-        since = await last(system)
+        since = await last_request_number(system)
         await system.patch("VPC", "ours", {"spec": {"tags": ["changed-ours"]}})
         await system.patch("VPC", "theirs", {"spec": {"tags": ["changed-theirs"]}})
         await asyncio.sleep(50)
@@ -98,7 +100,8 @@ async def throttled(system: System) -> bool:
     return any(row["status"] == 429 for row in await system.calls())
 
 
-async def test_case_89_creates_and_deletes_have_priority_over_periodic_reads() -> None:
+@pytest.mark.field_case(89)
+async def test_creates_and_deletes_have_priority_over_periodic_reads() -> None:
     """With one request per second and forty idle objects, a create and a delete do not wait for them."""
     async with running_system(environ={"ARUBA_RATE_LIMIT": "1", "ARUBA_LISTING_AGE": "10s"}) as system:
         await system.apply(kinds.subject("Project"))
@@ -125,14 +128,15 @@ async def has(system: System, method: str, name: str = "") -> bool:
 
 
 @pytest.mark.parametrize("lifetime", [5, 3600, 20, 1])
-async def test_case_76_tokens_with_a_short_lifetime(lifetime: int) -> None:
+@pytest.mark.field_case(76)
+async def test_tokens_with_a_short_lifetime(lifetime: int) -> None:
     """The operator replaces a token before it expires and does not request one per call.
 
     A token that lives less than five seconds may cause a 401, which no object shows.
     """
     async with running_system(environ={"ARUBA_LISTING_AGE": "5s"}) as system:
         await system.admin("POST", "tokens", {"lifetime": lifetime})
-        await system.apply(*kinds.needs("Subnet"), kinds.subject("Subnet"))
+        await system.apply(*kinds.prerequisites("Subnet"), kinds.subject("Subnet"))
         await system.until(system.all_active)
         began = system.clock.monotonic()
         await asyncio.sleep(300)
@@ -142,16 +146,17 @@ async def test_case_76_tokens_with_a_short_lifetime(lifetime: int) -> None:
         assert len(await token_calls(system)) <= spent / max(lifetime / 2, 1) + 10
 
 
-async def test_case_77_all_tokens_are_revoked() -> None:
+@pytest.mark.field_case(77)
+async def test_all_tokens_are_revoked() -> None:
     """A hundred objects need only one new token, and none of them shows an error."""
-    async with whole.running_system() as system:
+    async with running_system() as system:
         await system.apply(kinds.subject("Project"))
         for number in range(100):
             item = kinds.subject("KeyPair")
             item["metadata"]["name"] = f"key-{number:03}"
             await system.apply(item)
         await system.until(system.all_active)
-        since = await last(system)
+        since = await last_request_number(system)
         await system.admin("POST", "tokens", {"revoke": "all"})
         for item in await system.list("KeyPair"):
             await system.delete("KeyPair", item["metadata"]["name"])
@@ -161,12 +166,15 @@ async def test_case_77_all_tokens_are_revoked() -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_77_the_cloud_answers_401_to_every_token(kind: str) -> None:
+@pytest.mark.field_case(77)
+async def test_the_cloud_answers_401_to_every_token(kind: str) -> None:
     """The object shows `CredentialsUnavailable`. The operator retries at growing intervals."""
     async with running_system() as system:
-        await kinds.active(system, kind)
-        await system.faults({"match": {"path": "^/projects"}, "times": None, "then": {"status": 401, "body": {}}})
-        since = await last(system)
+        await kinds.create_subject(system, kind)
+        await system.inject_faults(
+            {"match": {"path": "^/projects"}, "times": None, "then": {"status": 401, "body": {}}}
+        )
+        since = await last_request_number(system)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(600)
         item = await system.get(kind, kinds.name(kind)) or {}
@@ -176,7 +184,8 @@ async def test_case_77_the_cloud_answers_401_to_every_token(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_88_metacontroller_cancels_hundreds_of_calls(kind: str) -> None:
+@pytest.mark.field_case(88)
+async def test_metacontroller_cancels_hundreds_of_calls(kind: str) -> None:
     """Calls are cancelled at every moment. The operator finishes what it sent and repeats nothing."""
     async with manual_calls(kind) as hand:
         system = hand.system
@@ -192,13 +201,13 @@ async def test_case_88_metacontroller_cancels_hundreds_of_calls(kind: str) -> No
         assert {answer.code for answer in answers} <= {200, 429}
         assert system.clock.monotonic() - began < 2
         for _ in range(12):
-            answer = await hand.sync(HAND)
+            answer = await hand.sync(MANUAL_HOOKS)
             if answer.code == 200:
-                await hand.keep(answer.status)
+                await hand.write_status(answer.status)
             await asyncio.sleep(10)
         assert (await hand.parent())["status"]["phase"] == "Active"
-        assert len(await kinds.ever(system, kind)) == 1
-        await no_duplicates(system)
+        assert len(await kinds.resources_ever_created(system, kind)) == 1
+        await assert_no_duplicates(system)
 
 
 class Slow(FakeVault):
@@ -217,11 +226,12 @@ class Slow(FakeVault):
 
 
 @pytest.mark.real_time
-async def test_case_93_a_slow_vault_does_not_block_other_calls() -> None:
+@pytest.mark.field_case(93)
+async def test_a_slow_vault_does_not_block_other_calls() -> None:
     """Fifty calls wait for Vault. Health checks and calls that need no Vault are still answered within 100 ms."""
     names = [f"slow-{number}" for number in range(50)]
     vault = Slow(**dict.fromkeys(names, ("aruba-local", "aruba-local-secret")))
-    system = System(**of_vault(vault))
+    system = System(**vault_options(vault))
     await system.prepare()
     system.clock = SystemClock()  # type: ignore[assignment]
     operator = served(system, vault)
@@ -269,7 +279,7 @@ def served(system: System, vault: FakeVault) -> assembly.OperatorApp:
 
 async def first_call(system: System, tenant: str) -> Object:
     """Creates a Project and returns its first call, which needs credentials."""
-    item = make("Project", f"prj-{tenant}", {"tenant": tenant})
+    item = cloud_object("Project", f"prj-{tenant}", {"tenant": tenant})
     await system.apply(item)
     url = f"{system.path(item)}/prj-{tenant}"
     body: Object = {"controller": {}, "children": {}, "related": {}, "finalizing": False}
@@ -283,10 +293,11 @@ async def timed(clock: Any, call: Any) -> float:
     return float(clock.monotonic() - began)
 
 
-async def test_case_95_a_list_with_thousands_of_resources() -> None:
+@pytest.mark.field_case(95)
+async def test_a_list_with_thousands_of_resources() -> None:
     """The operator reads the whole list once for all objects and keeps only a few fields per resource."""
     async with running_system() as system:
-        await system.apply(*kinds.needs("VPC"))
+        await system.apply(*kinds.prerequisites("VPC"))
         await system.until(system.all_active)
         project = (await system.status("Project", "shop"))["resourceID"]
         for number in range(3000):

@@ -1,4 +1,4 @@
-"""Many objects: one project does not answer, everything restarts, or all are rejected (cases 52, 91, 92)."""
+"""Many objects: one project does not answer, everything restarts, or all are rejected."""
 
 from __future__ import annotations
 
@@ -13,15 +13,13 @@ import pytest
 from hooks.fakes.metacontroller.api import Resource
 from hooks.manifests.controllers import WEBHOOK_TIMEOUT
 from tests.behaviour.errors.test_every_refusal import ANSWERS
-from tests.support import system as whole
 from tests.support.apply_and_delete import all_settled
-from tests.support.checks import condition, no_duplicates
-from tests.support.manifests import make, project, ref, vpc
+from tests.support.backoff import assert_invalid_request_backoff
+from tests.support.checks import assert_no_duplicates, condition
+from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.manual_calls import kill_operator, restart_operator
-from tests.support.pacing import paced_as_invalid
-from tests.support.running_system import running_system
 from tests.support.stubbed_cloud import ObjectPerResponse
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -39,7 +37,7 @@ SOON = 30.0
 
 def many(kind: str, number: int, project_name: str = "prj-a", stem: str = "item") -> list[Object]:
     spec = {"tenant": "t-100", "projectReference": ref(project_name), **SPECS[kind]}
-    return [make(kind, f"{stem}-{at:03}", dict(spec)) for at in range(number)]
+    return [cloud_object(kind, f"{stem}-{at:03}", dict(spec)) for at in range(number)]
 
 
 async def of(system: System, project_name: str) -> list[Object]:
@@ -60,7 +58,7 @@ async def hang(system: System) -> None:
     await system.until(lambda: all_settled(system))
     await asyncio.sleep(20)
     stuck = (await system.status("Project", "prj-one"))["resourceID"]
-    await system.faults({"match": {"path": f"/projects/{stuck}"}, "then": {"delay": 1e6}})
+    await system.inject_faults({"match": {"path": f"/projects/{stuck}"}, "then": {"delay": 1e6}})
 
 
 async def create_edit_and_delete_a_vpc(system: System, name: str) -> None:
@@ -90,9 +88,10 @@ async def hung_in_time(system: System) -> None:
 
 
 @pytest.mark.parametrize("busy", [False, True], ids=["at rest", "busy"])
-async def test_case_52_the_cloud_does_not_answer_for_one_project(busy: bool) -> None:
+@pytest.mark.field_case(52)
+async def test_the_cloud_does_not_answer_for_one_project(busy: bool) -> None:
     """Its objects show `ApiUnreachable`. Objects of the other project are created, changed and deleted as usual."""
-    async with whole.running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
         await hang(system)
         if busy:
             await system.apply(*many("VPC", 5, "prj-one", "new"), *many("ElasticIP", 5, "prj-one", "new"))
@@ -111,7 +110,7 @@ async def test_case_52_the_cloud_does_not_answer_for_one_project(busy: bool) -> 
             assert not resting or told[0] == "Active"
         await system.admin("DELETE", "faults")
         await system.until(lambda: settled(system, "prj-one"), within=120)
-        await no_duplicates(system)
+        await assert_no_duplicates(system)
 
 
 class Watch:
@@ -127,14 +126,15 @@ class Watch:
             self.seen.append(event["object"])
 
 
-async def test_case_91_webhooks_and_metacontroller_restart() -> None:
+@pytest.mark.field_case(91)
+async def test_webhooks_and_metacontroller_restart() -> None:
     """Metacontroller syncs 150 Active objects at once. The operator reads each collection only a few times.
 
     Nothing is written to the cloud, and all objects stay Ready.
     """
     watch = Watch()
-    async with whole.running_system(delivery=watch) as system:
-        await system.quirks(pageLimit=100)  # one call lists a whole collection
+    async with running_system(delivery=watch) as system:
+        await system.set_quirks(pageLimit=100)  # one call lists a whole collection
         await system.apply(project(), *(item for kind in SPECS for item in many(kind, 60 if kind == "VPC" else 30)))
         await system.until(lambda: all_settled(system), every=1)
         await asyncio.sleep(400)
@@ -167,13 +167,14 @@ REFUSALS = {"with errors": ("invalid", 10), "without": ("not ready", 6)}
 
 
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
-async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) -> None:
+@pytest.mark.field_case(92)
+async def test_the_cloud_rejects_every_create_for_an_hour(refusal: str) -> None:
     """The pauses of an invalid request double after five minutes. Those of other requests grow to five minutes."""
     answer, number = REFUSALS[refusal]
-    async with whole.running_system() as system:
+    async with running_system() as system:
         await system.apply(project())
         await system.until(system.all_active)
-        await system.faults({"match": {"method": "POST", "path": "/keyPairs$"}, "then": ANSWERS[answer]})
+        await system.inject_faults({"match": {"method": "POST", "path": "/keyPairs$"}, "then": ANSWERS[answer]})
         since = (await system.calls())[-1]["n"]
         await system.apply(*many("KeyPair", number))
         await asyncio.sleep(3550)
@@ -185,7 +186,7 @@ async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) 
                 tries.setdefault(row["requestBody"]["metadata"]["name"], []).append(at)
         assert len(tries) == number
         for times in tries.values() if refusal == "with errors" else ():
-            paced_as_invalid(times, attempts=12)
+            assert_invalid_request_backoff(times, attempts=12)
         for times in tries.values() if refusal == "without" else ():
             assert 15 <= len(times) <= 30
             pauses = [pause for pause in (later - earlier for earlier, later in pairwise(times)) if pause > 10]
@@ -198,28 +199,29 @@ async def test_case_92_the_cloud_rejects_every_create_for_an_hour(refusal: str) 
 
 @pytest.mark.parametrize("moment", ["create", "change"])
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
-async def test_case_92_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
+@pytest.mark.field_case(92)
+async def test_an_edit_resets_the_pause(refusal: str, moment: str) -> None:
     """The spec is edited after twenty minutes of errors. The operator sends it at once and uses short pauses again."""
     async with running_system() as system:
         crowd = ObjectPerResponse(system, "VPC", {"it": ANSWERS[REFUSALS[refusal][0]]})
         if moment == "create":
-            await crowd.meet(by_id=False)
+            await crowd.start_responding(by_id=False)
             await crowd.apply()
         else:
             await crowd.apply()
             await system.until(system.all_active)
-            await crowd.meet(by_id=True)
+            await crowd.start_responding(by_id=True)
             await crowd.edit("it", "first")
         await asyncio.sleep(1200)
         # An edit does not shorten the 15 s that a create waits for the lists after an attempt.
-        await asyncio.sleep(max(0, (await crowd.tries("it"))[-1] + 20 - system.clock.monotonic()))
+        await asyncio.sleep(max(0, (await crowd.attempt_times("it"))[-1] + 20 - system.clock.monotonic()))
         [key] = crowd.front.answers
         crowd.front.answers[key] = ANSWERS["not ready"]
-        before = len(await crowd.tries("it"))
+        before = len(await crowd.attempt_times("it"))
         edited = system.clock.monotonic()
         await crowd.edit("it", "second")
         await asyncio.sleep(20)
-        tries = (await crowd.tries("it"))[before:]
+        tries = (await crowd.attempt_times("it"))[before:]
         assert tries[0] - edited < 3
         assert tries[1] - tries[0] < (16 if moment == "create" else 10)  # a create waits 15 s for the lists
         assert (await crowd.ready("it"))["reason"] == "DependencyNotReady"

@@ -11,9 +11,20 @@ import pytest
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
 from tests.support import databases, kinds
 from tests.support.checks import condition
-from tests.support.importing import imported
-from tests.support.manifests import make, name_of, ref
-from tests.support.schedules import KINDS, RESYNC, SCHEDULE, copies, named, nights, ready, schedule, skip_to, start
+from tests.support.importing import run_import
+from tests.support.manifests import cloud_object, name_of, ref
+from tests.support.schedules import (
+    KINDS,
+    RESYNC,
+    SCHEDULE,
+    copy_names,
+    copy_names_of_days,
+    create_schedule,
+    reason_and_message,
+    run_nights,
+    schedule,
+    skip_to,
+)
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.shop import annotate, until_ready
 from tests.support.system import running_system
@@ -54,7 +65,7 @@ async def more_nights(first, second, *days):
     """The cloud has the clock of the first cluster."""
     for day in days:
         skip_to(first, f"2026-07-{day:02}T02:24:00Z")
-        await nights(second, day)
+        await run_nights(second, day)
 
 
 async def reasons(system, kind):
@@ -64,18 +75,18 @@ async def reasons(system, kind):
 @pytest.mark.parametrize("way", ["git", "saved"])
 async def test_the_worst_day(way):
     """The volume, the database server and the cluster are lost. The data comes back from Git and the cloud alone."""
-    objects = [*kinds.needs("DBaaSBackup"), kinds.subject("BlockStorage")]
+    objects = [*kinds.prerequisites("DBaaSBackup"), kinds.subject("BlockStorage")]
     schedules = [schedule(), schedule("dumps", "DBaaSBackup")]
     async with running_system() as first:
         await first.apply(*deepcopy(objects))
         await until_ready(first)
         await first.apply(*deepcopy(schedules))
-        await nights(first, 2, 3)
+        await run_nights(first, 2, 3)
         saved = await saved_objects(first)
-        await nights(first, 4)
+        await run_nights(first, 4)
         await lose_cluster(first)
-        await databases.drop(first, "BlockStorage")
-        await databases.drop(first, "DBaaS")
+        await databases.delete_in_console(first, "BlockStorage")
+        await databases.delete_in_console(first, "DBaaS")
         backups, dumps = await ids(first), await ids(first, "DBaaSBackup")
 
         async with second_cluster(first) as second:
@@ -83,43 +94,46 @@ async def test_the_worst_day(way):
             await (restore(second, *objects, *schedules) if way == "git" else restore(second, *schedules, saved=saved))
             for kind, stem in (("Backup", "nightly"), ("DBaaSBackup", "dumps")):
                 usable = [name for name, reason in (await reasons(second, kind)).items() if reason == "Available"]
-                assert usable == named(3, 4, stem=stem)
-                assert ", ".join(reversed(usable)) in (await ready(second, stem))[1]
+                assert usable == copy_names_of_days(3, 4, stem=stem)
+                assert ", ".join(reversed(usable)) in (await reason_and_message(second, stem))[1]
             assert "spec.backupReference" in (await second.status("BlockStorage", "shop"))["message"]
 
-            await second.patch("BlockStorage", "shop", {"spec": {"backupReference": ref(named(4)[0]), "image": None}})
+            await second.patch(
+                "BlockStorage", "shop", {"spec": {"backupReference": ref(copy_names_of_days(4)[0]), "image": None}}
+            )
             await end_restore(second)
             for kind in ("DBaaS", "DBaaSDatabase") if way == "saved" else ():  # as their messages advise
                 await annotate(second, kind, "shop", on_external_delete="recreate")
             await more_nights(first, second, 5, 6, 7)
             await until_ready(second)
             *_, create = await first.calls(method="POST", path="blockStorages")
-            assert (await second.status("Backup", named(4)[0]))["resourceID"] in str(create["requestBody"])
-            assert await copies(second) == named(3, 4, 6, 7)
-            assert await copies(second, "DBaaSBackup") == named(3, 4, 6, 7, stem="dumps")
+            assert (await second.status("Backup", copy_names_of_days(4)[0]))["resourceID"] in str(create["requestBody"])
+            assert await copy_names(second) == copy_names_of_days(3, 4, 6, 7)
+            assert await copy_names(second, "DBaaSBackup") == copy_names_of_days(3, 4, 6, 7, stem="dumps")
             assert backups | dumps < await ids(first) | await ids(first, "DBaaSBackup")
-            assert "of an earlier source" in (await ready(second, "dumps"))[1]
-            assert "deletes the first of these copies at 2026-08-05" in (await ready(second))[1]
+            assert "of an earlier source" in (await reason_and_message(second, "dumps"))[1]
+            assert "deletes the first of these copies at 2026-08-05" in (await reason_and_message(second))[1]
 
 
 @pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
 async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_that_was_kept(kind):
     async with running_system() as first:
-        await start(first, schedule(kind=kind))
-        await nights(first, 2)
-        await annotate(first, kind, named(2)[0], deletion_protection="true")
-        await nights(first, 3, 4)
+        await create_schedule(first, schedule(kind=kind))
+        await run_nights(first, 2)
+        await annotate(first, kind, copy_names_of_days(2)[0], deletion_protection="true")
+        await run_nights(first, 3, 4)
         await lose_cluster(first)
-        await first.quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.tags", "responses": ["list"]}])
+        await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.tags", "responses": ["list"]}])
         async with second_cluster(first) as second:
-            requested = make(SCHEDULE, "nightly", schedule(kind=kind)["spec"], run_at="long ago")
-            await restore(after(first, second), *kinds.needs(kind), requested)
+            requested = cloud_object(SCHEDULE, "nightly", schedule(kind=kind)["spec"], run_at="long ago")
+            await restore(after(first, second), *kinds.prerequisites(kind), requested)
             status = await second.status(SCHEDULE, "nightly")
-            assert (status["copies"], status["lastCompleteCopy"]) == (2, named(4)[0])
+            assert (status["copies"], status["lastCompleteCopy"]) == (2, copy_names_of_days(4)[0])
             await more_nights(first, second, 5)  # a copy that retention deletes during the restore stays deleted
-            assert (await copies(second, kind), len(await ids(first, kind))) == (named(2, 4, 5), 3)
-            assert f"outside the retention, and are kept until you delete them: {kind} {named(2)[0]}" in str(
-                await ready(second)
+            assert (await copy_names(second, kind), len(await ids(first, kind))) == (copy_names_of_days(2, 4, 5), 3)
+            assert (
+                f"outside the retention, and are kept until you delete them: {kind} {copy_names_of_days(2)[0]}"
+                in str(await reason_and_message(second))
             )
             await second.delete("Project", "shop")
             await second.until(lambda: no_resources(first), within=900, every=5)
@@ -131,29 +145,32 @@ async def no_resources(system):
 
 async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
     async with running_system() as first:
-        await start(first)
-        await nights(first, 2)
+        await create_schedule(first)
+        await run_nights(first, 2)
         await lose_cluster(first)
         async with second_cluster(first) as second:
-            await first.faults({"match": {"method": "GET", "path": "/backups"}, "then": {"status": 500}})
-            await restore(after(first, second), *kinds.needs("Backup"), schedule())
-            reason, message = await ready(second)
+            await first.inject_faults({"match": {"method": "GET", "path": "/backups"}, "then": {"status": 500}})
+            await restore(after(first, second), *kinds.prerequisites("Backup"), schedule())
+            reason, message = await reason_and_message(second)
             assert (reason, "cloud cannot be read" in message) == ("Recovering", True)
             await first.admin("DELETE", "faults")
             await asyncio.sleep(RESYNC)
-            assert (await ready(second), await copies(second)) == (("Available", ""), named(2))
+            assert (await reason_and_message(second), await copy_names(second)) == (
+                ("Available", ""),
+                copy_names_of_days(2),
+            )
 
 
 async def test_saved_objects_that_arrive_last_keep_their_protection():
     async with running_system() as first:
-        await start(first)
-        await nights(first, 2)
-        await annotate(first, "Backup", named(2)[0], deletion_protection="true")
+        await create_schedule(first)
+        await run_nights(first, 2)
+        await annotate(first, "Backup", copy_names_of_days(2)[0], deletion_protection="true")
         saved = await first.list("Backup")
         await lose_cluster(first)
         async with second_cluster(first) as second:
             await annotate(after(first, second), "Namespace", "default", adoption_policy="restore")
-            await second.apply(*kinds.needs("Backup"), schedule())
+            await second.apply(*kinds.prerequisites("Backup"), schedule())
             await asyncio.sleep(12)
             await apply_backup(saved, second)  # fails if the name is taken
 
@@ -161,85 +178,97 @@ async def test_saved_objects_that_arrive_last_keep_their_protection():
 async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentioned():
     """An earlier release wrote no such tags, and the cloud may drop those of a database backup."""
     async with running_system() as first:
-        await first.quirks(databaseBackupDropsTags=True)
-        await start(first, schedule("dumps", "DBaaSBackup"))
+        await first.set_quirks(databaseBackupDropsTags=True)
+        await create_schedule(first, schedule("dumps", "DBaaSBackup"))
         await first.apply(kinds.subject("BlockStorage"), schedule())
-        await nights(first, 2)
-        await first.patch("Backup", named(2)[0], {"spec": {"tags": []}})
+        await run_nights(first, 2)
+        await first.patch("Backup", copy_names_of_days(2)[0], {"spec": {"tags": []}})
         await asyncio.sleep(60)
         await lose_cluster(first)
         async with second_cluster(first) as second:
-            sources = (*kinds.needs("DBaaSBackup"), kinds.subject("BlockStorage"))
+            sources = (*kinds.prerequisites("DBaaSBackup"), kinds.subject("BlockStorage"))
             await restore(after(first, second), *sources, schedule(), schedule("dumps", "DBaaSBackup"))
-            assert (await second.status(SCHEDULE, "nightly"))["lastCompleteCopy"] == named(2)[0]
+            assert (await second.status(SCHEDULE, "nightly"))["lastCompleteCopy"] == copy_names_of_days(2)[0]
             [dump] = await ids(first, "DBaaSBackup")
-            assert (dump in (await ready(second, "dumps"))[1], await copies(second, "DBaaSBackup")) == (True, [])
+            assert (
+                dump in (await reason_and_message(second, "dumps"))[1],
+                await copy_names(second, "DBaaSBackup"),
+            ) == (True, [])
 
 
 async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_see_nothing():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
-        await start(system, schedule(keep=1))
+        await create_schedule(system, schedule(keep=1))
         await annotate(system, "Namespace", "default", allow_references_from="*")
         await system.apply(
-            make("BlockStorage", "shop", {"projectReference": ref("shop")}, "other", resource_name="theirs")
+            cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")}, "other", resource_name="theirs")
         )
-        await nights(system, 2)
-        await annotate(system, "Backup", named(2)[0], delete_policy="orphan")
-        await system.delete("Backup", named(2)[0])
-        await system.apply(make(SCHEDULE, "nightly", schedule(schedule="0 9 1 1 *")["spec"], "other"))
+        await run_nights(system, 2)
+        await annotate(system, "Backup", copy_names_of_days(2)[0], delete_policy="orphan")
+        await system.delete("Backup", copy_names_of_days(2)[0])
+        await system.apply(cloud_object(SCHEDULE, "nightly", schedule(schedule="0 9 1 1 *")["spec"], "other"))
         await annotate(system, "Namespace", "other", adoption_policy="restore")
-        await nights(system, 3)
-        assert (await copies(system), len(await ids(system))) == (named(3), 2)
-        assert f"have no object, and they are billed: {named(2)[0]}" in (await ready(system))[1]
+        await run_nights(system, 3)
+        assert (await copy_names(system), len(await ids(system))) == (copy_names_of_days(3), 2)
+        assert (
+            f"have no object, and they are billed: {copy_names_of_days(2)[0]}" in (await reason_and_message(system))[1]
+        )
         assert "message" not in await system.status(SCHEDULE, "nightly", "other")
         await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"kind": "Snapshot"}}})
         await asyncio.sleep(30)
-        _, message = await ready(system)
-        assert [name for name in named(2, 3) if name in message] == named(2, 3)
+        _, message = await reason_and_message(system)
+        assert [name for name in copy_names_of_days(2, 3) if name in message] == copy_names_of_days(2, 3)
 
 
 @pytest.mark.parametrize("shows_dates", [True, False])
 async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_of_the_lost_one(shows_dates):
     async with running_system() as first:
-        await start(first, schedule(kind="DBaaSBackup", keep=1))
-        await nights(first, 2)
-        await databases.drop(first, "DBaaSDatabase")
+        await create_schedule(first, schedule(kind="DBaaSBackup", keep=1))
+        await run_nights(first, 2)
+        await databases.delete_in_console(first, "DBaaSDatabase")
         await annotate(first, "DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
-        await nights(first, 3)
+        await run_nights(first, 3)
         saved = await saved_objects(first)
         await lose_cluster(first)
         if not shows_dates:
-            await first.quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.creationDate"}])
+            await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.creationDate"}])
         async with second_cluster(first) as second:
             await restore(after(first, second), schedule(kind="DBaaSBackup", keep=1), saved=saved)
             await end_restore(second)
             await more_nights(first, second, 4)
-            assert await copies(second, "DBaaSBackup") == (named(2, 4) if shows_dates else named(2, 3, 4))
-            assert ("are of an earlier" if shows_dates else "may be of an earlier") in (await ready(second))[1]
+            assert await copy_names(second, "DBaaSBackup") == (
+                copy_names_of_days(2, 4) if shows_dates else copy_names_of_days(2, 3, 4)
+            )
+            assert ("are of an earlier" if shows_dates else "may be of an earlier") in (
+                await reason_and_message(second)
+            )[1]
 
 
 async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name():
     async with running_system() as system:
-        await start(system, schedule(keep=1))
-        await nights(system, 2)
+        await create_schedule(system, schedule(keep=1))
+        await run_nights(system, 2)
         spec = kinds.subject("BlockStorage")["spec"]
-        await system.apply(make("BlockStorage", "data", spec, moved_from="shop", deletion_protection="true"))
+        await system.apply(cloud_object("BlockStorage", "data", spec, moved_from="shop", deletion_protection="true"))
         await system.delete("BlockStorage", "shop")
         await asyncio.sleep(RESYNC)
         await annotate(system, "BlockStorage", "data", moved_from=None, resource_name="shop")
         await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"spec": {"volumeReference": {"name": "data"}}}}})
         await asyncio.sleep(RESYNC)
-        assert await reasons(system, "Backup") == {named(2)[0]: "Available"}
+        assert await reasons(system, "Backup") == {copy_names_of_days(2)[0]: "Available"}
 
-        await system.apply(make("BlockStorage", "shop", spec, resource_name="unrelated"))
+        await system.apply(cloud_object("BlockStorage", "shop", spec, resource_name="unrelated"))
         await asyncio.sleep(RESYNC)
-        assert await reasons(system, "Backup") == {named(2)[0]: "Available"}
-        assert "copy of another or an earlier resource" in (await system.status("Backup", named(2)[0]))["message"]
+        assert await reasons(system, "Backup") == {copy_names_of_days(2)[0]: "Available"}
+        assert (
+            "copy of another or an earlier resource"
+            in (await system.status("Backup", copy_names_of_days(2)[0]))["message"]
+        )
         await system.delete("BlockStorage", "shop")
-        await system.until(lambda: kinds.absent(system, "BlockStorage"))
-        await system.delete("Backup", named(2)[0])
+        await system.until(lambda: kinds.is_subject_gone(system, "BlockStorage"))
+        await system.delete("Backup", copy_names_of_days(2)[0])
         assert "BlockStorage default/data" in await databases.until_reason(
-            system, "Backup", "DeletionBlocked", named(2)[0]
+            system, "Backup", "DeletionBlocked", copy_names_of_days(2)[0]
         )
 
 
@@ -247,27 +276,30 @@ async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name(
 async def test_protection_reaches_the_copies_and_retention_continues(protected):
     kind = "DBaaSBackup" if protected == "DBaaS" else "Backup"
     async with running_system() as system:
-        await start(system, schedule(kind=kind, keep=1))
+        await create_schedule(system, schedule(kind=kind, keep=1))
         await annotate(system, protected, "default" if protected == "Namespace" else "shop", deletion_protection="true")
-        await nights(system, 2, 3)
-        assert (await copies(system, kind), await ready(system)) == (named(3), ("Available", ""))
-        await system.delete(kind, named(3)[0])
-        await databases.until_reason(system, kind, "DeletionBlocked", named(3)[0])
+        await run_nights(system, 2, 3)
+        assert (await copy_names(system, kind), await reason_and_message(system)) == (
+            copy_names_of_days(3),
+            ("Available", ""),
+        )
+        await system.delete(kind, copy_names_of_days(3)[0])
+        await databases.until_reason(system, kind, "DeletionBlocked", copy_names_of_days(3)[0])
         assert len(await ids(system, kind)) == 1
-        await annotate(system, kind, named(3)[0], deletion_protection="false")
+        await annotate(system, kind, copy_names_of_days(3)[0], deletion_protection="false")
         await system.until(lambda: has_none(system, kind))
 
 
 async def test_the_protection_of_a_volume_also_reaches_the_copies_of_its_lost_data():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2)
-        await databases.drop(system, "BlockStorage")
+        await create_schedule(system)
+        await run_nights(system, 2)
+        await databases.delete_in_console(system, "BlockStorage")
         await annotate(system, "BlockStorage", "shop", deletion_protection="true", on_external_delete="recreate")
         await system.until(lambda: ids(system, "BlockStorage"), within=900, every=5)
         await asyncio.sleep(30)
-        await system.delete("Backup", named(2)[0])
-        await databases.until_reason(system, "Backup", "DeletionBlocked", named(2)[0])
+        await system.delete("Backup", copy_names_of_days(2)[0])
+        await databases.until_reason(system, "Backup", "DeletionBlocked", copy_names_of_days(2)[0])
 
 
 async def has_none(system, kind):
@@ -278,11 +310,11 @@ async def has_none(system, kind):
 async def test_a_namespace_takes_the_copies_only_together_with_their_project(project_namespace):
     async with running_system() as system:
         await annotate(system, "Namespace", "default", allow_references_from="*")
-        volume = make("BlockStorage", "shop", {"projectReference": ref("shop", project_namespace)}, "team")
-        await system.apply(make("Project", "shop", {}, project_namespace), volume)
+        volume = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop", project_namespace)}, "team")
+        await system.apply(cloud_object("Project", "shop", {}, project_namespace), volume)
         await until_ready(system)
-        await system.apply(make(SCHEDULE, "nightly", schedule()["spec"], "team"))
-        await nights(system, 2)
+        await system.apply(cloud_object(SCHEDULE, "nightly", schedule()["spec"], "team"))
+        await run_nights(system, 2)
         await system.kube.delete("/api/v1/namespaces/team")
         if project_namespace == "default":
             await asyncio.sleep(RESYNC)
@@ -293,14 +325,14 @@ async def test_a_namespace_takes_the_copies_only_together_with_their_project(pro
 
 async def test_the_object_of_an_adopted_project_does_not_take_the_copies_of_a_volume_that_remains():
     async with running_system() as first:
-        await start(first)
+        await create_schedule(first)
         await lose_cluster(first)
         async with second_cluster(first) as second:
             await annotate(second, "Namespace", "default", adoption_policy="always", allow_adoption_in="*")
-            await start(second)
-            await nights(second, 2)
+            await create_schedule(second)
+            await run_nights(second, 2)
             await second.delete("Project", "shop")
-            assert named(2)[0] in await databases.until_reason(second, "Project", "DeletionBlocked")
+            assert copy_names_of_days(2)[0] in await databases.until_reason(second, "Project", "DeletionBlocked")
             assert len(await ids(first)) == 1
 
 
@@ -309,27 +341,27 @@ async def test_the_object_of_an_adopted_project_does_not_take_the_copies_of_a_vo
 )
 async def test_an_existing_copy_needs_no_source(kind, way):
     async with running_system() as first:
-        copy_id = await kinds.active(first, kind)
+        copy_id = await kinds.create_subject(first, kind)
         saved = [item for item in await saved_objects(first) if item["kind"] in ("Project", kind)]
         [project] = await ids(first, "Project")
         await lose_cluster(first)
-        await databases.drop(first, "BlockStorage" if kind == "Backup" else "DBaaS")
+        await databases.delete_in_console(first, "BlockStorage" if kind == "Backup" else "DBaaS")
         field = "volumeReference" if kind == "Backup" else "databaseReference"
         spec = {field: ref("gone"), "projectReference": ref("shop")}
         async with second_cluster(first) as second:
             await annotate(second, "Namespace", "default", adoption_policy="always", allow_adoption_in="*")
             if way == "import":
                 await annotate(second, "Namespace", "adopted", allow_adoption_in="*")
-                await second.apply(*(await imported(first, project, take_over=True))[1])
+                await second.apply(*(await run_import(first, project, take_over=True))[1])
             elif way == "saved":
                 saved[-1]["spec"] = {field: ref("gone")}
                 await apply_backup(saved, second)
             else:
                 annotations = {} if way == "name" else {"resource_id": copy_id}
-                await second.apply(kinds.subject("Project"), make(kind, "shop", spec, **annotations))
+                await second.apply(kinds.subject("Project"), cloud_object(kind, "shop", spec, **annotations))
             await until_ready(second)
             if way == "rename":
-                await second.apply(make(kind, "later", spec, moved_from="shop"))
+                await second.apply(cloud_object(kind, "later", spec, moved_from="shop"))
                 await second.delete(kind, "shop")
                 await until_ready(second)
             assert [item["status"]["resourceID"] for item in await second.list(kind)] == [copy_id]
@@ -338,16 +370,18 @@ async def test_an_existing_copy_needs_no_source(kind, way):
 @pytest.mark.parametrize("way", ["restore", "rename"])
 async def test_an_existing_volume_needs_no_backup(way):
     async with running_system() as first:
-        volume_id = await kinds.active(first, "BlockStorage")
+        volume_id = await kinds.create_subject(first, "BlockStorage")
         spec = kinds.subject("BlockStorage", backupReference=ref("expired"))["spec"]
         if way == "rename":
-            await first.apply(make("BlockStorage", "data", spec, moved_from="shop"))
+            await first.apply(cloud_object("BlockStorage", "data", spec, moved_from="shop"))
             await databases.until_reason(first, "BlockStorage", "Available", "data")
             return
         await lose_cluster(first)
         async with second_cluster(first) as second:
-            lost = make("BlockStorage", "lost", kinds.subject("BlockStorage")["spec"], moved_from="earlier")
-            await restore(second, kinds.subject("Project"), make("BlockStorage", "data", spec, moved_from="shop"), lost)
+            lost = cloud_object("BlockStorage", "lost", kinds.subject("BlockStorage")["spec"], moved_from="earlier")
+            await restore(
+                second, kinds.subject("Project"), cloud_object("BlockStorage", "data", spec, moved_from="shop"), lost
+            )
             assert await reasons(second, "BlockStorage") == {"data": "Available", "lost": "NotRestored"}
             assert (await second.status("BlockStorage", "data"))["resourceID"] == volume_id
 
@@ -357,48 +391,51 @@ async def labels(system):
 
 
 async def rename(system, old, new, **spec):
-    await system.apply(make(SCHEDULE, new, schedule(**spec)["spec"], moved_from=old))
+    await system.apply(cloud_object(SCHEDULE, new, schedule(**spec)["spec"], moved_from=old))
     await asyncio.sleep(30)
 
 
 @pytest.mark.quick
 async def test_a_rename_hands_the_copies_over_once():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2)
+        await create_schedule(system)
+        await run_nights(system, 2)
         await rename(system, "nightly", "daily")
-        await nights(system, 3)
-        assert (await ready(system))[0] == "Moved"
-        assert await labels(system) == dict.fromkeys(named(3, stem="daily") + named(2), "daily")
+        await run_nights(system, 3)
+        assert (await reason_and_message(system))[0] == "Moved"
+        assert await labels(system) == dict.fromkeys(
+            copy_names_of_days(3, stem="daily") + copy_names_of_days(2), "daily"
+        )
 
         await system.delete(SCHEDULE, "nightly")
         await system.apply(schedule(keep=30))
-        await nights(system, 4, 5, 6)
+        await run_nights(system, 4, 5, 6)
         await system.delete(SCHEDULE, "nightly")
-        await nights(system, 7)
-        assert await copies(system) == named(6, 7, stem="daily") + named(4, 5, 6)
-        assert f"of the deleted schedule nightly, and are kept until you delete them: {named(4)[0]}" in str(
-            await ready(system, "daily")
+        await run_nights(system, 7)
+        assert await copy_names(system) == copy_names_of_days(6, 7, stem="daily") + copy_names_of_days(4, 5, 6)
+        assert (
+            f"of the deleted schedule nightly, and are kept until you delete them: {copy_names_of_days(4)[0]}"
+            in str(await reason_and_message(system, "daily"))
         )
 
         await system.delete(SCHEDULE, "daily")
         await rename(system, "daily", "shop-daily", keep=1)
         await asyncio.sleep(60)
-        assert await copies(system) == named(7, stem="daily") + named(4, 5, 6)
+        assert await copy_names(system) == copy_names_of_days(7, stem="daily") + copy_names_of_days(4, 5, 6)
 
 
 async def test_a_newer_schedule_is_no_predecessor_and_an_old_one_runs_again_without_its_successor():
     async with running_system() as system:
-        await start(system)
+        await create_schedule(system)
         await system.apply(schedule("weekly"))
         await annotate(system, SCHEDULE, "nightly", moved_from="weekly")
         await asyncio.sleep(30)
-        assert (await ready(system, "weekly"))[0] == "Available"
+        assert (await reason_and_message(system, "weekly"))[0] == "Available"
         await rename(system, "weekly", "sunday")
-        assert (await ready(system, "weekly"))[0] == "Moved"
+        assert (await reason_and_message(system, "weekly"))[0] == "Moved"
         await system.delete(SCHEDULE, "sunday")
-        await nights(system, 2)
-        assert await copies(system) == named(2) + named(2, stem="weekly")
+        await run_nights(system, 2)
+        assert await copy_names(system) == copy_names_of_days(2) + copy_names_of_days(2, stem="weekly")
 
 
 async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again():
@@ -410,7 +447,7 @@ async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again
         await end_restore(system)
         skip_to(system, "2026-07-02T01:00:00Z")
         await asyncio.sleep(RESYNC)
-        assert (await ready(system))[0] != "Moved"
+        assert (await reason_and_message(system))[0] != "Moved"
         await annotate(system, "Namespace", "default", adoption_policy="restore")  # somebody has left it on
         await rename(system, "nightly", "later")
-        assert (await ready(system))[0] == "Moved"
+        assert (await reason_and_message(system))[0] == "Moved"

@@ -9,18 +9,17 @@ import yaml
 
 from tests.fakes.contract.oracle import faults_of_request
 from tests.support import kinds
-from tests.support.adoption import key, orphaned_resources
-from tests.support.apply_and_delete import all_settled, ended
-from tests.support.checks import no_refusals, settled
-from tests.support.console import last_call
-from tests.support.daily import annotate
+from tests.support.adoption import create_orphaned_resources, kind_and_name
+from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.checks import assert_no_rejected_writes, is_settled
+from tests.support.cloud_commands import annotate
+from tests.support.console import last_call_number
 from tests.support.databases import until_reason
-from tests.support.edits import attempt, edit, up_to_date
-from tests.support.importing import check_adoption, imported
-from tests.support.manifests import make, ref
+from tests.support.edits import edit, is_up_to_date, try_patch
+from tests.support.importing import check_adoption, run_import
+from tests.support.manifests import cloud_object, ref
 from tests.support.pages import steps
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 JOB, HOUR = "ScheduledJob", 3600
@@ -29,7 +28,7 @@ pytestmark = pytest.mark.kinds(JOB)
 
 
 def once(at: str = "2026-07-01T10:02:00+02:00", namespace: str = "default") -> Object:
-    return make(JOB, "shop", {"serverReference": ref("shop"), "action": "PowerOff", "at": at}, namespace)
+    return cloud_object(JOB, "shop", {"serverReference": ref("shop"), "action": "PowerOff", "at": at}, namespace)
 
 
 async def server_after(system: System, hours: float) -> str:
@@ -49,10 +48,10 @@ async def until_told(system: System, text: str) -> None:
 @pytest.mark.quick
 async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None:
     [text] = [step.text for step in steps("docs/cloud/schedule.md") if step.file]
-    jobs = [make(JOB, item["metadata"]["name"], item["spec"]) for item in yaml.safe_load_all(text)]
+    jobs = [cloud_object(JOB, item["metadata"]["name"], item["spec"]) for item in yaml.safe_load_all(text)]
     async with running_system() as system:
-        server = make("CloudServer", "web-1", kinds.subject("CloudServer")["spec"])
-        await system.apply(*jobs, *kinds.needs("CloudServer"), server)
+        server = cloud_object("CloudServer", "web-1", kinds.subject("CloudServer")["spec"])
+        await system.apply(*jobs, *kinds.prerequisites("CloudServer"), server)
         await system.until(lambda: all_settled(system))
         runs = [(await system.status(JOB, job["metadata"]["name"]))["nextExecution"] for job in jobs]
         assert runs == ["2026-07-01T20:00:00Z", "2026-07-02T06:00:00Z"]
@@ -63,18 +62,18 @@ async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None
 
 async def test_a_paused_job_is_ready_and_does_not_run() -> None:
     async with running_system() as system:
-        await system.apply(*kinds.needs(JOB), kinds.subject(JOB, cron="0 9 * * *", enabled=False))
+        await system.apply(*kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *", enabled=False))
         await system.until(lambda: all_settled(system))
         assert (await system.status(JOB, "shop"))["cloudState"] == "Disabled"
         assert await server_after(system, 2) == "Active"
         await edit(system, JOB, "enabled", True)
-        await system.until(lambda: up_to_date(system, JOB))
+        await system.until(lambda: is_up_to_date(system, JOB))
         assert await server_after(system, 24) == "Stopped"
 
 
 async def test_a_job_that_the_cloud_has_disabled_says_so() -> None:
     async with running_system(environ=SOON) as system:
-        made = await kinds.active(system, JOB)
+        made = await kinds.create_subject(system, JOB)
         await system.admin("POST", f"resources/{made}", {"state": "Disabled"})
         await until_told(system, "Disabled although the job is enabled")
 
@@ -82,9 +81,9 @@ async def test_a_job_that_the_cloud_has_disabled_says_so() -> None:
 @pytest.mark.quick
 async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_created_again() -> None:
     async with running_system(environ=SOON) as system:
-        await system.apply(*kinds.needs(JOB), once())
+        await system.apply(*kinds.prerequisites(JOB), once())
         await system.until(lambda: all_settled(system))
-        since = await last_call(system)
+        since = await last_call_number(system)
         await annotate(system, JOB, "shop", "on-external-delete", "recreate")
         await until_told(system, "time has passed")
         await asyncio.sleep(40)
@@ -92,72 +91,74 @@ async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_cr
         assert (row["state"], await server_after(system, 0)) == ("Disabled", "Stopped")
         await system.admin("DELETE", f"resources/{row['id']}")
         await asyncio.sleep(120)
-        assert settled(await kinds.shown(system, JOB))
+        assert is_settled(await kinds.live_subject(system, JOB))
         assert await system.writes(since) == []
         await system.delete("Project", "shop")
-        await ended(system)
+        await until_all_deleted(system)
 
 
 async def test_a_time_in_the_past_is_refused_and_a_later_one_replaces_the_job() -> None:
     async with running_system() as system:
-        await system.apply(*kinds.needs(JOB), once("2026-07-01T07:00:00Z"))
+        await system.apply(*kinds.prerequisites(JOB), once("2026-07-01T07:00:00Z"))
         await until_told(system, "spec.at is in the past: set a later time")
         for at in ("2026-07-01T09:00:00Z", "2026-07-01T06:00:00Z", "2026-07-02T09:00:00Z"):
             await edit(system, JOB, "at", at)
             past = "T06" in at
             await (
-                until_told(system, "spec.at is in the past") if past else system.until(lambda: up_to_date(system, JOB))
+                until_told(system, "spec.at is in the past")
+                if past
+                else system.until(lambda: is_up_to_date(system, JOB))
             )
-        assert (len(await kinds.posts(system, JOB)), len(await system.resources(JOB))) == (2, 1)
+        assert (len(await kinds.create_requests(system, JOB)), len(await system.resources(JOB))) == (2, 1)
         assert [await server_after(system, hours) for hours in (2, 24)] == ["Active", "Stopped"]
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
 
 
 @pytest.mark.parametrize("state", ["Deleted", "Deleting"])
 async def test_a_deleted_job_that_stays_readable_blocks_nothing(state: str) -> None:
     async with running_system() as system:
-        await system.quirks(deletedJob=state)
-        await kinds.active(system, JOB)
+        await system.set_quirks(deletedJob=state)
+        await kinds.create_subject(system, JOB)
         await system.patch(JOB, "shop", {"spec": {"cron": None, "until": None, "at": "2027-01-01T00:00:00Z"}})
-        await system.until(lambda: up_to_date(system, JOB), within=400, every=5)
+        await system.until(lambda: is_up_to_date(system, JOB), within=400, every=5)
         await system.delete(JOB, "shop")
-        await system.until(lambda: kinds.absent(system, JOB), within=400, every=5)
+        await system.until(lambda: kinds.is_subject_gone(system, JOB), within=400, every=5)
         await system.apply(kinds.subject(JOB))
         await system.until(system.all_active)
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=500, every=5)
-        assert len(await kinds.posts(system, JOB)) == 3
-        await no_refusals(system)
+        assert len(await kinds.create_requests(system, JOB)) == 3
+        await assert_no_rejected_writes(system)
 
 
 async def test_a_power_state_of_the_server_is_told_before_and_after_the_create() -> None:
     async with running_system() as system:
-        job = await kinds.prepared(system, JOB)
+        job = await kinds.create_prerequisites(system, JOB)
         await edit(system, "CloudServer", "powerState", "On")
         await system.apply(job)
         await until_told(system, "CloudServer default/shop has spec.powerState")
-        assert not await kinds.posted(system, JOB)
+        assert not await kinds.was_create_sent(system, JOB)
         await edit(system, "CloudServer", "powerState", None)
-        await system.until(lambda: up_to_date(system, JOB))
+        await system.until(lambda: is_up_to_date(system, JOB))
         await edit(system, "CloudServer", "powerState", "Off")
         await until_told(system, "would undo each run")
-        await system.until(lambda: up_to_date(system, "CloudServer"))
+        await system.until(lambda: is_up_to_date(system, "CloudServer"))
         assert f"{JOB} default/{kinds.name(JOB)} is affected" in (await system.status("CloudServer", "shop"))["message"]
 
 
 async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
     async with running_system() as system:
-        await kinds.prepared(system, JOB)
+        await kinds.create_prerequisites(system, JOB)
         await system.apply(once("2027-01-01T00:00:00Z", "other"))
         assert "allow-references-from" in await until_reason(system, JOB, "ReferenceNotPermitted", namespace="other")
-        assert not await kinds.posted(system, JOB)
+        assert not await kinds.was_create_sent(system, JOB)
 
 
 async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
     async with running_system() as system:
-        ids = await orphaned_resources(system, *kinds.needs(JOB), kinds.subject(JOB, cron="0 9 * * *"))
+        ids = await create_orphaned_resources(system, *kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *"))
         assert await server_after(system, 2) == "Stopped"
-        made, items = await imported(system, ids["Project", "shop"])
+        made, items = await run_import(system, ids["Project", "shop"])
         assert (made.skipped, [item for item in items if "powerState" in item["spec"]]) == ((), [])
         await check_adoption(system, items)
 
@@ -165,13 +166,14 @@ async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
 @pytest.mark.kinds("DBaaSBackup")
 async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api() -> None:
     async with running_system() as system:
-        items = (*kinds.needs(JOB), *kinds.needs("DBaaSBackup"), kinds.subject("DBaaSBackup"), once())
+        items = (*kinds.prerequisites(JOB), *kinds.prerequisites("DBaaSBackup"), kinds.subject("DBaaSBackup"), once())
         await system.apply(
-            *{key(item): item for item in items}.values(), make(JOB, "daily", kinds.subject(JOB)["spec"])
+            *{kind_and_name(item): item for item in items}.values(),
+            cloud_object(JOB, "daily", kinds.subject(JOB)["spec"]),
         )
         await system.until(lambda: all_settled(system))
         await edit(system, JOB, "enabled", False)
-        await system.until(lambda: up_to_date(system, JOB))
+        await system.until(lambda: is_up_to_date(system, JOB))
         for end, file, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):
             writes = [call for call in await system.writes() if end in call["path"]]
             assert [faults_of_request(call, f"{file}-provider.json") for call in writes] == [[]] * count
@@ -194,17 +196,17 @@ async def test_the_api_server_refuses_a_bad_schedule() -> None:
     async with running_system() as system:
         await system.apply(kinds.subject(JOB))
         for spec, told in REFUSED:
-            assert told in (await attempt(system, JOB, spec)).json().get("message", ""), spec
+            assert told in (await try_patch(system, JOB, spec)).json().get("message", ""), spec
         for spec in ACCEPTED:
-            assert (await attempt(system, JOB, spec)).status_code == 200, spec
+            assert (await try_patch(system, JOB, spec)).status_code == 200, spec
 
 
 async def test_an_edit_gets_through_if_the_cloud_wants_unique_names() -> None:
     """The old job gets another name first, and that request needs all its properties."""
     async with running_system() as system:
-        await system.quirks(uniqueNames=True)
-        old = await kinds.active(system, JOB)
+        await system.set_quirks(uniqueNames=True)
+        old = await kinds.create_subject(system, JOB)
         await edit(system, JOB, "cron", "30 21 * * *")
-        await system.until(lambda: up_to_date(system, JOB), within=300)
+        await system.until(lambda: is_up_to_date(system, JOB), within=300)
         [row] = await system.resources(JOB)
         assert (row["id"] != old, row["name"]) == (True, "shop")

@@ -10,11 +10,22 @@ from starlette.responses import Response
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.daily import annotate, command
-from tests.support.databases import allow_adoption
-from tests.support.kubernetes_faults import refuse
-from tests.support.manifests import make
-from tests.support.schedules import KINDS, RESYNC, SCHEDULE, copies, named, nights, ready, schedule, skip_to, start
+from tests.support.cloud_commands import annotate, run_command
+from tests.support.databases import allow_any_adoption
+from tests.support.faults import forbid
+from tests.support.manifests import cloud_object
+from tests.support.schedules import (
+    KINDS,
+    RESYNC,
+    SCHEDULE,
+    copy_names,
+    copy_names_of_days,
+    create_schedule,
+    reason_and_message,
+    run_nights,
+    schedule,
+    skip_to,
+)
 from tests.support.system import HOOKS, running_system
 from tests.support.tenants import MERGE
 from tests.unit.cli.test_plan_report import plan
@@ -47,12 +58,14 @@ async def annotate_namespace(system, key, value):
 @pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
 async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
     async with running_system(kinds=(*KINDS, kind)) as system:
-        await start(system, schedule(kind=kind))
-        assert (await ready(system), await copies(system, kind)) == (("Available", ""), [])
-        await nights(system, 2, 3, 4)
-        assert await copies(system, kind) == named(3, 4)
+        await create_schedule(system, schedule(kind=kind))
+        assert (await reason_and_message(system), await copy_names(system, kind)) == (("Available", ""), [])
+        await run_nights(system, 2, 3, 4)
+        assert await copy_names(system, kind) == copy_names_of_days(3, 4)
         assert len(await system.resources(kind)) == 2
-        assert (await system.get(kind, named(4)[0]))["metadata"]["creationTimestamp"] < "2026-07-04T02:30:03Z"
+        assert (await system.get(kind, copy_names_of_days(4)[0]))["metadata"][
+            "creationTimestamp"
+        ] < "2026-07-04T02:30:03Z"
         status = await system.status(SCHEDULE, "nightly")
         times = [status[f"{name}Time"][5:16] for name in ("lastSuccess", "nextSchedule", "overdue")]
         assert (status["copies"], times) == (2, ["07-04T02:30", "07-05T02:30", "07-05T04:30"])
@@ -61,141 +74,153 @@ async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
 @pytest.mark.parametrize("fault", ["refused", pytest.param("failed", marks=pytest.mark.quick)])
 async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, capsys):
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2, 3)
-        await (system.faults(REFUSED) if fault == "refused" else system.quirks(copyFails=True))
-        await nights(system, 4, 5, 6)
-        assert await copies(system) == named(2, 3, 6)
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
+        await (system.inject_faults(REFUSED) if fault == "refused" else system.set_quirks(copyFails=True))
+        await run_nights(system, 4, 5, 6)
+        assert await copy_names(system) == copy_names_of_days(2, 3, 6)
         live = await system.get(SCHEDULE, "nightly")
         assert (condition(live, "Ready")["status"], condition(live, "LastRunFailed")["status"]) == ("True", "True")
-        assert (live["status"]["lastCopy"], live["status"]["lastCompleteCopy"]) == (*named(6), *named(3))
-        await command(system, "why backupschedule/nightly")
-        assert f"because Backup default/{named(6)[0]}" in (said := capsys.readouterr().out)
+        assert (live["status"]["lastCopy"], live["status"]["lastCompleteCopy"]) == (
+            *copy_names_of_days(6),
+            *copy_names_of_days(3),
+        )
+        await run_command(system, "why backupschedule/nightly")
+        assert f"because Backup default/{copy_names_of_days(6)[0]}" in (said := capsys.readouterr().out)
         assert "arubacloud.com/run-at=" in said
 
         # Copies that were made now for the missed nights would have today's data, and would replace all older data.
         await system.admin("DELETE", "faults")
-        await system.quirks(copyFails=False)
-        await nights(system, 7)
-        assert await in_cloud(system) == await copies(system) == named(*((6, 7) if fault == "refused" else (3, 7)))
-        assert await ready(system) == ("Available", "")
+        await system.set_quirks(copyFails=False)
+        await run_nights(system, 7)
+        assert (
+            await in_cloud(system)
+            == await copy_names(system)
+            == copy_names_of_days(*((6, 7) if fault == "refused" else (3, 7)))
+        )
+        assert await reason_and_message(system) == ("Available", "")
 
 
 @pytest.mark.parametrize("operator_is_down", [pytest.param(False, marks=pytest.mark.quick), True])
 async def test_a_protected_copy_and_one_that_a_restore_uses_are_kept(operator_is_down):
     async with running_system() as system:
-        await start(system, schedule(keep=3))
-        await nights(system, 2, 3, 4)
-        await annotate(system, "Backup", named(2)[0], "deletion-protection", "true")
-        references = {"backupReference": {"name": named(3)[0]}, "volumeReference": {"name": "shop"}}
+        await create_schedule(system, schedule(keep=3))
+        await run_nights(system, 2, 3, 4)
+        await annotate(system, "Backup", copy_names_of_days(2)[0], "deletion-protection", "true")
+        references = {"backupReference": {"name": copy_names_of_days(3)[0]}, "volumeReference": {"name": "shop"}}
         if operator_is_down:  # for restores, so this one gets no label
             system.net.hosts[HOOKS] = refusing_restores(system.operator.app)
-        await system.apply(make("VolumeRestore", "undo", references))
+        await system.apply(cloud_object("VolumeRestore", "undo", references))
         await edit(system, keep=3)
         await edit(system, keep=1)
         system.net.hosts[HOOKS] = system.operator.app
         assert not any("deletionTimestamp" in item["metadata"] for item in await system.list("Backup"))
-        reason, message = await ready(system)
-        assert (reason, await in_cloud(system)) == ("Available", named(2, 3, 4))
-        assert f"{named(2)[0]} (arubacloud.com/deletion-protection)" in message
-        assert f"{named(3)[0]} (used by VolumeRestore default/undo)" in message
+        reason, message = await reason_and_message(system)
+        assert (reason, await in_cloud(system)) == ("Available", copy_names_of_days(2, 3, 4))
+        assert f"{copy_names_of_days(2)[0]} (arubacloud.com/deletion-protection)" in message
+        assert f"{copy_names_of_days(3)[0]} (used by VolumeRestore default/undo)" in message
 
         await system.delete("VolumeRestore", "undo")
         await asyncio.sleep(2 * RESYNC)
-        assert await in_cloud(system) == named(2, 4)
+        assert await in_cloud(system) == copy_names_of_days(2, 4)
 
 
 async def test_nothing_is_deleted_while_the_users_of_a_copy_cannot_be_listed():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2, 3)
-        refuse(system, lambda scope: scope["path"].endswith("/volumerestores"))
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
+        forbid(system, lambda scope: scope["path"].endswith("/volumerestores"))
         await edit(system, keep=1)
         assert not any("deletionTimestamp" in item["metadata"] for item in await system.list("Backup"))
-        assert await copies(system) == named(2, 3)
+        assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
 async def test_an_object_is_kept_if_its_resource_would_stay_billed():
     async with running_system() as system:
-        await start(system, schedule(keep=1))
+        await create_schedule(system, schedule(keep=1))
         await annotate_namespace(system, "delete-policy", "orphan")
-        await nights(system, 2, 3)
-        assert await copies(system) == named(2, 3)
-        assert "delete-policy is not delete" in (await ready(system))[1]
+        await run_nights(system, 2, 3)
+        assert await copy_names(system) == copy_names_of_days(2, 3)
+        assert "delete-policy is not delete" in (await reason_and_message(system))[1]
 
 
 @pytest.mark.quick
 async def test_copies_of_an_earlier_volume_are_not_replaced_by_copies_of_a_new_one():
     async with running_system() as system:
-        await start(system, schedule(keep=1))
-        await nights(system, 2)
+        await create_schedule(system, schedule(keep=1))
+        await run_nights(system, 2)
         [volume] = await system.resources("BlockStorage")
         await system.admin("DELETE", f"resources/{volume['id']}")
-        await nights(system, 3)
-        assert (await ready(system))[0] == "WaitingForReferences"
+        await run_nights(system, 3)
+        assert (await reason_and_message(system))[0] == "WaitingForReferences"
         await annotate(system, "BlockStorage", "shop", "on-external-delete", "recreate")
-        await nights(system, 4, 5)
-        assert await in_cloud(system) == named(2, 5)
-        assert f"earlier source, and are kept until you delete them: {named(2)[0]}" in (await ready(system))[1]
+        await run_nights(system, 4, 5)
+        assert await in_cloud(system) == copy_names_of_days(2, 5)
+        assert (
+            f"earlier source, and are kept until you delete them: {copy_names_of_days(2)[0]}"
+            in (await reason_and_message(system))[1]
+        )
 
 
 async def test_deleting_renaming_and_suspending_keep_the_copies():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2, 3)
-        assert await command(system, "suspend arusched/nightly") == 0
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
+        assert await run_command(system, "suspend arusched/nightly") == 0
         await edit(system, keep=1)
-        await nights(system, 4, 5)
-        assert await in_cloud(system) == named(2, 3)
+        await run_nights(system, 4, 5)
+        assert await in_cloud(system) == copy_names_of_days(2, 3)
         status = await system.status(SCHEDULE, "nightly")
         assert (status.get("nextScheduleTime"), status["overdueTime"]) == (None, "2026-07-11T04:30:00Z")
         await edit(system, keep=3)
-        assert await command(system, "resume arusched/nightly") == 0
+        assert await run_command(system, "resume arusched/nightly") == 0
         await asyncio.sleep(60)
-        assert await in_cloud(system) == named(2, 3, 5)
+        assert await in_cloud(system) == copy_names_of_days(2, 3, 5)
 
         await system.delete(SCHEDULE, "nightly")
         assert await system.get(SCHEDULE, "nightly") is None
         await system.apply(schedule("daily"))
-        await nights(system, 6)
-        assert await in_cloud(system) == named(6, stem="daily") + named(2, 3, 5)
+        await run_nights(system, 6)
+        assert await in_cloud(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(2, 3, 5)
         await annotate(system, SCHEDULE, "daily", "moved-from", "nightly")
         await asyncio.sleep(60)
-        assert await in_cloud(system) == named(6, stem="daily") + named(5)
+        assert await in_cloud(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(5)
 
 
 async def test_a_schedule_follows_its_renamed_volume():
     async with running_system() as system:
-        await start(system, schedule(keep=1))
-        await nights(system, 2)
-        await system.apply(make("BlockStorage", "data", kinds.subject("BlockStorage")["spec"], moved_from="shop"))
+        await create_schedule(system, schedule(keep=1))
+        await run_nights(system, 2)
+        await system.apply(
+            cloud_object("BlockStorage", "data", kinds.subject("BlockStorage")["spec"], moved_from="shop")
+        )
         await system.delete("BlockStorage", "shop")
-        await nights(system, 3)
-        assert (await in_cloud(system), await ready(system)) == (named(3), ("Available", ""))
+        await run_nights(system, 3)
+        assert (await in_cloud(system), await reason_and_message(system)) == (copy_names_of_days(3), ("Available", ""))
 
 
 async def test_a_volume_that_is_being_deleted_keeps_its_copies_and_gets_no_more():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2, 3)
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
         await system.delete("BlockStorage", "shop")
         await edit(system, keep=1)
-        await nights(system, 4)
-        assert await copies(system) == named(2, 3)
+        await run_nights(system, 4)
+        assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
 @pytest.mark.parametrize("with_status", [False, True])
 async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status):
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2, 3)
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
         saved = [item for kind in (SCHEDULE, "Backup", "BlockStorage", "Project") for item in await system.list(kind)]
         await annotate_namespace(system, "delete-policy", "orphan")
         for item in saved:
             await system.delete(item["kind"], item["metadata"]["name"])
         await system.until(system.all_gone)
         await annotate_namespace(system, "delete-policy", None)
-        await allow_adoption(system)
+        await allow_any_adoption(system)
         await annotate_namespace(system, "adoption-policy", "restore")
         for item in reversed(saved):
             kept = {name: item["metadata"].get(name) for name in ("name", "namespace", "labels", "annotations")}
@@ -204,43 +229,43 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
                 url = f"{system.path(item)}/{kept['name']}/status"
                 await system.kube.patch(url, json={"status": item["status"]}, headers=MERGE)
         await asyncio.sleep(RESYNC)
-        assert await copies(system) == await in_cloud(system) == named(2, 3)
+        assert await copy_names(system) == await in_cloud(system) == copy_names_of_days(2, 3)
         await annotate_namespace(system, "adoption-policy", None)
-        await nights(system, 4)
-        assert await copies(system) == await in_cloud(system) == named(3, 4)
+        await run_nights(system, 4)
+        assert await copy_names(system) == await in_cloud(system) == copy_names_of_days(3, 4)
 
 
 @pytest.mark.parametrize("unsaved", ["", "arubacloud.com/created-id"])
 async def test_a_restored_copy_that_has_not_adopted_its_resource_yet_is_kept(unsaved):
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2, 3)
-        old = await system.get("Backup", named(2)[0])
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
+        old = await system.get("Backup", copy_names_of_days(2)[0])
         old["metadata"]["annotations"].pop(unsaved, None)  # saved while its create was under way
-        await annotate(system, "Backup", named(2)[0], "delete-policy", "orphan")
-        await system.delete("Backup", named(2)[0])
+        await annotate(system, "Backup", copy_names_of_days(2)[0], "delete-policy", "orphan")
+        await system.delete("Backup", copy_names_of_days(2)[0])
         await asyncio.sleep(60)
         await system.apply(
             old | {"metadata": {name: old["metadata"][name] for name in ("name", "labels", "annotations")}}
         )
         await asyncio.sleep(RESYNC)
-        assert await copies(system) == named(2, 3)
+        assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
 async def test_an_outage_is_followed_by_one_run_and_a_deleted_copy_is_not_made_again():
     async with running_system() as system:
-        await start(system, schedule(keep=9))
+        await create_schedule(system, schedule(keep=9))
         skip_to(system, "2026-07-09T11:00:00Z")
         await asyncio.sleep(RESYNC)
-        assert await in_cloud(system) == named(9)
-        await system.delete("Backup", named(9)[0])
+        assert await in_cloud(system) == copy_names_of_days(9)
+        await system.delete("Backup", copy_names_of_days(9)[0])
         await asyncio.sleep(2 * RESYNC)
-        assert await copies(system) == []
+        assert await copy_names(system) == []
 
 
 async def test_an_annotation_runs_it_now_and_once():
     async with running_system() as system:
-        await start(system, schedule(keep=9))
+        await create_schedule(system, schedule(keep=9))
         for count, value in ((1, "a"), (1, "a"), (2, "b"), (3, "a"), (4, "b"), (4, None), (5, "b"), (6, "$(b) / é")):
             await annotate(system, SCHEDULE, "nightly", "run-at", value)
             await asyncio.sleep(60)
@@ -248,29 +273,29 @@ async def test_an_annotation_runs_it_now_and_once():
         status = await system.status(SCHEDULE, "nightly")
         await system.delete("Backup", status["lastCopy"])
         await asyncio.sleep(2 * RESYNC)
-        assert (len(await copies(system)), status["lastHandledRunAt"]) == (5, value)
+        assert (len(await copy_names(system)), status["lastHandledRunAt"]) == (5, value)
 
 
 async def test_copies_that_the_cloud_lets_expire_do_not_count():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2)
-        assert (await system.get("Backup", named(2)[0]))["spec"]["retentionDays"] == 33
+        await create_schedule(system)
+        await run_nights(system, 2)
+        assert (await system.get("Backup", copy_names_of_days(2)[0]))["spec"]["retentionDays"] == 33
         await edit(system, template={"spec": {"retentionDays": 1}})
-        reason, message = await ready(system)
+        reason, message = await reason_and_message(system)
         assert (reason, "2 copies need 3 days" in message) == ("RetentionTooShort", True)
-        await nights(system, 3, 4)
-        assert await in_cloud(system) == named(2, 3, 4)
-        expired = await system.status("Backup", named(3)[0])
+        await run_nights(system, 3, 4)
+        assert await in_cloud(system) == copy_names_of_days(2, 3, 4)
+        expired = await system.status("Backup", copy_names_of_days(3)[0])
         await system.admin("DELETE", f"resources/{expired['resourceID']}")
         await asyncio.sleep(3 * RESYNC)
-        assert await copies(system) == named(2, 4)
+        assert await copy_names(system) == copy_names_of_days(2, 4)
 
 
 async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
     async with running_system() as system:
-        await start(system, schedule(copy={"retentionDays": 4}))
-        await nights(system, 2)
+        await create_schedule(system, schedule(copy={"retentionDays": 4}))
+        await run_nights(system, 2)
         await annotate(system, SCHEDULE, "nightly", "suspend", "true")
         await asyncio.sleep(30)
         status = await system.status(SCHEDULE, "nightly")
@@ -279,19 +304,19 @@ async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
 
 async def test_a_copy_from_a_wrong_clock_is_not_the_newest():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 20, 2)
+        await create_schedule(system)
+        await run_nights(system, 20, 2)
         status = await system.status(SCHEDULE, "nightly")
-        assert [status["lastCopy"], status["lastCompleteCopy"]] == named(2, 2)
+        assert [status["lastCopy"], status["lastCompleteCopy"]] == copy_names_of_days(2, 2)
 
 
 async def test_an_object_that_only_has_the_label_is_not_a_copy():
     async with running_system() as system:
-        await start(system, schedule(keep=1))
+        await create_schedule(system, schedule(keep=1))
         own = kinds.subject("Backup")
         await system.apply(own | {"metadata": own["metadata"] | {"labels": {SCHEDULE_LABEL: "nightly"}}})
-        await nights(system, 2, 3)
-        assert await copies(system) == [*named(3), "shop"]
+        await run_nights(system, 2, 3)
+        assert await copy_names(system) == [*copy_names_of_days(3), "shop"]
 
 
 async def test_the_api_server_refuses_what_it_can_check():
@@ -312,8 +337,8 @@ async def test_the_api_server_refuses_what_it_can_check():
 
 async def test_other_bad_input_is_explained_and_removes_nothing():
     async with running_system() as system:
-        await start(system)
-        await nights(system, 2, 3)
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
         adopting = {"metadata": {"annotations": {"arubacloud.com/resource-id": "abc"}}}
         for change, text in (
             ({"timeZone": "europe/roma"}, "such as Europe/Rome"),
@@ -330,33 +355,35 @@ async def test_other_bad_input_is_explained_and_removes_nothing():
         ):
             assert await system.replace(schedule(keep=1, **change)) == 200
             await asyncio.sleep(30)
-            assert text in (await ready(system))[1]
+            assert text in (await reason_and_message(system))[1]
             assert "overdueTime" in await system.status(SCHEDULE, "nightly")
-        await nights(system, 4)
-        assert await copies(system) == named(2, 3)
+        await run_nights(system, 4)
+        assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
 async def test_plan_and_tree_know_schedules(capsys):
     async with running_system() as system:
-        made = await plan(system, *kinds.needs("Backup"), schedule())
+        made = await plan(system, *kinds.prerequisites("Backup"), schedule())
         assert "+ BackupSchedule default/nightly  (next run at 2026-07-02T02:30:00Z)" in made.lines
         assert "3 of 3 objects would be Ready" in made.summary
-        await start(system)
-        await nights(system, 2, 3)
-        assert (await plan(system, *kinds.needs("Backup"), schedule(), prune="")).summary.startswith("No changes")
+        await create_schedule(system)
+        await run_nights(system, 2, 3)
+        assert (await plan(system, *kinds.prerequisites("Backup"), schedule(), prune="")).summary.startswith(
+            "No changes"
+        )
 
         text = "\n".join(map(str, (await plan(system, schedule(keep=1))).lines))
-        assert f"- Backup default/{named(2)[0]}" in text
-        assert ("keep: 2 → 1" in text, named(3)[0] in text) == (True, False)
-        for options, items in (({"delete": True}, [schedule()]), ({"prune": ""}, kinds.needs("Backup"))):
+        assert f"- Backup default/{copy_names_of_days(2)[0]}" in text
+        assert ("keep: 2 → 1" in text, copy_names_of_days(3)[0] in text) == (True, False)
+        for options, items in (({"delete": True}, [schedule()]), ({"prune": ""}, kinds.prerequisites("Backup"))):
             lines = (await plan(system, *items, **options)).lines
             assert lines == ["= BackupSchedule default/nightly  (this deletes no copy)", ""]
         for wrong in (schedule(timeZone="Rome"), schedule(keep=0), schedule(copy={"volumeReference": {"name": "x"}})):
             assert (await plan(system, wrong)).lines[-3].startswith("! BackupSchedule default/nightly would be")
 
         await edit(system, template={"spec": {"volumeReference": {"name": "shp"}}})
-        await command(system, "tree")
-        await command(system, "why nightly")
+        await run_command(system, "tree")
+        await run_command(system, "why nightly")
         said = " ".join(capsys.readouterr().out.split())
         assert "BackupSchedule/nightly Pending False WaitingForReferences" in said
         assert "correct spec.template.spec.volumeReference of BackupSchedule default/nightly. Did you mean" in said

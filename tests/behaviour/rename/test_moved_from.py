@@ -9,29 +9,29 @@ import pytest
 from hooks.aruba.engine.observe import claimants
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
-from tests.support.console import last_call
+from tests.support.console import last_call_number
 from tests.support.databases import database, until_reason
-from tests.support.running_system import running_system
-from tests.support.samples import all_samples, their_secrets
+from tests.support.samples import all_samples, sample_secrets
 from tests.support.shop import (
     KINDS,
     ORPHAN,
     PROTECTED,
     annotate,
+    apply_and_wait,
     can_log_in,
+    database_server,
+    delete_objects,
+    key_store,
     network,
-    prune,
     renamed,
     resource_ids,
-    server,
     shop,
-    start,
     until_gone,
     until_ready,
-    vault,
     volume,
     with_references,
 )
+from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
 
@@ -45,21 +45,21 @@ async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_fir
     for before, after in zip(old, new, strict=True):
         after["metadata"]["annotations"] |= before["metadata"].get("annotations", {})
     async with running_system() as system:
-        await system.namespace("default")
-        for secret in their_secrets():
+        await system.ensure_namespace("default")
+        for secret in sample_secrets():
             (await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)).raise_for_status()
         await system.apply(*old)
         await system.until(lambda: all_settled(system), within=7200, every=1)
-        since, ids = await last_call(system), await resource_ids(system)
-        await prune(system, old if prune_first else [])
+        since, ids = await last_call_number(system), await resource_ids(system)
+        await delete_objects(system, old if prune_first else [])
         await asyncio.sleep(3)
         await system.apply(*(item | {"spec": with_references(item["spec"], names)} for item in new))
-        await prune(system, [] if prune_first else old)
+        await delete_objects(system, [] if prune_first else old)
         await until_ready(system)
         await asyncio.sleep(30)
         assert await system.writes(since) == []
         assert (await resource_ids(system), len(await system.objects())) == (ids, len(new))
-        await prune(system, [item for item in new if item["kind"] == "Project"])
+        await delete_objects(system, [item for item in new if item["kind"] == "Project"])
         await system.until(system.all_gone, within=7200, every=1)
         assert await system.resources() == []
 
@@ -71,14 +71,14 @@ async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_fir
 async def test_children_and_references_follow(kind, edit_references):
     async with running_system() as system:
         items = shop()
-        await start(system, *items)
-        [old], since = [item for item in items if item["kind"] == kind], await last_call(system)
+        await apply_and_wait(system, *items)
+        [old], since = [item for item in items if item["kind"] == kind], await last_call_number(system)
         secret = (await system.kube.get("/api/v1/namespaces/default/secrets/conn")).json()["metadata"]["uid"]
         await system.apply(renamed(old, "store", moved_from="shop"))
         for item in items if edit_references else ():
             if (spec := with_references(item["spec"], {(kind, "shop"): "store"})) != item["spec"]:
                 await system.patch(item["kind"], "shop", {"spec": spec})
-        await prune(system, [old])
+        await delete_objects(system, [old])
         await until_ready(system)
         await asyncio.sleep(400)
         await until_ready(system, within=0)
@@ -93,7 +93,7 @@ async def test_children_and_references_follow(kind, edit_references):
 @pytest.mark.quick
 async def test_a_backup_still_holds_its_renamed_volume():
     async with running_system() as system:
-        await start(system, network()[0], *volume())
+        await apply_and_wait(system, network()[0], *volume())
         await system.apply(renamed(volume()[0], "files", moved_from="shop"))
         assert "BlockStorage default/files" in await until_reason(system, "BlockStorage", "Moved")
         await system.delete("BlockStorage", "shop")
@@ -110,12 +110,12 @@ async def test_a_backup_still_holds_its_renamed_volume():
 async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
     async with running_system() as system:
         items = [item for item in shop() if (kind, item["kind"]) != ("BlockStorage", "Backup")]
-        await start(system, *items)
-        [old], since = [item for item in items if item["kind"] == kind], await last_call(system)
+        await apply_and_wait(system, *items)
+        [old], since = [item for item in items if item["kind"] == kind], await last_call_number(system)
         resource = (await system.status(kind, "shop"))["resourceID"]
         asking = {"resource_name": "shop"} if by == "name" else {"resource_id": resource}
         await system.apply(renamed(old, "store", **asking))
-        await prune(system, [old])
+        await delete_objects(system, [old])
         message = await until_reason(system, kind, "DeletionBlocked")
         assert "/store -n default --overwrite arubacloud.com/moved-from=shop" in message
         advice = (await system.status(kind, "store"))["message"]
@@ -128,8 +128,8 @@ async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
 
 async def test_a_renamed_database_object_drops_neither_database_nor_grant():
     async with running_system() as system:
-        await start(system, *network(), *server())
-        since = await last_call(system)
+        await apply_and_wait(system, *network(), *database_server())
+        since = await last_call_number(system)
         await system.apply(database("shop-db"))
         await system.delete("DBaaSDatabase", "shop")
         assert "DBaaSDatabase default/shop-db asks" in await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
@@ -139,11 +139,11 @@ async def test_a_renamed_database_object_drops_neither_database_nor_grant():
 
 async def test_the_contents_of_a_server_that_is_asked_for_stay_too():
     async with running_system() as system:
-        old = server()
-        await start(system, *network(), *old)
-        since = await last_call(system)
+        old = database_server()
+        await apply_and_wait(system, *network(), *old)
+        since = await last_call_number(system)
         await system.apply(renamed(old[0], "store", resource_name="shop"))
-        await prune(system, old[::-1])
+        await delete_objects(system, old[::-1])
         assert "DBaaS default/store asks" in await until_reason(system, "DBaaS", "DeletionBlocked")
         await until_reason(system, "DBaaSDatabase", "WaitingForOwner")
         await asyncio.sleep(120)
@@ -152,7 +152,7 @@ async def test_the_contents_of_a_server_that_is_asked_for_stay_too():
 
 async def test_an_empty_successor_of_the_same_name_needs_consent():
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
+        await apply_and_wait(system, network()[0], volume()[0])
         before = await resource_ids(system, "BlockStorage")
         await system.apply(renamed(volume()[0], "files", resource_name="shop"))
         await system.delete("BlockStorage", "shop")
@@ -165,8 +165,8 @@ async def test_an_empty_successor_of_the_same_name_needs_consent():
 @pytest.mark.parametrize("value", ["shpo", "Not A Name", "files"])
 async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
-        since = await last_call(system)
+        await apply_and_wait(system, network()[0], volume()[0])
+        since = await last_call_number(system)
         await system.apply(renamed(volume()[0], "files", moved_from=value))
         await system.delete("BlockStorage", "shop")
         assert "refers to no existing object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
@@ -178,8 +178,8 @@ async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
 
 async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
-        await start(system, renamed(volume()[0], "files"))
+        await apply_and_wait(system, network()[0], volume()[0])
+        await apply_and_wait(system, renamed(volume()[0], "files"))
         await annotate(system, "BlockStorage", "files", moved_from="shop")
         await system.delete("BlockStorage", "shop")
         assert "created its own resource" in await until_reason(system, "BlockStorage", "DeletionBlocked")
@@ -188,13 +188,13 @@ async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
         await system.delete("BlockStorage", "files")
         await until_gone(system, "BlockStorage", "files")
         await asyncio.sleep(60)
-        await start(system, renamed(volume()[0], "files", moved_from="shop"))
+        await apply_and_wait(system, renamed(volume()[0], "files", moved_from="shop"))
         assert await resource_ids(system, "BlockStorage") == {first}
 
 
 async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
+        await apply_and_wait(system, network()[0], volume()[0])
         await system.apply(renamed(volume()[0], "files", moved_from="shop", **ORPHAN))
         await until_reason(system, "BlockStorage", "Available", "files")
         await system.delete("BlockStorage", "files")
@@ -206,7 +206,7 @@ async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
 
 async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
+        await apply_and_wait(system, network()[0], volume()[0])
         await system.apply(renamed(volume()[0], "files", moved_from="shop"))
         await until_reason(system, "BlockStorage", "Available", "files")
         await until_reason(system, "BlockStorage", "Moved")
@@ -219,8 +219,8 @@ async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
 
 async def test_a_reverted_rename_keeps_the_data():
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
-        since = await last_call(system)
+        await apply_and_wait(system, network()[0], volume()[0])
+        since = await last_call_number(system)
         await system.apply(renamed(volume()[0], "files", moved_from="shop"))
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
@@ -235,9 +235,9 @@ async def test_a_reverted_rename_keeps_the_data():
 @pytest.mark.parametrize("annotations", [ORPHAN, PROTECTED], ids=["orphan", "protected"])
 async def test_the_policy_of_the_old_object_does_not_take_its_children_along(annotations):
     async with running_system() as system:
-        old = vault(**annotations)
-        await start(system, network()[0], *old)
-        await prune(system, old[:1])
+        old = key_store(**annotations)
+        await apply_and_wait(system, network()[0], *old)
+        await delete_objects(system, old[:1])
         await asyncio.sleep(2)
         await system.apply(renamed(old[0], "store", moved_from="shop"))
         await until_ready(system)
@@ -246,12 +246,12 @@ async def test_the_policy_of_the_old_object_does_not_take_its_children_along(ann
 
 async def test_an_adopted_resource_stays_adopted():
     async with running_system() as system:
-        await start(system, network()[0])
+        await apply_and_wait(system, network()[0])
         [project] = await system.resources("Project")
         row = await system.admin(
             "POST", "resources", {"kind": "BlockStorage", "name": "shop", "projectId": project["id"]}
         )
-        await start(system, renamed(volume()[0], "shop", resource_id=row["id"]))
+        await apply_and_wait(system, renamed(volume()[0], "shop", resource_id=row["id"]))
         await system.apply(renamed(volume()[0], "files", moved_from="shop"))
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
@@ -263,7 +263,7 @@ async def test_an_adopted_resource_stays_adopted():
 @pytest.mark.parametrize("consent", ["deleted", "moved-to"])
 async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
+        await apply_and_wait(system, network()[0], volume()[0])
         await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
         assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
         assert await until_reason(system, "BlockStorage", "Available") == ""
@@ -277,7 +277,7 @@ async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
 
 async def test_another_namespace_needs_the_permission_to_adopt():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
-        await start(system, network()[0], volume()[0])
+        await apply_and_wait(system, network()[0], volume()[0])
         await annotate(system, "BlockStorage", "shop", moved_to="team/files")
         await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
         await until_reason(system, "BlockStorage", "AdoptionNotAllowed", "files", "team")
@@ -290,7 +290,7 @@ async def test_another_namespace_needs_the_permission_to_adopt():
 
 async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_deletion_waits():
     async with running_system() as system:
-        await start(system, network()[0], renamed(volume()[0], "shop", **PROTECTED))
+        await apply_and_wait(system, network()[0], renamed(volume()[0], "shop", **PROTECTED))
         await system.delete("BlockStorage", "shop")
         await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
         await asyncio.sleep(90)
@@ -299,8 +299,8 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
 
 async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
     async with running_system() as system:
-        await start(system, network()[0], volume()[0])
-        since = await last_call(system)
+        await apply_and_wait(system, network()[0], volume()[0])
+        since = await last_call_number(system)
         await system.apply(renamed(volume()[0], "files", moved_from="shop"))
         await until_reason(system, "BlockStorage", "Available", "files")
         await system.delete("BlockStorage", "files")
@@ -316,7 +316,7 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
 
 async def test_an_object_in_another_namespace_cannot_capture_a_reference():
     async with running_system() as system:
-        await start(system, network()[0], renamed(volume()[0], "bait", "team"))
+        await apply_and_wait(system, network()[0], renamed(volume()[0], "bait", "team"))
         await annotate(system, "BlockStorage", "bait", "team", moved_from="default/shop")
         await system.apply(volume()[1])
         await asyncio.sleep(90)
@@ -328,7 +328,9 @@ async def test_an_object_in_another_namespace_cannot_capture_a_reference():
 async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_their_delay(monkeypatch):
     monkeypatch.setattr(claimants, "MIN_OBJECTS_TO_CACHE", 1)
     async with running_system() as system:
-        await start(system, network()[0], *(renamed(volume()[0], name) for name in ("first", "second", "shop")))
+        await apply_and_wait(
+            system, network()[0], *(renamed(volume()[0], name) for name in ("first", "second", "shop"))
+        )
         lists, listed = [], claimants.ClaimCandidates.from_objects
         monkeypatch.setattr(
             claimants.ClaimCandidates, "from_objects", lambda *args: lists.append(args) or listed(*args)
@@ -348,8 +350,10 @@ async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_the
 @pytest.mark.kinds("SecurityRule")
 async def test_a_reference_to_the_new_name_is_no_edit_of_the_values_that_the_cloud_hides():
     async with running_system() as system:
-        await start(system, *kinds.needs("SecurityRule"), kinds.subject("SecurityRule", tags=["hidden"]))
-        since, rule = await last_call(system), kinds.name("SecurityRule")
+        await apply_and_wait(
+            system, *kinds.prerequisites("SecurityRule"), kinds.subject("SecurityRule", tags=["hidden"])
+        )
+        since, rule = await last_call_number(system), kinds.name("SecurityRule")
         await system.patch("SecurityRule", rule, {"spec": {"securityGroupReference": {"name": "web"}}})
         await asyncio.sleep(30)
         await system.apply(renamed(kinds.subject("SecurityGroup"), "web", moved_from=kinds.name("SecurityGroup")))

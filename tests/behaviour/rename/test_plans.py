@@ -8,8 +8,8 @@ import pytest
 
 from hooks.cli.plan import components
 from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
-from tests.support.running_system import running_system
-from tests.support.shop import KINDS, network, renamed, server, start, volume, with_references
+from tests.support.shop import KINDS, apply_and_wait, database_server, network, renamed, volume, with_references
+from tests.support.system import running_system
 from tests.unit.cli.test_plan_report import codes, plan
 
 pytestmark = pytest.mark.kinds(*KINDS)
@@ -19,8 +19,8 @@ PROJECT, VOLUME = network()[0], volume()[0]
 @pytest.mark.parametrize("prune", [None, ""])
 async def test_a_move_is_shown_and_destroys_nothing(prune):
     async with running_system() as system:
-        old, *contents = server()
-        await start(system, *network(), old, *contents)
+        old, *contents = database_server()
+        await apply_and_wait(system, *network(), old, *contents)
         contents = [item | {"spec": with_references(item["spec"], {("DBaaS", "shop"): "store"})} for item in contents]
         made = await plan(system, *network(), renamed(old, "store", moved_from="shop"), *contents, prune=prune)
         [change] = made.data["changes"]
@@ -32,7 +32,7 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
 @pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
 async def test_a_plain_rename_gets_a_warning(prune, deletion):
     async with running_system() as system:
-        await start(system, PROJECT, VOLUME)
+        await apply_and_wait(system, PROJECT, VOLUME)
         made = await plan(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
         [note] = made.data["notes"]
         assert note.startswith(f"{deletion} BlockStorage default/shop with its data")
@@ -42,7 +42,7 @@ async def test_a_plain_rename_gets_a_warning(prune, deletion):
 
 async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warning():
     async with running_system() as system:
-        await start(system, PROJECT, VOLUME)
+        await apply_and_wait(system, PROJECT, VOLUME)
         larger = renamed(VOLUME | {"spec": VOLUME["spec"] | {"sizeGB": 50}}, "files")
         assert (await plan(system, PROJECT, larger)).data["notes"] == []
         spared = await plan(system, PROJECT, larger, prune="app=other")
@@ -51,7 +51,7 @@ async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warn
 
 async def test_a_rename_that_keeps_the_cloud_name_would_wait():
     async with running_system() as system:
-        await start(system, PROJECT, VOLUME)
+        await apply_and_wait(system, PROJECT, VOLUME)
         made = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
         assert (made.data["changes"], codes(made)) == ([], (1, 1))
         assert all("moved-from=shop" in problem["message"] for problem in made.data["problems"])

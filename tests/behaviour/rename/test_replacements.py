@@ -13,7 +13,7 @@ import pytest
 from hooks.aruba.model.annotations import REPLACED, SUSPEND
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.resizing import NEW, resize, stack, with_server
+from tests.support.resizing import NEW, resize, running_server, stack
 from tests.support.shop import renamed
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
 from tests.support.types import Object
@@ -29,8 +29,8 @@ pytestmark = pytest.mark.kinds(*EDITS)
 @asynccontextmanager
 async def with_resource(kind: str, scope: str = "none") -> AsyncIterator[tuple[System, str]]:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
-        await system.quirks(uniqueNames=True)
-        await kinds.active(system, kind)
+        await system.set_quirks(uniqueNames=True)
+        await kinds.create_subject(system, kind)
         yield system, (await system.status(kind, kinds.name(kind)))["resourceID"]
 
 
@@ -85,7 +85,7 @@ async def test_plan_shows_the_move_and_the_replacement() -> None:
 )
 async def test_the_old_resource_is_kept_while_the_new_one_is_refused(kind: str, reverted: bool) -> None:
     async with with_resource(kind) as (system, old):
-        await system.faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
+        await system.inject_faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
         await edit(system, kind)
         await asyncio.sleep(40)
         await system.delete(kind, kinds.name(kind))
@@ -102,7 +102,7 @@ async def test_the_old_resource_is_kept_while_the_new_one_is_refused(kind: str, 
 
 async def test_the_old_object_waits_for_a_slow_successor() -> None:
     async with with_resource(RULE) as (system, old):
-        await system.faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
+        await system.inject_faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
         await edit(system, RULE)
         await asyncio.sleep(40)
         await system.apply(
@@ -118,7 +118,7 @@ async def test_the_old_object_waits_for_a_slow_successor() -> None:
 
 async def test_a_replacement_is_handed_over_only_once() -> None:
     async with with_resource(RULE) as (system, old):
-        await system.faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
+        await system.inject_faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
         await edit(system, RULE)
         await asyncio.sleep(10)
         await system.apply(successor(RULE, **EDITS[RULE]))
@@ -132,8 +132,10 @@ async def test_a_replacement_is_handed_over_only_once() -> None:
 
 async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
     async with with_resource(RULE) as (system, old):
-        await system.quirks(uniqueNames=False)
-        await system.faults({"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": {"status": 500}})
+        await system.set_quirks(uniqueNames=False)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": {"status": 500}}
+        )
         await edit(system, RULE)
         await asyncio.sleep(35)
         kube, killed = system.net.hosts[KUBE], asyncio.Event()
@@ -155,9 +157,9 @@ async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
 @pytest.mark.parametrize("kind", EDITS)
 async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> None:
     async with with_resource(kind, scope="any") as (system, old):
-        await system.quirks(uniqueNames=False)
+        await system.set_quirks(uniqueNames=False)
         lost = {"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": {"delay": 2, "drop": "after"}}
-        await system.faults(lost)
+        await system.inject_faults(lost)
         await edit(system, kind)
         await asyncio.sleep(1.8)
         await system.delete(kind, kinds.name(kind))
@@ -167,7 +169,7 @@ async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> 
 
 @pytest.mark.kinds("CloudServer")
 async def test_a_resize_ends_while_the_old_object_exists() -> None:
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.01)
         await system.apply(renamed(stack(flavorName=NEW, resizePolicy="Replace")[-1], "second", moved_from="shop"))
@@ -179,9 +181,9 @@ async def test_a_resize_ends_while_the_old_object_exists() -> None:
 async def test_a_kill_after_any_write(write: int, rename_first: bool) -> None:
     """The writes are those of the replacement, or those of the hand-over of a refused replacement."""
     async with with_resource(RULE, scope="any") as (system, old):
-        await system.quirks(uniqueNames=False)
+        await system.set_quirks(uniqueNames=False)
         if rename_first:
-            await system.faults({"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": REFUSAL})
+            await system.inject_faults({"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": REFUSAL})
             await edit(system, RULE)
             await asyncio.sleep(3)
         writes, killed = count(0), asyncio.Event()

@@ -1,4 +1,4 @@
-"""What the cloud's API means: ports, visibility, pages, URIs, attachments (cases 24, 32, 39, 40, 44, 47)."""
+"""What the cloud's API means: ports, visibility, pages, URIs, attachments."""
 
 from __future__ import annotations
 
@@ -14,11 +14,10 @@ from hooks.fakes.aruba_cloud.resource import unlink
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import kill_operator, restart_operator
-from tests.support.running_system import running_system
 from tests.support.stacks import stack_of
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -29,7 +28,7 @@ ANYBODY = {"type": "Ip", "value": "0.0.0.0/0"}
 def rule(name: str, protocol: str, port: str | None = None, **target: str) -> Object:
     spec = {**kinds.subject("SecurityRule")["spec"], "protocol": protocol, "target": target or ANYBODY}
     spec.pop("port")
-    return make("SecurityRule", name, spec if port is None else {**spec, "port": port})
+    return cloud_object("SecurityRule", name, spec if port is None else {**spec, "port": port})
 
 
 SENT = {
@@ -42,13 +41,14 @@ SENT = {
 }
 
 
-async def test_case_24_protocol_all_is_sent_as_any_without_a_port() -> None:
+@pytest.mark.field_case(24)
+async def test_protocol_all_is_sent_as_any_without_a_port() -> None:
     """Port `ALL` is accepted with `ICMP` and `ALL`, since the Go operator's schema required a port, and is not sent.
 
     The value that the cloud shows is no drift.
     """
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
-        await kinds.prepared(system, "SecurityRule")
+        await kinds.create_prerequisites(system, "SecurityRule")
         await system.apply(*(item for item, _, _ in SENT.values()))
         await system.until(system.all_active)
         bodies = {
@@ -76,10 +76,11 @@ REFUSED = [
 ]
 
 
-async def test_case_24_impossible_ports_are_rejected_before_any_call() -> None:
+@pytest.mark.field_case(24)
+async def test_impossible_ports_are_rejected_before_any_call() -> None:
     """The schema accepts them, as the Go operator's did. The operator's own validation rejects them (protocol §14)."""
     async with running_system() as system:
-        await kinds.prepared(system, "SecurityRule")
+        await kinds.create_prerequisites(system, "SecurityRule")
         wrong = {f"rule-{at}": rule(f"rule-{at}", *pair) for at, pair in enumerate(REFUSED)}
         await system.apply(*wrong.values())
         await asyncio.sleep(5)
@@ -96,11 +97,12 @@ UNREADY = {"title": "CloudServer.Create.InvalidStatus", "status": 400, "detail":
 
 
 @pytest.mark.parametrize("body", [MISSING, UNREADY], ids=["404", "400"])
-async def test_case_32_a_new_volume_is_not_visible_to_another_service(body: Object) -> None:
+@pytest.mark.field_case(32)
+async def test_a_new_volume_is_not_visible_to_another_service(body: Object) -> None:
     """The compute service answers "not found" for 90 s. The operator retries with growing pauses."""
     async with running_system() as system:
-        item = await kinds.prepared(system, "CloudServer")
-        await system.faults(
+        item = await kinds.create_prerequisites(system, "CloudServer")
+        await system.inject_faults(
             {"match": {"method": "POST", "path": "cloudServers$"}, "then": {"status": body["status"], "body": body}}
         )
         await system.apply(item)
@@ -109,31 +111,34 @@ async def test_case_32_a_new_volume_is_not_visible_to_another_service(body: Obje
         assert condition(shown, "Ready")["reason"] == "DependencyNotReady"
         assert condition(shown, "Stalled")["status"] == "False"
         assert body["detail"] in shown["status"]["message"]
-        attempts = await kinds.posts(system, "CloudServer")
+        attempts = await kinds.create_requests(system, "CloudServer")
         assert 4 <= len(attempts) <= 15
         await system.admin("DELETE", "faults")
         await system.until(system.all_active, within=60)
-        assert len(await kinds.ever(system, "CloudServer")) == 1
+        assert len(await kinds.resources_ever_created(system, "CloudServer")) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_32_the_created_resource_is_not_visible_yet(kind: str) -> None:
+@pytest.mark.field_case(32)
+async def test_the_created_resource_is_not_visible_yet(kind: str) -> None:
     """After the 201, reads and lists miss the resource for 30 s. The operator sends no second POST."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(40)
-        await system.quirks(readLag=30, listLag=30)
+        await system.set_quirks(readLag=30, listLag=30)
         await system.apply(item)
         await system.until(system.all_active, within=60)
-        assert len(await kinds.posts(system, kind)) == 1
-        assert [row["deletedAt"] for row in await kinds.ever(system, kind)] == [None]
+        assert len(await kinds.create_requests(system, kind)) == 1
+        assert [row["deletedAt"] for row in await kinds.resources_ever_created(system, kind)] == [None]
 
 
 async def posted_and_lost(system: System, kind: str) -> None:
     """Creates the subject's resource and kills the operator before it gets the response."""
-    await system.faults({"match": {"method": "POST", "path": kinds.collection(kind)}, "times": 1, "then": {"delay": 1}})
+    await system.inject_faults(
+        {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "times": 1, "then": {"delay": 1}}
+    )
     await system.apply(kinds.subject(kind))
-    await system.until(lambda: kinds.posts(system, kind))
+    await system.until(lambda: kinds.create_requests(system, kind))
     kill_operator(system)
     await asyncio.sleep(3)
 
@@ -146,36 +151,38 @@ async def create_other_resources(system: System, kind: str, number: int) -> None
 
 
 @pytest.mark.parametrize(("number", "limit"), [(250, 100), (25, 10)], ids=["our pages", "pages cut by the cloud"])
-async def test_case_39_the_resource_is_on_the_last_page_of_the_list(number: int, limit: int) -> None:
+@pytest.mark.field_case(39)
+async def test_the_resource_is_on_the_last_page_of_the_list(number: int, limit: int) -> None:
     """The operator finds its resource by the owner tag behind 250 others, with few requests."""
     async with running_system() as system:
-        await kinds.prepared(system, "VPC")
+        await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", number)
-        await system.quirks(pageLimit=limit)
+        await system.set_quirks(pageLimit=limit)
         await posted_and_lost(system, "VPC")
         since = (await system.calls())[-1]["n"]
         restart_operator(system)
         await system.until(system.all_active)
-        assert len(await kinds.posts(system, "VPC")) == 1
+        assert len(await kinds.create_requests(system, "VPC")) == 1
         offsets = [int(row["query"]["offset"]) for row in await system.calls(since, method="GET", path="/vpcs")]
         assert max(offsets) == number // limit * limit
         assert len(offsets) <= 4 * (number // limit + 1)
 
 
-async def test_case_39_the_list_changes_between_its_pages() -> None:
+@pytest.mark.field_case(39)
+async def test_the_list_changes_between_its_pages() -> None:
     """The resource moves to another page while the operator reads. It sends no second POST until two reads agree."""
     async with running_system() as system:
-        await kinds.prepared(system, "VPC")
+        await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", 10)
-        await system.quirks(pageLimit=10, skipOnPaging=True)
+        await system.set_quirks(pageLimit=10, skipOnPaging=True)
         await posted_and_lost(system, "VPC")
         restart_operator(system)
         await asyncio.sleep(200)
-        assert len(await kinds.posts(system, "VPC")) == 1
+        assert len(await kinds.create_requests(system, "VPC")) == 1
         assert "resourceID" not in await system.status("VPC", "shop")
-        await system.quirks(skipOnPaging=False)
+        await system.set_quirks(skipOnPaging=False)
         await system.until(system.all_active, within=60)
-        assert len(await kinds.posts(system, "VPC")) == 1
+        assert len(await kinds.create_requests(system, "VPC")) == 1
 
 
 LINKS = {
@@ -190,7 +197,8 @@ LINKS = {
 
 @pytest.mark.parametrize("total", [3, None], ids=["total", "no total"])
 @pytest.mark.parametrize("link", sorted(LINKS))
-async def test_case_39_links_to_the_next_page_are_not_followed(link: str, total: int | None) -> None:
+@pytest.mark.field_case(39)
+async def test_links_to_the_next_page_are_not_followed(link: str, total: int | None) -> None:
     """The cloud returns the same page for every request, with any `next`. The operator stops after a few requests."""
     strangers: list[str] = []
 
@@ -199,15 +207,17 @@ async def test_case_39_links_to_the_next_page_are_not_followed(link: str, total:
 
     async with running_system() as system:
         system.net.hosts["elsewhere.test"] = elsewhere
-        await kinds.prepared(system, "VPC")
+        await kinds.create_prerequisites(system, "VPC")
         rows = [{"metadata": {"id": f"{at:024}", "name": f"other-{at}", "tags": []}} for at in range(2)]
         page = {"values": rows, "next": LINKS[link]} | ({} if total is None else {"total": total})
-        await system.faults({"match": {"method": "GET", "path": "/vpcs$"}, "then": {"status": 200, "body": page}})
+        await system.inject_faults(
+            {"match": {"method": "GET", "path": "/vpcs$"}, "then": {"status": 200, "body": page}}
+        )
         await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(30)
         assert strangers == []
         assert 1 <= len(await system.calls(method="GET", path="/vpcs")) <= 50
-        assert await kinds.posts(system, "VPC") == []
+        assert await kinds.create_requests(system, "VPC") == []
 
 
 SPELLINGS = ["elasticIPs", "elasticIps", "ELASTICIPS"]
@@ -220,7 +230,8 @@ ADDRESS = "0123456789abcdef01234567"
     "head", ["/projects/p/providers/Aruba.Network/", "/projects/p/", "https://api.test/projects/p/"]
 )
 @pytest.mark.parametrize("tail", ["", "/"])
-def test_case_40_uris_compare_by_kind_and_id(head: str, collection: str, identity: str, tail: str) -> None:
+@pytest.mark.field_case(40)
+def test_uris_compare_by_kind_and_id(head: str, collection: str, identity: str, tail: str) -> None:
     """Upper case, a slash at the end or a missing provider make no difference."""
     uri = f"{head}{collection}/{identity}{tail}"
     live = Live({"properties": {"linkedResources": [{"uri": uri}, {"uri": ""}, {"uri": None}, {}]}})
@@ -229,20 +240,22 @@ def test_case_40_uris_compare_by_kind_and_id(head: str, collection: str, identit
     assert last_segment(uri) == ADDRESS
 
 
-def test_case_40_an_empty_uri_refers_to_nothing() -> None:
+@pytest.mark.field_case(40)
+def test_an_empty_uri_refers_to_nothing() -> None:
     """A response without links says nothing about them."""
     assert last_segment("") == ""
     assert Live({"properties": {}}).linked("elasticIps") is None
     assert data_volumes(Live({"properties": {"linkedResources": None}})) is None
 
 
-async def test_case_40_another_spelling_of_uris_is_no_drift() -> None:
+@pytest.mark.field_case(40)
+async def test_another_spelling_of_uris_is_no_drift() -> None:
     """The operator sends no change, and always uses the same spelling in its requests."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
-        await system.quirks(uriCasing=True)
+        await system.set_quirks(uriCasing=True)
         await system.apply(*stack_of("full"))
         await system.until(system.all_active)
-        [create] = await kinds.posts(system, "CloudServer")
+        [create] = await kinds.create_requests(system, "CloudServer")
         [attach] = await system.calls(method="POST", path="/attachDetachDataVolumes")
         sent = str(create["requestBody"]) + str(attach["requestBody"])
         for part in ("/elasticIps/", "Aruba.Storage/blockStorages/", "/securityGroups/", "Aruba.Compute/keyPairs/"):
@@ -262,7 +275,7 @@ def two_volumes() -> list[Object]:
     server["spec"]["dataVolumeReferences"] = [ref("vol-a"), ref("vol-b")]
     spec = {**kinds.subject("BlockStorage")["spec"], "bootable": False}
     spec.pop("image")
-    return [*objects, make("BlockStorage", "vol-a", spec), make("BlockStorage", "vol-b", dict(spec))]
+    return [*objects, cloud_object("BlockStorage", "vol-a", spec), cloud_object("BlockStorage", "vol-b", dict(spec))]
 
 
 SLOW_ATTACH = Timings({**FAST.durations, "CloudServer": {**FAST.durations["CloudServer"], "attach": AfterSeconds(8)}})
@@ -273,7 +286,8 @@ async def _attaching(system: System) -> bool:
     return bool(await system.calls(method="POST", path=ATTACH))
 
 
-async def test_case_44_an_accepted_attach_has_no_effect() -> None:
+@pytest.mark.field_case(44)
+async def test_an_accepted_attach_has_no_effect() -> None:
     """The status never shows the volumes as attached. The operator retries when the server is no longer `Updating`."""
     async with running_system(timings=SLOW_ATTACH) as system:
         await system.apply(*two_volumes())
@@ -295,7 +309,8 @@ async def test_case_44_an_accepted_attach_has_no_effect() -> None:
         assert set((await system.status("CloudServer", "shop"))["dataVolumeIDs"]) == volumes
 
 
-async def test_case_44_one_of_two_volumes_is_detached_in_the_cloud() -> None:
+@pytest.mark.field_case(44)
+async def test_one_of_two_volumes_is_detached_in_the_cloud() -> None:
     """The status lists only the attached volume, and the operator attaches only the other one."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         await system.apply(*two_volumes())
@@ -327,7 +342,8 @@ async def _fall_off(system: System, server_id: str, volume_id: str) -> None:
     await system.admin("POST", f"resources/{server_id}", {"state": "Updating"})
 
 
-async def test_case_44_an_attached_volume_is_deleted() -> None:
+@pytest.mark.field_case(44)
+async def test_an_attached_volume_is_deleted() -> None:
     """The volume stays while the spec of its server names it. Then the operator detaches it and deletes it."""
     async with running_system() as system:
         await system.apply(*two_volumes())
@@ -360,23 +376,24 @@ PARENTS = {
 
 
 @pytest.mark.parametrize("kind", sorted(PARENTS))
-async def test_case_47_a_parent_exists_but_is_not_ready(kind: str) -> None:
+@pytest.mark.field_case(47)
+async def test_a_parent_exists_but_is_not_ready(kind: str) -> None:
     """The child stays Pending and continues when the parent is Active. If the parent fails, the child says so."""
     parent = PARENTS[kind]
     async with running_system() as system:
-        await system.quirks(neverSettle=parent)
-        await system.apply(*kinds.needs(kind), kinds.subject(kind))
+        await system.set_quirks(neverSettle=parent)
+        await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         await asyncio.sleep(60)
-        assert await kinds.posts(system, kind) == []
+        assert await kinds.create_requests(system, kind) == []
         shown = await system.get(kind, kinds.name(kind)) or {}
         assert (shown["status"]["phase"], condition(shown, "Ready")["reason"]) == ("Pending", "WaitingForReferences")
         assert f"{parent} default/{kinds.name(parent)}" in shown["status"]["message"]
         resource = (await system.status(parent, kinds.name(parent)))["resourceID"]
         await system.admin("POST", f"resources/{resource}", {"state": "Failed"})
         await system.until(lambda: _ready_reason(system, kind, "DependencyFailed"), within=20)
-        assert await kinds.posts(system, kind) == []
-        await system.quirks(neverSettle=None)
-        await system.admin("POST", f"resources/{resource}", {"state": kinds.rest(parent)})
+        assert await kinds.create_requests(system, kind) == []
+        await system.set_quirks(neverSettle=None)
+        await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(parent)})
         await system.until(system.all_active, within=40)
         assert [row["status"] for row in await system.writes() if row["status"] >= 400] == []
 

@@ -1,4 +1,4 @@
-"""Columns that the real `kubectl get` shows for a server and an elastic IP (cases 105)."""
+"""Columns that the real `kubectl get` shows for a server and an elastic IP."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from hooks.aruba.manifests import crds
 from tests.fakes.kubernetes.real_kubectl import Kubectl, kubectl
 from tests.support import kinds
 from tests.support.pages import TOP
-from tests.support.running_system import running_system
+from tests.support.system import running_system
 from tests.support.time import virtual_loop
 from tests.support.types import Object
 
@@ -31,8 +31,8 @@ def ready() -> dict[str, Object]:
 
 async def _life() -> dict[str, Object]:
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        await system.quirks(serverInterfaces="noSubnet")
-        await kinds.active(system, "CloudServer")
+        await system.set_quirks(serverInterfaces="noSubnet")
+        await kinds.create_subject(system, "CloudServer")
         await asyncio.sleep(30)
         return {kind: await system.get(kind, kinds.name(kind)) or {} for kind in SHOWN}
 
@@ -57,7 +57,8 @@ async def columns(tool: Kubectl, *words: str) -> dict[str, str]:
 
 
 @pytest.mark.real_time
-async def test_case_105_columns_of_a_server(tmp_path: Path, ready: dict[str, Object]) -> None:
+@pytest.mark.field_case(105)
+async def test_columns_of_a_server(tmp_path: Path, ready: dict[str, Object]) -> None:
     """`-o wide` adds the cloud's state, all addresses, the ID and the message."""
     server, address = ready["CloudServer"]["status"], ready["ElasticIP"]["status"]
     async with kubectl(tmp_path) as tool:
@@ -82,7 +83,8 @@ async def test_case_105_columns_of_a_server(tmp_path: Path, ready: dict[str, Obj
 
 
 @pytest.mark.real_time
-async def test_case_105_columns_of_an_elastic_ip(tmp_path: Path, ready: dict[str, Object]) -> None:
+@pytest.mark.field_case(105)
+async def test_columns_of_an_elastic_ip(tmp_path: Path, ready: dict[str, Object]) -> None:
     """The address is always shown. `-o wide` adds the server that uses it."""
     address = ready["ElasticIP"]["status"]
     async with kubectl(tmp_path) as tool:

@@ -7,10 +7,9 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.edits import spares
+from tests.support.edits import spare_objects
 from tests.support.manifests import ref
-from tests.support.running_system import running_system
-from tests.support.system import ALL_EVENTS, System
+from tests.support.system import ALL_EVENTS, System, running_system
 
 
 async def events(system: System, kind: str, *reasons: str) -> list[str]:
@@ -24,7 +23,7 @@ async def events(system: System, kind: str, *reasons: str) -> list[str]:
 async def test_changes_have_their_values() -> None:
     """Two changes of one field within a few minutes are two Events."""
     async with running_system() as system:
-        await kinds.active(system, "BlockStorage")
+        await kinds.create_subject(system, "BlockStorage")
         for size in (50, 80):
             await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": size}})
             await asyncio.sleep(20)
@@ -43,7 +42,7 @@ async def test_events_that_repeat_the_status_need_the_setting(environ: dict[str,
     async with running_system(environ=environ) as system:
         await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(5)
-        await system.apply(*kinds.needs("VPC"))
+        await system.apply(*kinds.prerequisites("VPC"))
         await system.until(system.all_active)
         await system.delete("VPC", "shop")
         await asyncio.sleep(10)
@@ -55,7 +54,9 @@ async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
     """It also waits for a volume that grows. None of this is a Warning."""
     async with running_system() as system:
         server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
-        await system.apply(*kinds.needs("CloudServer"), *spares("CloudServer", "dataVolumeReferences"), server)
+        await system.apply(
+            *kinds.prerequisites("CloudServer"), *spare_objects("CloudServer", "dataVolumeReferences"), server
+        )
         await system.until(system.all_active)
         await system.patch("BlockStorage", "next", {"spec": {"sizeGB": 80}})
         await asyncio.sleep(20)
@@ -74,9 +75,9 @@ async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
 @pytest.mark.parametrize(("status", "reason"), [(500, "CreateOutcomeUnknown"), (429, "Throttled")])
 async def test_a_create_that_fails_for_minutes_has_one_event(status: int, reason: str) -> None:
     async with running_system() as system:
-        await kinds.prepared(system, "VPC")
+        await kinds.create_prerequisites(system, "VPC")
         match = {"method": "POST", "path": "vpcs$"}
-        await system.faults({"match": match, "times": None, "then": {"status": status}})
+        await system.inject_faults({"match": match, "times": None, "then": {"status": status}})
         await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(900)
         assert len([call for call in await system.calls(method="POST") if call["status"] == status]) >= 3
@@ -96,7 +97,7 @@ async def test_an_object_that_never_had_a_resource_reports_no_deleted_one() -> N
 async def test_a_failed_object_that_is_deleted_has_not_recovered() -> None:
     """It failed because its name is invalid."""
     async with running_system(environ=ALL_EVENTS) as system:
-        item = await kinds.prepared(system, "VPC")
+        item = await kinds.create_prerequisites(system, "VPC")
         item["metadata"]["name"] = "db"
         await system.apply(item)
         await asyncio.sleep(5)

@@ -1,4 +1,4 @@
-"""How GitOps tools judge objects: kstatus, and the health check for Argo CD (cases 99)."""
+"""How GitOps tools judge objects: kstatus, and the health check for Argo CD."""
 
 from __future__ import annotations
 
@@ -12,12 +12,11 @@ from tests.behaviour.status.test_while_waiting import kstatus, with_history
 from tests.support import kinds
 from tests.support.argo import Health, health
 from tests.support.checks import condition
-from tests.support.console import move, set_to
-from tests.support.edits import spares, up_to_date
+from tests.support.console import change_attachments, set_in_cloud
+from tests.support.edits import is_up_to_date, spare_objects
 from tests.support.history import History, recording
-from tests.support.kinds import absent, shown
-from tests.support.running_system import running_system
-from tests.support.system import CLOUD, System
+from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -45,7 +44,8 @@ def agree(history: History, kind: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_99_health_of_a_new_object(kind: str) -> None:
+@pytest.mark.field_case(99)
+async def test_health_of_a_new_object(kind: str) -> None:
     """It is Progressing from the first write, and Healthy only when the cloud is ready. Sync waves rely on this."""
     samples = await with_history(kind)
     found = [(health(sample.item).status, sample.settled) for sample in samples]
@@ -56,46 +56,48 @@ async def test_case_99_health_of_a_new_object(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_99_health_of_a_deleted_object(kind: str) -> None:
+@pytest.mark.field_case(99)
+async def test_health_of_a_deleted_object(kind: str) -> None:
     """It is Progressing until it is gone, even if the cloud rejects the DELETE."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         match = {"method": "DELETE", "path": f"/{resource}$"}
-        await system.faults({"match": match, "then": {"status": 400, "body": INVALID}})
+        await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID}})
         async with recording(system) as history:
             await system.delete(kind, kinds.name(kind))
             await system.until(lambda: reason_is(system, kind, "DeleteRefused"), within=20)
-            stalled = await shown(system, kind)
+            stalled = await live_subject(system, kind)
             assert condition(stalled, "Stalled")["status"] == "True"
             assert health(stalled) == Health("Progressing", stalled["status"]["message"])
             await system.admin("DELETE", "faults")
-            await system.until(lambda: absent(system, kind), within=100)
+            await system.until(lambda: is_subject_gone(system, kind), within=100)
         agree(history, kind)
         last = history.of(kind, kinds.name(kind))[-1]
         assert (last.verb, judged(last.object)) == ("DELETED", ("Terminating", "Progressing"))
 
 
 async def reason_is(system: System, kind: str, reason: str) -> bool:
-    return condition(await shown(system, kind), "Ready").get("reason") == reason
+    return condition(await live_subject(system, kind), "Ready").get("reason") == reason
 
 
 @pytest.mark.parametrize("kind", RETAGGED)
-async def test_case_99_health_after_a_rejected_update(kind: str) -> None:
+@pytest.mark.field_case(99)
+async def test_health_after_a_rejected_update(kind: str) -> None:
     """An edit is Progressing, Degraded after the rejection, and Healthy after the correction."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         match = {"method": "PUT", "path": f"/{resource}$"}
-        await system.faults({"match": match, "then": {"status": 400, "body": INVALID}})
+        await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID}})
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
             await system.until(lambda: reason_is(system, kind, "ValidationFailed"), within=20)
-            refused = await shown(system, kind)
+            refused = await live_subject(system, kind)
             assert (judged(refused), health(refused).message) == (("Failed", "Degraded"), refused["status"]["message"])
             await system.admin("DELETE", "faults")
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-another"]}})
-            assert judged(await shown(system, kind)) == ("InProgress", "Progressing")
-            await system.until(lambda: up_to_date(system, kind), within=20)
-        assert judged(await shown(system, kind)) == ("Current", "Healthy")
+            assert judged(await live_subject(system, kind)) == ("InProgress", "Progressing")
+            await system.until(lambda: is_up_to_date(system, kind), within=20)
+        assert judged(await live_subject(system, kind)) == ("Current", "Healthy")
         agree(history, kind)
 
 
@@ -105,7 +107,7 @@ Story = Callable[[System], Awaitable[str]]
 
 async def change_refused(system: System) -> str:
     """A server has another flavor in the cloud, which no request can change."""
-    await kinds.active(system, "CloudServer")
+    await kinds.create_subject(system, "CloudServer")
     found = (await system.status("CloudServer", "shop"))["resourceID"]
     await system.admin("POST", f"resources/{found}", {"properties": {"flavorName": "CSO1A2"}})
     await system.until(lambda: reason_is(system, "CloudServer", "ChangeRefused"), within=30)
@@ -113,21 +115,21 @@ async def change_refused(system: System) -> str:
 
 
 async def failed_in_the_cloud(system: System) -> str:
-    resource = await kinds.active(system, "VPC")
+    resource = await kinds.create_subject(system, "VPC")
     await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "no capacity"})
     await system.until(lambda: reason_is(system, "VPC", "CloudFailed"), within=30)
     return "VPC"
 
 
 async def wrong_from_the_start(system: System) -> str:
-    await kinds.prepared(system, "Subnet")
+    await kinds.create_prerequisites(system, "Subnet")
     await system.apply(kinds.subject("Subnet", cidr="8.8.8.0/24"))
     await system.until(lambda: reason_is(system, "Subnet", "IntentionValidationFailed"), within=30)
     return "Subnet"
 
 
 async def lost_in_the_cloud(system: System) -> str:
-    resource = await kinds.active(system, "BlockStorage")
+    resource = await kinds.create_subject(system, "BlockStorage")
     await system.admin("DELETE", f"resources/{resource}")
     await system.until(lambda: reason_is(system, "BlockStorage", "ExternallyDeleted"), within=60)
     return "BlockStorage"
@@ -140,7 +142,7 @@ async def waits(system: System) -> str:
 
 
 async def cannot_be_asked(system: System) -> str:
-    await kinds.active(system, "ElasticIP")
+    await kinds.create_subject(system, "ElasticIP")
     await asyncio.sleep(20)
     system.net.cut(CLOUD)
     await system.until(lambda: reason_is(system, "ElasticIP", "ApiUnreachable"), within=60)
@@ -148,33 +150,33 @@ async def cannot_be_asked(system: System) -> str:
 
 
 async def drift_is_only_told(system: System) -> str:
-    await kinds.active(system, "Project")
+    await kinds.create_subject(system, "Project")
     policy = {"arubacloud.com/drift-policy": "report"}
     await system.patch("Project", "shop", {"metadata": {"annotations": policy}})
-    await set_to(system, "Project", "tags", ["from-console"])
+    await set_in_cloud(system, "Project", "tags", ["from-console"])
     await system.until(lambda: reason_is(system, "Project", "Drifted"), within=60)
     return "Project"
 
 
 async def takes_too_long(system: System) -> str:
-    await kinds.prepared(system, "SecurityGroup")
-    await system.quirks(neverSettle="SecurityGroup")
+    await kinds.create_prerequisites(system, "SecurityGroup")
+    await system.set_quirks(neverSettle="SecurityGroup")
     await system.apply(kinds.subject("SecurityGroup"))
     await system.until(lambda: reason_is(system, "SecurityGroup", "Timeout"), within=700, every=5)
     return "SecurityGroup"
 
 
 async def has_something_extra(system: System) -> str:
-    await kinds.active(system, "CloudServer")
-    await system.apply(*spares("CloudServer", "securityGroupReferences"))
+    await kinds.create_subject(system, "CloudServer")
+    await system.apply(*spare_objects("CloudServer", "securityGroupReferences"))
     await system.until(system.all_active)
-    await move(system, "securityGroupReferences", add=("next",))
+    await change_attachments(system, "securityGroupReferences", add=("next",))
     await system.until(lambda: says_so(system), within=30)
     return "CloudServer"
 
 
 async def says_so(system: System) -> bool:
-    return "The cloud also has" in (await shown(system, "CloudServer"))["status"].get("message", "")
+    return "The cloud also has" in (await live_subject(system, "CloudServer"))["status"].get("message", "")
 
 
 STATES: list[tuple[Story, str]] = [
@@ -191,22 +193,24 @@ STATES: list[tuple[Story, str]] = [
 
 
 @pytest.mark.parametrize(("story", "wanted"), STATES, ids=[story.__name__ for story, _ in STATES])
-async def test_case_99_health_in_every_state(story: Story, wanted: str) -> None:
+@pytest.mark.field_case(99)
+async def test_health_in_every_state(story: Story, wanted: str) -> None:
     """An object is Degraded only if a person must act. kstatus and Argo CD agree."""
     async with running_system(environ=SOON) as system:
         async with recording(system) as history:
             kind = await story(system)
-        item = await shown(system, kind)
+        item = await live_subject(system, kind)
         assert health(item) == Health(wanted, item["status"].get("message", ""))
         assert ARGO[kstatus(item)] == wanted
         agree(history, kind)
 
 
-async def test_case_99_health_of_a_suspended_object_and_of_an_outdated_status() -> None:
+@pytest.mark.field_case(99)
+async def test_health_of_a_suspended_object_and_of_an_outdated_status() -> None:
     """A suspended object is Suspended. A status of an older generation is Progressing."""
     async with running_system() as system:
-        await kinds.active(system, "VPC")
-        item = await shown(system, "VPC")
+        await kinds.create_subject(system, "VPC")
+        item = await live_subject(system, "VPC")
     held = deepcopy(item)
     held["status"]["conditions"].append({"type": "Suspended", "status": "True"})
     assert health(held).status == "Suspended"

@@ -1,4 +1,4 @@
-"""Hostile text from the cloud, Vault or a user must not damage messages or the log (cases 85)."""
+"""Hostile text from the cloud, Vault or a user must not damage messages or the log."""
 
 from __future__ import annotations
 
@@ -10,8 +10,7 @@ import pytest
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.tenants import OWN, two_tenants
 from tests.support.types import Object
 
@@ -69,12 +68,13 @@ async def not_well(system: System, kind: str) -> bool:
 
 @pytest.mark.parametrize("answer", sorted(ANSWERS))
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_85_hostile_text_in_a_response_of_the_cloud(kind: str, answer: str) -> None:
+@pytest.mark.field_case(85)
+async def test_hostile_text_in_a_response_of_the_cloud(kind: str, answer: str) -> None:
     """The message shows the text on one line, shortened. Format strings in it stay unchanged."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        match = {"method": "POST", "path": kinds.collection(kind)}
-        await system.faults({"match": match, "times": None, "then": ANSWERS[answer]})
+        item = await kinds.create_prerequisites(system, kind)
+        match = {"method": "POST", "path": kinds.collection_pattern(kind)}
+        await system.inject_faults({"match": match, "times": None, "then": ANSWERS[answer]})
         await system.apply(item)
         if answer != "too many":
             await system.until(lambda: not_well(system, kind))
@@ -84,19 +84,21 @@ async def test_case_85_hostile_text_in_a_response_of_the_cloud(kind: str, answer
 
 
 @pytest.mark.parametrize("status", [400, 401, 500])
-async def test_case_85_hostile_text_from_the_token_endpoint(status: int) -> None:
+@pytest.mark.field_case(85)
+async def test_hostile_text_from_the_token_endpoint(status: int) -> None:
     """The OAuth2 error has a description of 100 kB."""
     body = {"error": HOSTILE, "error_description": HOSTILE}
     async with running_system() as system:
         match = {"method": "POST", "path": token_path()}
-        await system.faults({"match": match, "times": None, "then": {"status": status, "body": body}})
+        await system.inject_faults({"match": match, "times": None, "then": {"status": status, "body": body}})
         await system.apply(kinds.subject("Project"))
         await asyncio.sleep(30)
         assert condition(await system.get("Project", "shop") or {}, "Ready")["status"] == "False"
         await orderly(system)
 
 
-async def test_case_85_hostile_text_from_vault() -> None:
+@pytest.mark.field_case(85)
+async def test_hostile_text_from_vault() -> None:
     """A proxy in front of Vault can return any text."""
     async with two_tenants() as system:
         system.vault.down = HOSTILE
@@ -114,7 +116,8 @@ async def test_case_85_hostile_text_from_vault() -> None:
 
 
 @pytest.mark.parametrize("annotation", ["resource-id", "resource-name", "adoption-policy", "timeout", "mode"])
-async def test_case_85_hostile_text_in_annotations(annotation: str) -> None:
+@pytest.mark.field_case(85)
+async def test_hostile_text_in_annotations(annotation: str) -> None:
     """Messages quote annotations, and a user can write any text there."""
     async with running_system() as system:
         item = kinds.subject("Project")
@@ -124,10 +127,11 @@ async def test_case_85_hostile_text_in_annotations(annotation: str) -> None:
         await orderly(system)
 
 
-async def test_case_85_hostile_text_in_the_state_of_a_resource() -> None:
+@pytest.mark.field_case(85)
+async def test_hostile_text_in_the_state_of_a_resource() -> None:
     """The platform's reason for a failure appears in the message."""
     async with running_system() as system:
-        made = await kinds.active(system, "VPC")
+        made = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{made}", {"state": "Failed", "failureReason": HOSTILE})
         await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
 

@@ -17,10 +17,10 @@ from starlette.responses import JSONResponse
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support.manifests import project, vpc
-from tests.support.manual_calls import HAND, Caller, manual_calls
+from tests.support.manual_calls import MANUAL_HOOKS, HookCaller, manual_calls
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, System, running_system
-from tests.support.tenants import last
+from tests.support.tenants import last_request_number
 
 LATENCY = 0.004
 """Seconds that every request takes, as between pods."""
@@ -48,7 +48,7 @@ async def test_a_throttled_create_causes_few_calls() -> None:
     async with running_system() as system:
         counter = Counter(system, 200)
         then = {"status": 429}
-        await system.faults({"match": {"method": "POST", "path": "projects$"}, "times": None, "then": then})
+        await system.inject_faults({"match": {"method": "POST", "path": "projects$"}, "times": None, "then": then})
         await system.apply(project())
         await asyncio.sleep(30)
         assert counter.calls < 40
@@ -96,7 +96,7 @@ def failing(system: System) -> None:
 
 async def test_an_outage_with_changing_messages_causes_few_calls() -> None:
     async with running_system() as system:
-        await system.quirks(neverSettle="VPC")
+        await system.set_quirks(neverSettle="VPC")
         await system.apply(project(), vpc())
         await system.until(lambda: _phase(system, "Provisioning"))
         failing(system)
@@ -111,11 +111,12 @@ async def _phase(system: System, phase: str) -> bool:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", ["VPC", "CloudServer"])
-async def test_case_17_a_hundred_passes_change_nothing(kind: str) -> None:
+@pytest.mark.field_case(17)
+async def test_a_hundred_passes_change_nothing(kind: str) -> None:
     """The passes span several readings of the cloud. Only the time until the next pass may differ."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:
-        await caller.keep((await caller.sync()).status)
-        before, since = await caller.parent(), await last(caller.system)
+        await caller.write_status((await caller.sync()).status)
+        before, since = await caller.parent(), await last_request_number(caller.system)
         replies = set()
         for _ in range(100):
             answer = await caller.sync()
@@ -128,25 +129,27 @@ async def test_case_17_a_hundred_passes_change_nothing(kind: str) -> None:
         assert await caller.system.writes(since) == []
 
 
-async def test_case_17_two_ready_statuses_do_not_replace_each_other_without_end() -> None:
+@pytest.mark.field_case(17)
+async def test_two_ready_statuses_do_not_replace_each_other_without_end() -> None:
     """Two replicas have each reported Active, with other times. Each call shows the version before the last write."""
     async with manual_calls("VPC", settled=True) as caller:
         shown = await caller.parent()
         conditions = [
             condition | {"lastTransitionTime": "2026-07-01T07:00:00Z"} for condition in shown["status"]["conditions"]
         ]
-        await caller.keep(shown["status"] | {"conditions": conditions})
+        await caller.write_status(shown["status"] | {"conditions": conditions})
         for _ in range(10):
             answer, shown = await caller.call("sync", shown), await caller.parent()
             if answer.code == 429:
                 break
-            await caller.keep(answer.status)
+            await caller.write_status(answer.status)
         assert answer.code == 429
         assert (await caller.sync()).status == shown["status"]
 
 
 @pytest.mark.parametrize("theirs", ["example.com/hold", "metacontroller.io/decoratorcontroller-backup"])
-async def test_case_17_two_statuses_of_a_released_object_do_not_replace_each_other_without_end(theirs: str) -> None:
+@pytest.mark.field_case(17)
+async def test_two_statuses_of_a_released_object_do_not_replace_each_other_without_end(theirs: str) -> None:
     """Another finalizer keeps the object, so Metacontroller still calls `finalize` and stores its status."""
     async with running_system() as system:
         held = project()
@@ -156,10 +159,10 @@ async def test_case_17_two_statuses_of_a_released_object_do_not_replace_each_oth
         await system.delete("Project", held["metadata"]["name"])
         await asyncio.sleep(30)
         system.net.cut(HOOKS)
-        system.start_hooks(HAND)
-        caller = Caller(system, "Project", held["metadata"]["name"])
+        system.start_hooks(MANUAL_HOOKS)
+        caller = HookCaller(system, "Project", held["metadata"]["name"])
         shown = await caller.parent()
         assert shown["metadata"]["finalizers"] == [theirs]
-        await caller.keep(shown["status"] | {"phaseStartTime": "2026-07-01T07:00:00Z"})
+        await caller.write_status(shown["status"] | {"phaseStartTime": "2026-07-01T07:00:00Z"})
         assert (await caller.call("finalize", shown)).code == 429
         assert (await caller.call("finalize", await caller.parent())).body["finalized"]

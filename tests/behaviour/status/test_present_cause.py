@@ -10,8 +10,7 @@ import pytest
 from starlette.responses import JSONResponse
 
 from tests.support import kinds
-from tests.support.running_system import running_system
-from tests.support.system import CLOUD, System
+from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -26,13 +25,13 @@ def answers(title: str) -> Object:
 async def test_another_refusal_of_a_create_replaces_the_message(kind: str) -> None:
     """The reason is `Conflict` both times. The message ends with the time of the next attempt."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        match = {"method": "POST", "path": kinds.collection(kind)}
-        await system.faults({"match": match, "times": None, "then": answers("The quota is used up")})
+        item = await kinds.create_prerequisites(system, kind)
+        match = {"method": "POST", "path": kinds.collection_pattern(kind)}
+        await system.inject_faults({"match": match, "times": None, "then": answers("The quota is used up")})
         await system.apply(item)
         await system.until(lambda: says(system, kind, "The quota is used up"), within=10)
         await system.admin("DELETE", "faults")
-        await system.faults({"match": match, "times": None, "then": answers("The region is closed")})
+        await system.inject_faults({"match": match, "times": None, "then": answers("The region is closed")})
         await system.until(lambda: says(system, kind, "The region is closed"), within=20)
         status = await system.status(kind, kinds.name(kind))
         assert status["message"].endswith(f"The operator retries at {status['nextAttemptTime']}")
@@ -72,8 +71,8 @@ async def messages(system: System, seconds: int) -> list[str]:
 async def test_the_message_of_an_outage_follows_its_cause() -> None:
     """New trace IDs do not change it. Another cause does, after two minutes at the latest."""
     async with running_system() as system:
-        await system.quirks(neverSettle="VPC")
-        await system.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
+        await system.set_quirks(neverSettle="VPC")
+        await system.apply(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
         await asyncio.sleep(10)
         outage = Outage(system, "The gateway is closed")
         await system.until(lambda: says(system, "VPC", "The gateway is closed"), within=20)
@@ -84,8 +83,8 @@ async def test_the_message_of_an_outage_follows_its_cause() -> None:
 
 async def test_an_outage_with_changing_causes_does_not_write_a_status_for_each() -> None:
     async with running_system() as system:
-        await system.quirks(neverSettle="VPC")
-        await system.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
+        await system.set_quirks(neverSettle="VPC")
+        await system.apply(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
         await asyncio.sleep(10)
         Outage(system, "Bad Gateway", "Service Unavailable", "Gateway Time-out")
         await system.until(lambda: says(system, "VPC", "Cannot read the cloud"), within=20)

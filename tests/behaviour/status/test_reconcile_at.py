@@ -1,4 +1,4 @@
-"""The annotation reconcile-at triggers a new read of the cloud (cases 67)."""
+"""The annotation reconcile-at triggers a new read of the cloud."""
 
 from __future__ import annotations
 
@@ -8,11 +8,10 @@ from typing import Any
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition, no_duplicates, settled
-from tests.support.console import last_call, set_to
-from tests.support.edits import cloud_has, present
-from tests.support.running_system import running_system
-from tests.support.system import CLOUD, System
+from tests.support.checks import assert_no_duplicates, condition, is_settled
+from tests.support.console import last_call_number, set_in_cloud
+from tests.support.edits import cloud_value, initial_value
+from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -35,18 +34,19 @@ async def handled(system: System, kind: str) -> Any:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_67_a_new_value_triggers_one_read(kind: str) -> None:
+@pytest.mark.field_case(67)
+async def test_a_new_value_triggers_one_read(kind: str) -> None:
     """Any new value triggers one read within a second and is recorded in the status. The same value triggers none.
 
     Nothing else in the status changes.
     """
     async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(120)
-        before, since = await status(system, kind), await last_call(system)
+        before, since = await status(system, kind), await last_call_number(system)
         assert "lastHandledReconcileAt" not in before
         for text in ("2026-07-01T10:00:00Z", "now, please", "x" * 300):
-            since = await last_call(system)
+            since = await last_call_number(system)
             await ask(system, kind, text)
             await asyncio.sleep(1)
             reads = [row["method"] for row in await system.calls(since)]
@@ -58,50 +58,53 @@ async def test_case_67_a_new_value_triggers_one_read(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", RETAGGED)
-async def test_case_67_a_change_in_the_cloud_is_found_at_once(kind: str) -> None:
+@pytest.mark.field_case(67)
+async def test_a_change_in_the_cloud_is_found_at_once(kind: str) -> None:
     """The operator would notice the change within an hour. With the annotation it corrects it within seconds."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(60)
-        since = await last_call(system)
-        await set_to(system, kind, "tags", ["from-console"])
+        since = await last_call_number(system)
+        await set_in_cloud(system, kind, "tags", ["from-console"])
         await asyncio.sleep(300)
         assert await system.writes(since) == []
         await ask(system, kind, "incident-12")
         await asyncio.sleep(4)
         assert [row["method"] for row in await system.writes(since)] == ["PUT"]
-        assert cloud_has(system, kind, resource, "tags") == sorted(present(kind, "tags") or [])
+        assert cloud_value(system, kind, resource, "tags") == sorted(initial_value(kind, "tags") or [])
         await asyncio.sleep(5)
-        assert settled(await system.get(kind, kinds.name(kind)) or {})
+        assert is_settled(await system.get(kind, kinds.name(kind)) or {})
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_67_a_rejected_request_is_repeated_at_once(kind: str) -> None:
+@pytest.mark.field_case(67)
+async def test_a_rejected_request_is_repeated_at_once(kind: str) -> None:
     """Each new value of the annotation repeats an invalid request once, long before its next attempt is due."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        fault = {"method": "POST", "path": kinds.collection(kind)}
-        await system.faults({"match": fault, "then": {"status": 400, "body": INVALID}})
+        item = await kinds.create_prerequisites(system, kind)
+        fault = {"method": "POST", "path": kinds.collection_pattern(kind)}
+        await system.inject_faults({"match": fault, "then": {"status": 400, "body": INVALID}})
         await system.apply(item)
         await asyncio.sleep(700)
-        assert len(await kinds.posts(system, kind)) == 10
+        assert len(await kinds.create_requests(system, kind)) == 10
         await ask(system, kind, "try-again")
         await asyncio.sleep(300)
-        assert (len(await kinds.posts(system, kind)), await handled(system, kind)) == (11, "try-again")
+        assert (len(await kinds.create_requests(system, kind)), await handled(system, kind)) == (11, "try-again")
         shown = await system.get(kind, kinds.name(kind)) or {}
         assert condition(shown, "Ready")["reason"] == "ValidationFailed"
         await system.admin("DELETE", "faults")
         await ask(system, kind, "once-more")
         await system.until(system.all_active, within=10)
-        assert len(await kinds.posts(system, kind)) == 12
-        await no_duplicates(system)
+        assert len(await kinds.create_requests(system, kind)) == 12
+        await assert_no_duplicates(system)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_67_the_value_is_recorded_after_the_read(kind: str) -> None:
+@pytest.mark.field_case(67)
+async def test_the_value_is_recorded_after_the_read(kind: str) -> None:
     """While the cloud cannot be reached, the status does not show the value."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(60)
         system.net.cut(CLOUD)
         await ask(system, kind, "incident-13")
@@ -116,4 +119,4 @@ async def test_case_67_the_value_is_recorded_after_the_read(kind: str) -> None:
 
 
 async def _settled(system: System, kind: str) -> bool:
-    return settled(await system.get(kind, kinds.name(kind)) or {})
+    return is_settled(await system.get(kind, kinds.name(kind)) or {})

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import asyncio
 
-from tests.support.edits import edit, up, up_to_date
+from tests.support.edits import create_for_edits, edit, is_up_to_date
 from tests.support.manifests import ref
 from tests.support.system import running_system
 
 
 async def test_a_second_detach_of_the_same_volume_gets_an_event() -> None:
     async with running_system() as system:
-        await up(system, "CloudServer", "dataVolumeReferences")
+        await create_for_edits(system, "CloudServer", "dataVolumeReferences")
         for volumes in ([ref("next")], [], [ref("next")], []):
             await edit(system, "CloudServer", "dataVolumeReferences", volumes)
-            await system.until(lambda: up_to_date(system, "CloudServer"))
+            await system.until(lambda: is_up_to_date(system, "CloudServer"))
         await asyncio.sleep(5)
         detaches = [event for event in await system.events() if "detach BlockStorage default/next" in event["message"]]
         assert [event["count"] for event in detaches] == [1, 1]

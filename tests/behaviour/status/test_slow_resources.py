@@ -8,9 +8,8 @@ import pytest
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
-from tests.support.history import recording, walk
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.history import phase_sequence, recording
+from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds("DBaaS", "KaaS")
 MINUTE = 60
@@ -25,13 +24,13 @@ async def minutes_to_timeout(system: System) -> int:
 
 async def test_nothing_fails_on_the_way_up_or_down() -> None:
     """The deletion of the cluster takes longer than the timeout too, and its network and Project wait for it."""
-    items = [*kinds.needs("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS")]
+    items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS")]
     async with running_system(timings=REALISTIC) as system, recording(system) as history:
         await system.apply(*items)
         await system.until(system.all_active, within=24 * MINUTE, every=15)
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=14 * MINUTE, every=15)
-        assert [item["kind"] for item in items if "Failed" in walk(history.of(item["kind"], "shop"))] == []
+        assert [item["kind"] for item in items if "Failed" in phase_sequence(history.of(item["kind"], "shop"))] == []
         assert len(history.of("KaaS", "shop")) < 25
         assert await system.resources() == []
 
@@ -39,24 +38,24 @@ async def test_nothing_fails_on_the_way_up_or_down() -> None:
 @pytest.mark.parametrize(("annotations", "minutes"), [({}, range(46, 56)), ({"arubacloud.com/timeout": "12m"}, [12])])
 async def test_the_patience_ends_and_the_object_recovers(annotations: dict[str, str], minutes: list[int]) -> None:
     async with running_system() as system:
-        item = await kinds.prepared(system, "DBaaS")
+        item = await kinds.create_prerequisites(system, "DBaaS")
         item["metadata"]["annotations"] = annotations
-        await system.quirks(neverSettle="DBaaS")
+        await system.set_quirks(neverSettle="DBaaS")
         await system.apply(item)
         assert await minutes_to_timeout(system) in minutes
-        await system.quirks(neverSettle=None)
+        await system.set_quirks(neverSettle=None)
         await system.until(system.all_active)
 
 
 @pytest.mark.parametrize("trouble", ["unreachable", "unknown state"])
 async def test_only_a_reading_that_shows_work_is_progress(trouble: str) -> None:
     async with running_system() as system:
-        item = await kinds.prepared(system, "DBaaS")
-        await system.quirks(neverSettle="DBaaS")
+        item = await kinds.create_prerequisites(system, "DBaaS")
+        await system.set_quirks(neverSettle="DBaaS")
         await system.apply(item)
         await asyncio.sleep(10)
         if trouble == "unreachable":
-            await system.faults({"match": {"path": "dbaas"}, "then": {"status": 503}})
+            await system.inject_faults({"match": {"path": "dbaas"}, "then": {"status": 503}})
         else:
             await system.admin(
                 "POST", f"resources/{(await system.status('DBaaS', 'shop'))['resourceID']}", {"state": "Odd"}

@@ -1,4 +1,4 @@
-"""No error may erase an ID from the status, and every state of the cloud has a meaning (cases 12, 33)."""
+"""No error may erase an ID from the status, and every state of the cloud has a meaning."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from hooks.common.reconcile.reply_cache import MAX_LAG
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.manual_calls import HAND, Answer, Caller, manual_calls
+from tests.support.manual_calls import MANUAL_HOOKS, HookCaller, HookResponse, manual_calls
 from tests.support.time import EPOCH
 from tests.support.types import Object
 
@@ -82,20 +82,21 @@ def remembered(status: Object, moment: str) -> Object:
     return {**status, "phase": phase, "phaseStartTime": started, "conditions": conditions}
 
 
-async def _start_fault(hand: Caller, where: str, then: Object) -> None:
+async def _start_fault(hand: HookCaller, where: str, then: Object) -> None:
     """Starts the fault and a new replica without a cache, so that the fault takes effect."""
     await hand.system.admin("DELETE", "faults")
     match = dict(WHERE[where])
     methods = str(match.pop("method", "")).split("|")
-    await hand.system.faults(
+    await hand.system.inject_faults(
         *({"match": {**match, **({"method": method} if method else {})}, "then": then} for method in methods)
     )
-    hand.system.start_hooks(HAND)
+    hand.system.start_hooks(MANUAL_HOOKS)
 
 
 @pytest.mark.parametrize("finalizing", [False, True], ids=["sync", "finalize"])
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_12_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:
+@pytest.mark.field_case(12)
+async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:
     """After every kind of fault at every place, the response is no 200, or it contains all IDs."""
     async with manual_calls(kind, settled=True) as hand:
         status = (await hand.parent())["status"]
@@ -111,7 +112,7 @@ async def test_case_12_no_error_erases_an_id_from_the_status(kind: str, finalizi
                 moment = list(REASONS)[int(chance.uniform(0, len(REASONS)))]
                 before = remembered(status, moment)
                 await _start_fault(hand, where, then)
-                await hand.keep(before)
+                await hand.write_status(before)
                 answer = await hand.call("finalize" if finalizing else "sync", await hand.parent())
                 answered += answer.code == 200
                 if not _kept(answer, before):
@@ -120,7 +121,7 @@ async def test_case_12_no_error_erases_an_id_from_the_status(kind: str, finalizi
         assert answered > len(BRANCHES)
 
 
-def _kept(answer: Answer, before: Object) -> bool:
+def _kept(answer: HookResponse, before: Object) -> bool:
     if answer.code != 200:
         return answer.code in (429, 503)
     kept = identities(before)
@@ -128,10 +129,11 @@ def _kept(answer: Answer, before: Object) -> bool:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_12_two_calls_with_an_outdated_parent_after_a_create(kind: str) -> None:
+@pytest.mark.field_case(12)
+async def test_two_calls_with_an_outdated_parent_after_a_create(kind: str) -> None:
     """There is no second POST. No answer is a 200 with a status without the ID (protocol §6)."""
     async with manual_calls(kind) as hand:
-        await hand.until_mark("none")
+        await hand.sync_until_create_pending("none")
         before = await hand.parent()
         made = (await hand.sync()).status["resourceID"]
         stale = {**await hand.parent(), "status": {}}
@@ -141,7 +143,7 @@ async def test_case_12_two_calls_with_an_outdated_parent_after_a_create(kind: st
         await asyncio.sleep(MAX_LAG + 1)
         again = await hand.call("sync", stale)
         assert again.status["resourceID"] == made
-        assert len(await kinds.posts(hand.system, kind)) == 1
+        assert len(await kinds.create_requests(hand.system, kind)) == 1
 
 
 CHANGING = ["InCreation", "Creating", "Updating", "Provisioning", "Disabling", "Enabling", "Pending"]
@@ -169,7 +171,8 @@ def meaning(kind: str, state: str | None) -> Shown:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_33_states_of_an_active_resource(kind: str) -> None:
+@pytest.mark.field_case(33)
+async def test_states_of_an_active_resource(kind: str) -> None:
     """An unknown state sets Ready to Unknown (protocol §12.1). Nothing is sent for any state."""
     async with manual_calls(kind, settled=True) as hand:
         parent = await hand.parent()
@@ -178,7 +181,7 @@ async def test_case_33_states_of_an_active_resource(kind: str) -> None:
         shown, wanted, resync = {}, {}, {}
         for state in MEANING:
             resource.state = state
-            hand.system.start_hooks(HAND)
+            hand.system.start_hooks(MANUAL_HOOKS)
             answer = await hand.call("sync", parent)
             shown[state] = _shown(answer)
             wanted[state] = meaning(kind, state)
@@ -189,25 +192,26 @@ async def test_case_33_states_of_an_active_resource(kind: str) -> None:
             assert {resync[state] for state in STRANGE} == {15.0}
 
 
-def _shown(answer: Answer) -> Shown:
+def _shown(answer: HookResponse) -> Shown:
     item = {"status": answer.status}
     ready = condition(item, "Ready")
     return answer.status["phase"], ready["status"], ready["reason"], condition(item, "Stalled")["status"]
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
-async def test_case_33_states_of_a_new_resource(kind: str) -> None:
+@pytest.mark.field_case(33)
+async def test_states_of_a_new_resource(kind: str) -> None:
     """The same states before the object was ever Active: it shows Provisioning instead of Updating."""
     async with manual_calls(kind, settled=True) as hand:
         parent = await hand.parent()
         resource = hand.system.simulator.world.store.find(parent["status"]["resourceID"])
         await asyncio.sleep(60)
-        await hand.keep(remembered(parent["status"], "CREATED"))
+        await hand.write_status(remembered(parent["status"], "CREATED"))
         young = await hand.parent()
         shown = {}
         for state in MEANING:
             resource.state = state
-            hand.system.start_hooks(HAND)
+            hand.system.start_hooks(MANUAL_HOOKS)
             shown[state] = _shown(await hand.call("sync", young))
         expected = {
             state: tuple("Provisioning" if part == "Updating" else part for part in meaning(kind, state))

@@ -15,12 +15,12 @@ async def test_the_older_reading_does_not_end_the_phase_active(monkeypatch: pyte
     )  # as if no worker were free for a second lookup
     async with manual_calls("VPC") as hand:
         hand.system.start_hooks("other.test")
-        await hand.until_mark("none")
+        await hand.sync_until_create_pending("none")
         await asyncio.sleep(1 - hand.system.clock.monotonic() % 1)
-        await hand.keep((await hand.sync()).status)
+        await hand.write_status((await hand.sync()).status)
         await asyncio.sleep(0.31)
         assert (await hand.sync("other.test")).status["phase"] == "Creating"
         await asyncio.sleep(0.2)
-        await hand.keep((await hand.sync()).status)
+        await hand.write_status((await hand.sync()).status)
         assert (await hand.parent())["status"]["phase"] == "Active"
         assert (await hand.sync("other.test")).status["phase"] == "Active"

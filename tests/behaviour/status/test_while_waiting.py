@@ -1,4 +1,4 @@
-"""What tools and people see while an object is not ready yet (cases 96, 100)."""
+"""What tools and people see while an object is not ready yet."""
 
 from __future__ import annotations
 
@@ -12,8 +12,7 @@ from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.manual_calls import restart_operator
-from tests.support.running_system import running_system
-from tests.support.system import PLURALS, System
+from tests.support.system import PLURALS, System, running_system
 from tests.support.tag_in_name import split
 from tests.support.types import Object
 
@@ -67,7 +66,7 @@ async def with_history(kind: str) -> list[Sample]:
     """Records every write of the subject from its creation until it is Ready."""
     history = History(kind)
     async with running_system(delivery=history) as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         history.system = system
         await system.apply(item)
         await system.until(system.all_active)
@@ -76,7 +75,8 @@ async def with_history(kind: str) -> list[Sample]:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_96_an_object_is_current_only_when_the_cloud_is_ready(kind: str) -> None:
+@pytest.mark.field_case(96)
+async def test_an_object_is_current_only_when_the_cloud_is_ready(kind: str) -> None:
     """Every status has the condition Ready, and every condition has the generation that it describes."""
     written = [sample for sample in await with_history(kind) if "phase" in (sample.item.get("status") or {})]
     assert len(written) > 2
@@ -89,7 +89,8 @@ async def test_case_96_an_object_is_current_only_when_the_cloud_is_ready(kind: s
 
 
 @pytest.mark.parametrize("kind", ["Project", "VPC"])
-async def test_case_96_an_object_without_a_status_is_not_current(kind: str) -> None:
+@pytest.mark.field_case(96)
+async def test_an_object_without_a_status_is_not_current(kind: str) -> None:
     """The operator has not written a status yet."""
     bare = [item for item, _ in await with_history(kind) if "phase" not in (item.get("status") or {})]
     assert bare != []
@@ -97,11 +98,12 @@ async def test_case_96_an_object_without_a_status_is_not_current(kind: str) -> N
 
 
 @pytest.mark.parametrize("kind", sorted(CHANGED))
-async def test_case_96_an_edited_object_is_current_only_when_the_cloud_has_the_change(kind: str) -> None:
+@pytest.mark.field_case(96)
+async def test_an_edited_object_is_current_only_when_the_cloud_has_the_change(kind: str) -> None:
     """Ready does not stay True for the old generation."""
     history = History(kind)
     async with running_system(delivery=history) as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(5)
         history.system = system
         await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
@@ -123,14 +125,15 @@ BROKEN = {"503": {"status": 503}, "429": {"status": 429, "headers": {"retry-afte
 
 @pytest.mark.parametrize("broken", sorted(BROKEN))
 @pytest.mark.parametrize("kind", ["Project", "VPC", "BlockStorage"])
-async def test_case_96_an_edited_object_is_not_current_while_the_cloud_fails(kind: str, broken: str) -> None:
+@pytest.mark.field_case(96)
+async def test_an_edited_object_is_not_current_while_the_cloud_fails(kind: str, broken: str) -> None:
     """The operator restarts at the same time. Ready still does not stay True for the old generation."""
     history = History(kind)
     async with running_system(delivery=history, environ={"ARUBA_LISTING_AGE": "5s"}) as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(20)
         history.system = system
-        await system.faults({"match": {"path": "/projects"}, "then": BROKEN[broken]})
+        await system.inject_faults({"match": {"path": "/projects"}, "then": BROKEN[broken]})
         restart_operator(system)
         await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
         await asyncio.sleep(60)
@@ -154,7 +157,8 @@ def missing(kind: str) -> list[str]:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_100_the_message_names_all_missing_references(kind: str) -> None:
+@pytest.mark.field_case(100)
+async def test_the_message_names_all_missing_references(kind: str) -> None:
     """There is no time limit. The object continues soon after the last reference exists."""
     async with running_system() as system:
         await system.apply(kinds.subject(kind))
@@ -168,16 +172,19 @@ async def test_case_100_the_message_names_all_missing_references(kind: str) -> N
         assert shown["status"] == first
         assert (first["phase"], condition(shown, "Stalled")["status"]) == ("Pending", "False")
         assert await system.calls() == []
-        await system.apply(*kinds.needs(kind))
+        await system.apply(*kinds.prerequisites(kind))
         took = await system.seconds_until(system.all_active, within=60)
         assert took < 25
 
 
-async def test_case_100_the_message_names_references_that_are_not_active() -> None:
+@pytest.mark.field_case(100)
+async def test_the_message_names_references_that_are_not_active() -> None:
     """It shows them next to references that do not exist."""
     async with running_system() as system:
-        await system.quirks(neverSettle="VPC")
-        await system.apply(kinds.subject("Subnet"), *(item for item in kinds.needs("Subnet") if item["kind"] == "VPC"))
+        await system.set_quirks(neverSettle="VPC")
+        await system.apply(
+            kinds.subject("Subnet"), *(item for item in kinds.prerequisites("Subnet") if item["kind"] == "VPC")
+        )
         await asyncio.sleep(2)
         message = (await system.status("Subnet", "shop"))["message"]
         assert "Project default/shop does not exist; VPC default/shop is not Active yet. Create the missing " in message
@@ -186,5 +193,5 @@ async def test_case_100_the_message_names_references_that_are_not_active() -> No
         message = (await system.status("Subnet", "shop"))["message"]
         assert "Project" not in message
         assert message == "Waiting until VPC default/shop is Active"
-        await system.quirks(neverSettle=None)
+        await system.set_quirks(neverSettle=None)
         await system.until(system.all_active, within=40)

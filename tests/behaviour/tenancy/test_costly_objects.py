@@ -9,12 +9,11 @@ from hooks.aruba.engine.read.tenancy import MAX_NAMESPACES
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from tests.behaviour.load.test_cheap_passes import reads
 from tests.support import kinds
-from tests.support.crowding import Crowding
 from tests.support.manifests import ref
-from tests.support.manual_calls import Caller
-from tests.support.running_system import running_system
-from tests.support.system import HOOKS
-from tests.support.tenants import last, moved, until_ready
+from tests.support.manual_calls import HookCaller
+from tests.support.noisy_neighbor import NoisyNeighbor
+from tests.support.system import HOOKS, running_system
+from tests.support.tenants import in_namespace, last_request_number, until_ready_reason
 
 GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
 
@@ -23,20 +22,22 @@ async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -
     many = [ref(f"net-{number}") for number in range(2000)]
     async with running_system() as system:
         await system.apply(kinds.subject("CloudServer", subnetReferences=many))
-        stored = await until_ready(system, "CloudServer", "IntentionValidationFailed")
+        stored = await until_ready_reason(system, "CloudServer", "IntentionValidationFailed")
         assert f"spec.subnetReferences: must have at most {MAX_LIST_LENGTH} entries" in stored["status"]["message"]
-        rules = (await Caller(system, "CloudServer", "shop").call("customize", stored, HOOKS)).body["relatedResources"]
+        rules = (await HookCaller(system, "CloudServer", "shop").call("customize", stored, HOOKS)).body[
+            "relatedResources"
+        ]
         assert max(len(rule["names"]) for rule in rules) == MAX_LIST_LENGTH + 1
 
 
 async def test_too_many_entries_detach_nothing_from_a_server() -> None:
     async with running_system() as system:
-        await kinds.active(system, "CloudServer")
-        shown, since = await kinds.shown(system, "CloudServer"), await last(system)
+        await kinds.create_subject(system, "CloudServer")
+        shown, since = await kinds.live_subject(system, "CloudServer"), await last_request_number(system)
         groups = [*(ref(f"more-{number}") for number in range(200)), *shown["spec"]["securityGroupReferences"]]
         await system.patch("CloudServer", "shop", {"spec": {"securityGroupReferences": groups}})
         await asyncio.sleep(20)
-        edited = await kinds.shown(system, "CloudServer")
+        edited = await kinds.live_subject(system, "CloudServer")
         assert f"must have at most {MAX_LIST_LENGTH} entries" in edited["status"]["message"]
         assert edited["metadata"]["labels"] == shown["metadata"]["labels"]
         assert await system.writes(since) == []
@@ -46,11 +47,11 @@ async def test_references_into_many_namespaces_cost_few_reads_and_little_time() 
     spread = [ref("net", f"missing-{number:02}") for number in range(MAX_LIST_LENGTH)]
     async with running_system(environ=GRANTED) as system:
         await system.apply(kinds.subject("CloudServer", subnetReferences=spread))
-        shown = await until_ready(system, "CloudServer", "ReferenceNotPermitted")
+        shown = await until_ready_reason(system, "CloudServer", "ReferenceNotPermitted")
         assert f"one object can use at most {MAX_NAMESPACES} Namespaces" in shown["status"]["message"]
         await asyncio.sleep(5)
         before, began = reads(system), system.clock.monotonic()
-        await Caller(system, "CloudServer", "shop").sync(HOOKS)
+        await HookCaller(system, "CloudServer", "shop").sync(HOOKS)
         missing_kinds = {field.to.kind for field in kinds.KINDS["CloudServer"].references if field.to}
         assert reads(system) - before <= MAX_NAMESPACES + 1 + len(missing_kinds)  # one list each looks for renames
         assert system.clock.monotonic() - began < 0.1
@@ -59,17 +60,17 @@ async def test_references_into_many_namespaces_cost_few_reads_and_little_time() 
 async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
     async with running_system(environ=GRANTED) as system:
         await system.apply(kinds.subject("VPC", projectReference=ref("shop", "Not_A_Name")))
-        await until_ready(system, "VPC", "ReferenceNotPermitted")
+        await until_ready_reason(system, "VPC", "ReferenceNotPermitted")
 
 
 async def test_large_objects_that_wait_do_not_take_the_memory_of_other_calls() -> None:
     """Each edit of the Pending VPC starts passes whose replies are delayed. A brace counts as an object in memory."""
     async with running_system() as system:
-        other = Crowding(system, failing=False)
+        other = NoisyNeighbor(system, failing=False)
         usual = await other.prepare()
-        await system.apply(moved(kinds.subject("VPC"), "evil"))
+        await system.apply(in_namespace(kinds.subject("VPC"), "evil"))
         for kind, number in product(("SecurityGroup", "Subnet"), range(10)):
-            item = moved(kinds.subject(kind, vpcReference=ref("shop", "evil")), "evil")
+            item = in_namespace(kinds.subject(kind, vpcReference=ref("shop", "evil")), "evil")
             item["metadata"] |= {"name": f"large-{number}", "annotations": {"ballast": "{" * 100_000}}
             await system.apply(item)
         await asyncio.sleep(3)

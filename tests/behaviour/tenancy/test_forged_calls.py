@@ -1,4 +1,4 @@
-"""Forged webhook calls, even with a valid token, must have no effect (cases 19).
+"""Forged webhook calls, even with a valid token, must have no effect.
 
 Each test creates real objects, disconnects Metacontroller and sends its own request bodies. Nothing may be written to
 the cloud or to Kubernetes, and the real objects must stay unchanged.
@@ -24,13 +24,12 @@ from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.fencing import patch_metadata
 from hooks.kube.transport import JSON_PATCH
 from tests.support import kinds
-from tests.support.adoption import adopted_subject, foreign_resource
+from tests.support.adoption import adopt_subject, create_foreign_resource
 from tests.support.checks import condition, owner_tags
-from tests.support.manifests import make, ref
-from tests.support.manual_calls import Answer, Caller
-from tests.support.running_system import running_system
-from tests.support.system import HOOKS, KUBE, PLURALS, System
-from tests.support.tenants import OTHER, OWN, last, say, tell, two_tenants
+from tests.support.manifests import cloud_object, ref
+from tests.support.manual_calls import HookCaller, HookResponse
+from tests.support.system import HOOKS, KUBE, PLURALS, System, running_system
+from tests.support.tenants import OTHER, OWN, annotate_namespace, annotate_subject, last_request_number, two_tenants
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -39,7 +38,7 @@ FORGER = "forger.test"
 FINALIZER = "metacontroller.io/compositecontroller-{}.arubacloud.com"
 
 
-class Forger(Caller):
+class Forger(HookCaller):
     """Sends forged calls. `wrote` lists the writes to Kubernetes that they caused, except for Events.
 
     A patch that Kubernetes refuses for its own tests is a read.
@@ -59,12 +58,12 @@ class Forger(Caller):
             self.wrote.append(f"{request.method} {request.url.path}")
         return response
 
-    async def post(self, hook: str, parent: Object, related: Object | None = None) -> Answer:
+    async def post(self, hook: str, parent: Object, related: Object | None = None) -> HookResponse:
         url = f"http://{FORGER}/v2/{PLURALS[self.kind]}/{hook}"
         shown = await self._related() if related is None else related
         body = {"controller": {}, "parent": parent, "children": {}, "related": shown}
         answer = await self._hooks.post(url, json={**body, "finalizing": hook == "finalize"})
-        return Answer(answer.status_code, answer.json())
+        return HookResponse(answer.status_code, answer.json())
 
     async def repeats(self, hook: str, parent: Object, related: Object | None = None, most: int = 6) -> None:
         """Repeats the call, each time with the status of the last response, as Metacontroller does."""
@@ -79,7 +78,7 @@ class Forger(Caller):
 async def forging(kind: str, settled: bool = True, **options: Any) -> AsyncIterator[Forger]:
     """Creates the subject or only what it needs. Checks at the end that nothing was sent or changed."""
     async with running_system(**options) as system:
-        await (kinds.active(system, kind) if settled else kinds.prepared(system, kind))
+        await (kinds.create_subject(system, kind) if settled else kinds.create_prerequisites(system, kind))
         await asyncio.sleep(70)
         async with untouched(system, kind) as forger:
             yield forger
@@ -92,7 +91,7 @@ async def untouched(system: System, kind: str) -> AsyncIterator[Forger]:
     system.net.cut(HOOKS)
     system.start_hooks(FORGER)
     objects, resources = deepcopy(await system.objects()), await system.resources()
-    since = await last(system)
+    since = await last_request_number(system)
     forger = Forger(system, kind, kinds.name(kind))
     yield forger
     assert [(row["method"], row["path"]) for row in await system.writes(since)] == []
@@ -119,7 +118,8 @@ def recorded(parent: Object, resource_id: str, **more: Any) -> Object:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_a_forged_deletion_timestamp(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_a_forged_deletion_timestamp(kind: str) -> None:
     """The object is real, but only the request body has a deletionTimestamp."""
     async with forging(kind) as forger:
         await forger.repeats("finalize", leaving(await forger.parent()))
@@ -127,11 +127,12 @@ async def test_case_19_a_forged_deletion_timestamp(kind: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_a_forged_id_in_a_real_deletion(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_a_forged_id_in_a_real_deletion(kind: str) -> None:
     """The object is really being deleted, but the status in the body has the ID of another resource."""
     async with running_system() as system:
-        await kinds.active(system, kind)
-        await system.apply(make("Project", "victim", {"tenant": OWN}))
+        await kinds.create_subject(system, kind)
+        await system.apply(cloud_object("Project", "victim", {"tenant": OWN}))
         await system.until(system.all_active)
         victim = (await system.status("Project", "victim"))["resourceID"]
         await asyncio.sleep(70)
@@ -147,7 +148,8 @@ async def test_case_19_a_forged_id_in_a_real_deletion(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_a_forged_status_that_says_deleted(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_a_forged_status_that_says_deleted(kind: str) -> None:
     """The body says that the DELETE was sent or that the resource is gone. The real object keeps its finalizer."""
     async with forging(kind) as forger:
         parent = leaving(await forger.parent())
@@ -158,7 +160,8 @@ async def test_case_19_a_forged_status_that_says_deleted(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_a_forged_spec(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_a_forged_spec(kind: str) -> None:
     """The body changes fields of an Active object. No update is sent."""
     async with forging(kind) as forger:
         parent = await forger.parent()
@@ -170,7 +173,8 @@ async def test_case_19_a_forged_spec(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_an_object_that_does_not_exist(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_an_object_that_does_not_exist(kind: str) -> None:
     """The body has a UID that Kubernetes does not know."""
     async with forging(kind, settled=False) as forger:
         made_up = deepcopy(kinds.subject(kind))
@@ -192,7 +196,8 @@ async def test_case_19_an_object_that_does_not_exist(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_a_wrong_resource_version(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_a_wrong_resource_version(kind: str) -> None:
     """Everything else in the body is correct."""
     async with forging(kind) as forger:
         parent = await forger.parent()
@@ -204,7 +209,8 @@ async def test_case_19_a_wrong_resource_version(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_forged_annotations(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_forged_annotations(kind: str) -> None:
     """The body adds IDs, paths, policies and records of the operator to a real object."""
     async with forging(kind) as forger:
         parent = await forger.parent()
@@ -224,11 +230,12 @@ async def test_case_19_forged_annotations(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_19_forged_references(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_forged_references(kind: str) -> None:
     """The body shows the parents of a new object with the IDs of somebody else's resources."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
-        await system.apply(make("Project", "victim", {"tenant": OWN}))
+        item = await kinds.create_prerequisites(system, kind)
+        await system.apply(cloud_object("Project", "victim", {"tenant": OWN}))
         await system.until(system.all_active)
         victim = (await system.status("Project", "victim"))["resourceID"]
         system.net.cut(HOOKS)
@@ -253,11 +260,11 @@ async def test_case_19_forged_references(kind: str) -> None:
 async def until_about_to_create(hand: Forger) -> None:
     """Calls sync until the operator has recorded its intention to create."""
     for _ in range(10):
-        if hand.mark(await hand.parent()).startswith("none"):
+        if hand.create_pending(await hand.parent()).startswith("none"):
             return
         answer = await hand.post("sync", await hand.parent())
         if answer.code == 200:
-            await hand.keep(answer.status)
+            await hand.write_status(answer.status)
     raise AssertionError(await hand.system.describe())
 
 
@@ -265,7 +272,7 @@ async def until_about_to_create(hand: Forger) -> None:
 async def about_to_create(kind: str) -> AsyncIterator[Forger]:
     """Applies the subject and waits until the operator has recorded its intention. The next call creates."""
     async with running_system() as system:
-        item = await kinds.prepared(system, kind)
+        item = await kinds.create_prerequisites(system, kind)
         system.net.cut(HOOKS)
         system.start_hooks(FORGER)
         await system.apply(item)
@@ -275,20 +282,21 @@ async def about_to_create(kind: str) -> AsyncIterator[Forger]:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_19_the_same_call_without_a_forgery_creates_the_resource(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_the_same_call_without_a_forgery_creates_the_resource(kind: str) -> None:
     """This proves that the other tests would notice a create."""
     async with about_to_create(kind) as hand:
         await hand.post("sync", await hand.parent())
-        assert len(await kinds.posts(hand.system, kind)) == 1
+        assert len(await kinds.create_requests(hand.system, kind)) == 1
 
 
 @asynccontextmanager
 async def ending(kind: str, **annotations: str) -> AsyncIterator[tuple[Forger, str]]:
     """Deletes the subject. Yields a forger and the ID of a similar resource without an owner tag."""
     async with running_system() as system:
-        await kinds.active(system, kind)
-        victim = await foreign_resource(system, kind, [])
-        await tell(system, kind, **annotations)
+        await kinds.create_subject(system, kind)
+        victim = await create_foreign_resource(system, kind, [])
+        await annotate_subject(system, kind, **annotations)
         await asyncio.sleep(70)
         system.net.cut(HOOKS)
         await system.delete(kind, kinds.name(kind))
@@ -297,7 +305,8 @@ async def ending(kind: str, **annotations: str) -> AsyncIterator[tuple[Forger, s
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_a_forged_id_of_a_resource_without_an_owner_tag(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_a_forged_id_of_a_resource_without_an_owner_tag(kind: str) -> None:
     """Only the real status shows that the ID is wrong."""
     async with ending(kind) as (forger, victim):
         await forger.repeats("finalize", recorded(await forger.parent(), victim))
@@ -306,7 +315,8 @@ async def test_case_19_a_forged_id_of_a_resource_without_an_owner_tag(kind: str)
 @pytest.mark.quick
 @pytest.mark.parametrize("words", [{"deletion_protection": "true"}, {"mode": "observe"}, {"suspend": "true"}])
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_the_body_hides_a_protection(kind: str, words: Object) -> None:
+@pytest.mark.field_case(19)
+async def test_the_body_hides_a_protection(kind: str, words: Object) -> None:
     """The real object is protected, observed or suspended. The body lacks the annotation."""
     async with ending(kind, **words) as (forger, _):
         parent = await forger.parent()
@@ -317,10 +327,11 @@ async def test_case_19_the_body_hides_a_protection(kind: str, words: Object) -> 
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_a_forged_finalizer_of_the_go_operator(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_a_forged_finalizer_of_the_go_operator(kind: str) -> None:
     """It would make an adopted resource look like a created one, which is deleted with its object."""
     async with running_system() as system:
-        await adopted_subject(system, kind)
+        await adopt_subject(system, kind)
         await asyncio.sleep(70)
         system.net.cut(HOOKS)
         await system.delete(kind, kinds.name(kind))
@@ -332,7 +343,8 @@ async def test_case_19_a_forged_finalizer_of_the_go_operator(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_19_forged_labels(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_forged_labels(kind: str) -> None:
     """Nothing is created until the real object has the labels for its references."""
     async with about_to_create(kind) as hand:
         labels = (await hand.parent())["metadata"]["labels"]
@@ -343,10 +355,11 @@ async def test_case_19_forged_labels(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_19_the_uid_of_another_object(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_the_uid_of_another_object(kind: str) -> None:
     """The caller deletes an object of its own. The body gives it the UID of another object."""
     async with running_system() as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         await asyncio.sleep(70)
         theirs = (await system.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
         system.net.cut(HOOKS)
@@ -363,7 +376,8 @@ async def test_case_19_the_uid_of_another_object(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_case_19_an_outdated_object_gets_a_429(kind: str) -> None:
+@pytest.mark.field_case(19)
+async def test_an_outdated_object_gets_a_429(kind: str) -> None:
     """The response would overwrite later changes."""
     async with running_system() as system:
         system.net.cut(HOOKS)
@@ -378,20 +392,22 @@ async def test_case_19_an_outdated_object_gets_a_429(kind: str) -> None:
         assert (await forger.post("sync", await forger.parent())).code == 200
 
 
-async def test_case_19_a_body_without_a_resource_version_causes_no_write() -> None:
+@pytest.mark.field_case(19)
+async def test_a_body_without_a_resource_version_causes_no_write() -> None:
     """Without a resourceVersion, Kubernetes could not detect a conflict."""
     meta = ObjectMeta(name="shop", namespace="default", uid="1", resourceVersion="")
     kube, parent = SimpleNamespace(), SimpleNamespace(metadata=meta)
     assert isinstance(await patch_metadata(kube, "vpcs", parent, Deadline(10), {}, {}), Stale)  # type: ignore[arg-type]
 
 
-async def test_case_19_forged_children() -> None:
+@pytest.mark.field_case(19)
+async def test_forged_children() -> None:
     """The deletion is real. The body shows wrong children, or none although there are some."""
     async with running_system() as system:
-        await kinds.active(system, "Subnet")
-        await system.apply(make("Project", "other", {"tenant": OWN}))
+        await kinds.create_subject(system, "Subnet")
+        await system.apply(cloud_object("Project", "other", {"tenant": OWN}))
         spec = {**kinds.subject("VPC")["spec"], "projectReference": ref("other")}
-        await system.apply(make("VPC", "theirs", spec))
+        await system.apply(cloud_object("VPC", "theirs", spec))
         await system.until(system.all_active)
         await asyncio.sleep(70)
         system.net.cut(HOOKS)
@@ -408,23 +424,24 @@ async def test_case_19_forged_children() -> None:
         for related in ({}, {"Subnet.arubacloud.com/v1alpha1": {"default/theirs": stolen}}):
             await forger.repeats("finalize", await forger.parent(), related, most=2)
         assert [path for path in forger.wrote if "theirs" in path] == []
-        assert await kinds.deletes(system, "VPC") == []
+        assert await kinds.deleted_paths(system, "VPC") == []
         assert (await system.get("VPC", "theirs") or {})["metadata"] == theirs["metadata"]
         assert len([row for row in await system.resources("Subnet") if owner_tags(row)]) == 1
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_3_and_19_a_forged_namespace(kind: str) -> None:
+@pytest.mark.field_case(3, 19)
+async def test_a_forged_namespace(kind: str) -> None:
     """The body shows a Namespace that allows every tenant. The operator reads the real one and sends nothing."""
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await say(system, "default", tenants=OWN)
-        await kinds.active(system, kind)
-        await say(system, "default", tenants="t-900", allow_references_from=None)
+        await annotate_namespace(system, "default", tenants=OWN)
+        await kinds.create_subject(system, kind)
+        await annotate_namespace(system, "default", tenants="t-900", allow_references_from=None)
         system.operator.limiter.cancel_all()
         system.net.cut(HOOKS)
         system.start_hooks(FORGER)
         forger = Forger(system, kind, kinds.name(kind))
-        since, reads = await last(system), len(system.vault.asked)
+        since, reads = await last_request_number(system), len(system.vault.asked)
         name = {"name": "default", "annotations": {"arubacloud.com/tenants": "*," + OWN}}
         shown = {**await forger._related(), "Namespace.v1": {"default": {"metadata": name}}}
         for body in (await forger.parent(), {**await forger.parent(), "status": {}}):
@@ -436,8 +453,8 @@ async def test_case_3_and_19_a_forged_namespace(kind: str) -> None:
 
 async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:
     async with running_system() as system:
-        await system.apply(make("Project", "victim", {"tenant": OWN}))
-        item = await kinds.prepared(system, "Subnet")
+        await system.apply(cloud_object("Project", "victim", {"tenant": OWN}))
+        item = await kinds.create_prerequisites(system, "Subnet")
         del item["spec"]["projectReference"]
         system.net.cut(HOOKS)
         system.start_hooks(FORGER)
@@ -448,7 +465,7 @@ async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:
         shown["VPC.arubacloud.com/v1alpha1"]["default/shop"]["spec"]["projectReference"] = ref("victim")
         for _ in range(3):
             await forger.post("sync", await forger.parent(), shown)
-        assert await kinds.posts(system, "Subnet") == []
+        assert await kinds.create_requests(system, "Subnet") == []
 
 
 async def test_a_forged_call_of_the_right_version_changes_no_metadata() -> None:

@@ -23,6 +23,6 @@ async def test_a_call_without_the_namespace_sends_nothing(policy: dict[str, str]
             await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=headers)
             for _ in range(5):
                 if (answer := await caller.sync()).code == 200:
-                    await caller.keep(answer.status)
+                    await caller.write_status(answer.status)
                 await asyncio.sleep(3)
             assert [call["method"] for call in await system.writes(before)] == expected

@@ -1,4 +1,4 @@
-"""Missing credentials and wrong settings are named, and objects wait for them (cases 10, 80, 103)."""
+"""Missing credentials and wrong settings are named, and objects wait for them."""
 
 from __future__ import annotations
 
@@ -15,11 +15,20 @@ from hooks.common.settings import CommonSettings
 from hooks.common.times import format_duration
 from hooks.component.settings import Settings as ComponentSettings
 from tests.support import kinds
-from tests.support.checks import condition, no_leftovers
-from tests.support.kinds import absent
-from tests.support.manifests import make
+from tests.support.checks import assert_no_leftovers, condition
+from tests.support.kinds import is_subject_gone
+from tests.support.manifests import cloud_object
 from tests.support.system import System
-from tests.support.tenants import OTHER, OWN, everything_since, last, ready, tell, two_tenants, until_ready
+from tests.support.tenants import (
+    OTHER,
+    OWN,
+    annotate_subject,
+    last_request_number,
+    ready_reason,
+    requests_since,
+    two_tenants,
+    until_ready_reason,
+)
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
@@ -30,13 +39,14 @@ NONE = "CredentialsUnavailable"
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_10_the_credentials_are_deleted_before_the_objects(kind: str) -> None:
+@pytest.mark.field_case(10)
+async def test_the_credentials_are_deleted_before_the_objects(kind: str) -> None:
     """The objects stay, name the missing secret, and retry slowly. They are deleted when the secret is back.
 
     The operator removes only its own finalizer.
     """
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        made = await kinds.active(system, kind)
+        made = await kinds.create_subject(system, kind)
         await system.patch(
             kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), KEPT]}}
         )
@@ -44,14 +54,14 @@ async def test_case_10_the_credentials_are_deleted_before_the_objects(kind: str)
         await asyncio.sleep(5)
         reads = len(system.vault.reads)
         await system.delete(kind, kinds.name(kind))
-        item = await until_ready(system, kind, NONE)
+        item = await until_ready_reason(system, kind, NONE)
         told = item["status"]["message"]
         assert f"tenant {OWN}" in told
         assert f"kv/{OWN}" in told
         assert "delete-policy=orphan" in told
         assert pair[1] not in str(item)
         await asyncio.sleep(600)
-        assert await ready(system, kind) == NONE
+        assert await ready_reason(system, kind) == NONE
         assert len(system.vault.reads) - reads <= 25
         system.vault.secrets[OWN] = pair
         await system.until(lambda: only_kept(system, kind), within=120)
@@ -70,25 +80,27 @@ async def only_kept(system: System, kind: str) -> bool:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_10_orphan_releases_an_object_without_credentials(kind: str) -> None:
+@pytest.mark.field_case(10)
+async def test_orphan_releases_an_object_without_credentials(kind: str) -> None:
     """The object is removed without a call and its resource stays."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        made = await kinds.active(system, kind)
+        made = await kinds.create_subject(system, kind)
         del system.vault.secrets[OWN]
         await asyncio.sleep(5)
         await system.delete(kind, kinds.name(kind))
-        await until_ready(system, kind, NONE)
-        since = await last(system)
-        await tell(system, kind, delete_policy="orphan")
-        await system.until(lambda: absent(system, kind))
-        assert await everything_since(system, since) == []
+        await until_ready_reason(system, kind, NONE)
+        since = await last_request_number(system)
+        await annotate_subject(system, kind, delete_policy="orphan")
+        await system.until(lambda: is_subject_gone(system, kind))
+        assert await requests_since(system, since) == []
         assert made in {row["id"] for row in await system.resources()}
 
 
-async def test_case_10_all_objects_are_deleted_when_the_credentials_are_back() -> None:
+@pytest.mark.field_case(10)
+async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
     """All objects were deleted while the credentials were missing."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        await system.apply(*kinds.needs("CloudServer"), kinds.subject("CloudServer"))
+        await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
         await system.until(system.all_active)
         pair = system.vault.secrets.pop(OWN)
         await asyncio.sleep(5)
@@ -98,18 +110,19 @@ async def test_case_10_all_objects_are_deleted_when_the_credentials_are_back() -
         assert await system.resources() != []
         system.vault.secrets[OWN] = pair
         await system.until(system.all_gone, within=300)
-        await no_leftovers(system)
+        await assert_no_leftovers(system)
 
 
-async def test_case_10_missing_credentials_affect_only_one_tenant() -> None:
+@pytest.mark.field_case(10)
+async def test_missing_credentials_affect_only_one_tenant() -> None:
     """Objects of other tenants continue."""
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
-        await system.apply(make("Project", "theirs", {"tenant": OTHER}), kinds.subject("Project"))
+        await system.apply(cloud_object("Project", "theirs", {"tenant": OTHER}), kinds.subject("Project"))
         await system.until(system.all_active)
         del system.vault.secrets[OWN]
         await asyncio.sleep(5)
         await system.delete("Project", "shop")
-        await until_ready(system, "Project", NONE)
+        await until_ready_reason(system, "Project", NONE)
         await system.patch("Project", "theirs", {"spec": {"description": "goes on"}})
         await asyncio.sleep(30)
         theirs = await system.get("Project", "theirs") or {}
@@ -119,7 +132,8 @@ async def test_case_10_missing_credentials_affect_only_one_tenant() -> None:
 
 @pytest.mark.parametrize("key", ["client-id", "client-secret"])
 @pytest.mark.parametrize("value", ["", " ", "\n"])
-def test_case_80_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
+@pytest.mark.field_case(80)
+def test_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
     """In direct mode the error names the setting, whether it is missing, empty or blank."""
     variable = f"ARUBA_{key.replace('-', '_').upper()}"
     for secret, environ in (({key: value}, {**PLAIN, variable: ""}), ({}, {**PLAIN, variable: value})):
@@ -130,15 +144,16 @@ def test_case_80_an_empty_client_id_or_secret_is_reported(key: str, value: str) 
 
 @pytest.mark.parametrize(("pair", "key"), [(("one", ""), "client-secret"), (("", "s1"), "client-id")])
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_80_an_empty_key_in_vault_is_reported(kind: str, pair: tuple[str, str], key: str) -> None:
+@pytest.mark.field_case(80)
+async def test_an_empty_key_in_vault_is_reported(kind: str, pair: tuple[str, str], key: str) -> None:
     """The object names the empty key. Not even a token is requested."""
     async with two_tenants() as system:
         system.vault.secrets[OWN] = pair
-        await system.apply(*kinds.needs(kind), kinds.subject(kind))
-        root = await until_ready(system, "Project", NONE)
+        await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
+        root = await until_ready_reason(system, "Project", NONE)
         assert key in root["status"]["message"]
         await asyncio.sleep(120)
-        assert await everything_since(system, 0) == []
+        assert await requests_since(system, 0) == []
         system.vault.secrets[OWN] = ("one", "s1")
         await system.until(system.all_active, within=400)
 
@@ -158,7 +173,8 @@ WRONG = {
 }
 
 
-def test_case_103_serve_reports_all_wrong_settings_at_once(
+@pytest.mark.field_case(103)
+def test_serve_reports_all_wrong_settings_at_once(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """`serve` does not start. Each line has the setting, its value and what is expected.
@@ -191,14 +207,16 @@ def test_case_103_serve_reports_all_wrong_settings_at_once(
         ({**PLAIN, "ARUBA_CREDENTIALS_AGE": "2h"}, ["credentials-kept"]),
     ],
 )
-def test_case_103_missing_settings_of_a_mode_are_named(environ: dict[str, str], keys: list[str]) -> None:
+@pytest.mark.field_case(103)
+def test_missing_settings_of_a_mode_are_named(environ: dict[str, str], keys: list[str]) -> None:
     """Vault mode never falls back to the direct credentials, and no login method to another."""
     loaded = Settings.load({}, {}, environ)
     assert loaded.settings is None
     assert [fault.partition(":")[0] for fault in loaded.faults] == keys
 
 
-def test_case_103_errors_do_not_show_secrets() -> None:
+@pytest.mark.field_case(103)
+def test_errors_do_not_show_secrets() -> None:
     """The error names the setting and what is expected, but not the value."""
     loaded = Settings.load({}, {"client-secret": "canary\x07canary", "hook-token": "canary"}, PLAIN)
     assert [fault.partition(":")[0] for fault in loaded.faults] == ["client-secret", "hook-token"]
@@ -212,7 +230,8 @@ def test_case_103_errors_do_not_show_secrets() -> None:
         ("component-operator/settings.md", ComponentSettings()),
     ],
 )
-def test_case_103_the_settings_page_is_complete(page: str, made: CommonSettings) -> None:
+@pytest.mark.field_case(103)
+def test_the_settings_page_is_complete(page: str, made: CommonSettings) -> None:
     """It lists each setting of each operator with its key, variable and default."""
     rows = [line.split("|")[1:4] for line in (REFERENCE / page).read_text().splitlines() if line.startswith("| `")]
     told = {key.strip(" `"): (variable.strip(" `"), default.strip(" `")) for key, variable, default in rows}

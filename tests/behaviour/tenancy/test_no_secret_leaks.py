@@ -1,4 +1,4 @@
-"""No output of the operator contains a secret, even if other systems return what they received (cases 83)."""
+"""No output of the operator contains a secret, even if other systems return what they received."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from hooks.common.http import AsyncClient
 from tests.support import kinds
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
-from tests.support.vault import FakeVault, of_vault
+from tests.support.vault import FakeVault, vault_options
 
 CLIENT, SECRET = "client-of-the-canary", "canary-client-secret+/=%&"
 ROLE, ROLE_SECRET, VAULT_TOKEN = "canary-role-id", "canary-role-secret", "canary-vault-token"
@@ -73,19 +73,20 @@ def found(text: str, more: set[str]) -> set[str]:
 @pytest.mark.parametrize("place", ["token", "cloud"])
 @pytest.mark.parametrize("status", [400, 401, 500, 403, 404, 409, 422, 429, 503])
 @pytest.mark.parametrize("html", [False, True], ids=["json", "html"])
-async def test_case_83_secrets_in_responses_are_masked(place: str, status: int, html: bool) -> None:
+@pytest.mark.field_case(83)
+async def test_secrets_in_responses_are_masked(place: str, status: int, html: bool) -> None:
     """The token endpoint or the API returns all secrets it received, during reads, creates and deletes."""
     vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
-    async with running_system(**of_vault(vault, **ENVIRON)) as system:
+    async with running_system(**vault_options(vault, **ENVIRON)) as system:
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
-        await kinds.active(system, "VPC")
+        await kinds.create_subject(system, "VPC")
         given = tokens(system)
         assert given, "tokens were given out"
         if place == "token":
             await system.admin("POST", "tokens", {"revoke": "all"})
         path = "openid-connect/token" if place == "token" else "^/projects"
         sent = set() if place == "token" or status == 401 else given  # after a 401 the operator uses new tokens
-        await system.faults({"match": {"path": path}, "then": echo(status, sent, html)})
+        await system.inject_faults({"match": {"path": path}, "then": echo(status, sent, html)})
         await system.apply(kinds.subject("SecurityGroup"))
         await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
         await system.delete("VPC", "shop")
@@ -97,14 +98,15 @@ async def _told(system: System) -> bool:
     return "***" in json.dumps(await system.objects()) + system.log.getvalue() or system.clock.monotonic() > 30
 
 
-async def test_case_83_secrets_in_errors_of_vault_are_masked() -> None:
+@pytest.mark.field_case(83)
+async def test_secrets_in_errors_of_vault_are_masked() -> None:
     """Vault fails in every possible way, each time with its secrets in the message."""
     for trouble in ("down", "refuses"):
         vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
         setattr(vault, trouble, f"secret_id={ROLE_SECRET} role_id {ROLE}")
-        async with running_system(**of_vault(vault, **ENVIRON)) as system:
+        async with running_system(**vault_options(vault, **ENVIRON)) as system:
             await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
-            await system.apply(*kinds.needs("VPC"), kinds.subject("VPC"))
+            await system.apply(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
             await system.until(lambda: _says(system, "Vault at"), within=30)
             vault.down = vault.refuses = ""
             await nine_active(system)
@@ -123,12 +125,13 @@ async def nine_active(system: System) -> None:
 
 
 @pytest.mark.quick
-async def test_case_83_secrets_in_an_unexpected_exception_are_masked(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.field_case(83)
+async def test_secrets_in_an_unexpected_exception_are_masked(monkeypatch: pytest.MonkeyPatch) -> None:
     """The exception has secrets in its text and arguments."""
     vault = VaultWithPlantedToken(**{TENANT: (CLIENT, SECRET)})
-    async with running_system(**of_vault(vault, **ENVIRON)) as system:
+    async with running_system(**vault_options(vault, **ENVIRON)) as system:
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
-        await kinds.active(system, "Project")
+        await kinds.create_subject(system, "Project")
         token = next(iter(system.simulator.world.tokens._tokens))
 
         async def broken(*args: object, **more: object) -> object:
@@ -162,7 +165,8 @@ def secretive() -> list[object]:
 
 
 @pytest.mark.parametrize("value", secretive(), ids=lambda value: type(value).__name__)
-def test_case_83_types_with_secrets_hide_them(value: object) -> None:
+@pytest.mark.field_case(83)
+def test_types_with_secrets_hide_them(value: object) -> None:
     """The secret must not appear in a repr or traceback."""
     assert value is not None
     told = [repr(value), str(value), f"{value}", *traceback.format_exception(ValueError(value))]

@@ -10,30 +10,29 @@ import pytest
 from hooks.aruba.model.annotations import user_label
 from hooks.common.times import format_time
 from tests.support import kinds, schedules
-from tests.support.adoption import annotations_patch, orphaned_resources, with_resource_id
-from tests.support.kubernetes_faults import WRITES, FaultyKubernetes, refused, straight
-from tests.support.manifests import make, ref
-from tests.support.running_system import running_system
+from tests.support.adoption import annotations_patch, create_orphaned_resources, with_resource_id
+from tests.support.faults import WRITES, FaultyKubernetes, pass_through, respond_with_status
+from tests.support.manifests import cloud_object, ref
 from tests.support.shop import annotate
 from tests.support.stacks import stack_of
-from tests.support.system import System
-from tests.support.tenants import OTHER, moved, say, tell, until_ready
+from tests.support.system import System, running_system
+from tests.support.tenants import OTHER, annotate_namespace, annotate_subject, in_namespace, until_ready_reason
 
 EVIL = "evil"
 
 
 async def labels_for(system: System, kind: str) -> dict[str, str]:
-    uid = (await kinds.shown(system, kind))["metadata"]["uid"]
+    uid = (await kinds.live_subject(system, kind))["metadata"]["uid"]
     return {f"arubacloud.com/owner-{kind.lower()}": uid, user_label(uid): "true"}
 
 
 async def plant(system: System, kind: str, victim: str, **annotations: str) -> None:
     """Creates an object that never gets a resource and never goes away, with all the records of one that has one."""
-    item = moved(kinds.subject(kind), EVIL)
+    item = in_namespace(kinds.subject(kind), EVIL)
     item["metadata"] |= annotations_patch(suspend="true", **annotations)["metadata"]
     item["metadata"] |= {"labels": await labels_for(system, victim), "finalizers": ["example.com/stay"]}
     await system.apply(item)
-    uid = (await until_ready(system, kind, "Suspended", EVIL))["metadata"]["uid"]
+    uid = (await until_ready_reason(system, kind, "Suspended", EVIL))["metadata"]["uid"]
     forged = annotations_patch(create_pending=f"{format_time(system.clock.now())} {uid}", created_id=f"abc {uid}")
     await system.patch(kind, kinds.name(kind), forged, EVIL)
     await asyncio.sleep(2)
@@ -44,33 +43,33 @@ async def plant(system: System, kind: str, victim: str, **annotations: str) -> N
 )
 async def test_descendants_without_a_resource_hold_nothing(policy: str, protected: str, deleted: bool) -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
-        await kinds.active(system, "VPC")
+        await kinds.create_subject(system, "VPC")
         await plant(system, "VPC", "Project", deletion_protection=protected, delete_policy="orphan")
         await plant(system, "Subnet", "VPC", deletion_protection=protected)
         await system.delete("Project", "shop")
-        await system.until(lambda: kinds.absent(system, "Project"))
+        await system.until(lambda: kinds.is_subject_gone(system, "Project"))
         assert await system.resources() == []
         assert ["deletionTimestamp" in item["metadata"] for item in await system.objects()] == [deleted] * 2
 
 
 async def test_a_server_that_was_never_created_does_not_use_an_address() -> None:
     async with running_system() as system:
-        await kinds.active(system, "ElasticIP")
+        await kinds.create_subject(system, "ElasticIP")
         await plant(system, "CloudServer", "ElasticIP")
         await assert_unused(system)
 
 
 async def assert_unused(system: System) -> None:
-    assert "arubacloud.com/used-by" not in (await kinds.shown(system, "ElasticIP"))["metadata"]["annotations"]
+    assert "arubacloud.com/used-by" not in (await kinds.live_subject(system, "ElasticIP"))["metadata"]["annotations"]
     await system.delete("ElasticIP", "shop")
-    await system.until(lambda: kinds.absent(system, "ElasticIP"))
+    await system.until(lambda: kinds.is_subject_gone(system, "ElasticIP"))
 
 
 @pytest.mark.parametrize("policy", ["granted", "same-tenant"])
 async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy: str) -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": policy}) as system:
         await system.apply(*stack_of("full", "theirs", EVIL, OTHER))
-        await kinds.active(system, "ElasticIP")
+        await kinds.create_subject(system, "ElasticIP")
         patch: dict[str, Any] = {"metadata": {"labels": await labels_for(system, "ElasticIP")}}
         await system.patch("CloudServer", "theirs", patch | {"spec": {"elasticIPReference": ref("shop")}}, EVIL)
         await asyncio.sleep(5)
@@ -79,13 +78,13 @@ async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy
 
 async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_value_is_named() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await say(system, "default", allow_references_from="guest")
-        await system.apply(moved(await kinds.prepared(system, "VPC"), "guest"))
+        await annotate_namespace(system, "default", allow_references_from="guest")
+        await system.apply(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
         await system.until(system.all_active)
-        await say(system, "default", allow_references_from=None)
+        await annotate_namespace(system, "default", allow_references_from=None)
         await system.patch("VPC", "shop", annotations_patch(deletion_protection="nope"), "guest")
         await system.delete("Project", "shop")
-        message = (await until_ready(system, "Project", "DeletionBlocked"))["status"]["message"]
+        message = (await until_ready_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
         assert "VPC guest/shop is protected" in message
         assert "invalid value 'nope'" in message
 
@@ -93,13 +92,13 @@ async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_va
 async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> None:
     """Otherwise a forged path would leave an ID in the status that makes a stranger a relative."""
     async with running_system() as system:
-        await kinds.active(system, "VPC")
-        before = await kinds.shown(system, "VPC")
+        await kinds.create_subject(system, "VPC")
+        before = await kinds.live_subject(system, "VPC")
         own, path = before["status"]["projectID"], before["metadata"]["annotations"]["arubacloud.com/resource-path"]
         other = (await system.admin("POST", "resources", {"kind": "Project", "name": "payments"}))["id"]
         await asyncio.sleep(70)
-        await tell(system, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
-        assert (await until_ready(system, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
+        await annotate_subject(system, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
+        assert (await until_ready_reason(system, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
         await system.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER}})
         await asyncio.sleep(5)
         assert (await system.status("VPC", "shop"))["projectID"] == own
@@ -107,7 +106,7 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
 
 async def test_a_stranger_with_the_id_of_an_address_does_not_keep_it_attached() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await kinds.active(system, "CloudServer")
+        await kinds.create_subject(system, "CloudServer")
         await plant(system, "ElasticIP", "Project", deletion_protection="true")
         item = await system.get("ElasticIP", "shop", EVIL) or {}
         item["status"]["resourceID"] = (await system.status("ElasticIP", "shop"))["resourceID"]
@@ -123,21 +122,21 @@ async def test_forged_records_stop_no_adoption_that_their_author_may_not_make(
     record: str, allowed: str, reason: str
 ) -> None:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
-        [project] = (await orphaned_resources(system, kinds.subject("Project"))).values()
-        await system.apply(with_resource_id(moved(kinds.subject("Project"), EVIL), project, suspend="true"))
-        uid = (await until_ready(system, "Project", "Suspended", EVIL))["metadata"]["uid"]
+        [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
+        await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), EVIL), project, suspend="true"))
+        uid = (await until_ready_reason(system, "Project", "Suspended", EVIL))["metadata"]["uid"]
         await system.patch("Project", "shop", annotations_patch(**{record: f"{project} {uid}"}), EVIL)
-        await say(system, EVIL, allow_adoption_in=allowed)
-        await say(system, "default", allow_adoption_in=project)
+        await annotate_namespace(system, EVIL, allow_adoption_in=allowed)
+        await annotate_namespace(system, "default", allow_adoption_in=project)
         await asyncio.sleep(2)
         await system.apply(with_resource_id(kinds.subject("Project"), project))
-        await until_ready(system, "Project", reason)
+        await until_ready_reason(system, "Project", reason)
 
 
 async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_updates() -> None:
     async with running_system(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as system:
-        await kinds.active(system, "ElasticIP")
-        item = moved(kinds.subject("CloudServer"), EVIL)
+        await kinds.create_subject(system, "ElasticIP")
+        item = in_namespace(kinds.subject("CloudServer"), EVIL)
         item["metadata"] |= annotations_patch(suspend="true", ballast="x" * 200_000)["metadata"]
         item["metadata"]["labels"] = await labels_for(system, "ElasticIP")
         await system.apply(*({**item, "metadata": {**item["metadata"], "name": f"fat-{n}"}} for n in range(8)))
@@ -149,14 +148,14 @@ async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_update
 
 async def test_strangers_do_not_push_the_true_user_of_an_address_out_of_its_call() -> None:
     async with running_system() as system:
-        await kinds.prepared(system, "CloudServer")
-        item, labels = moved(kinds.subject("CloudServer"), EVIL), await labels_for(system, "ElasticIP")
+        await kinds.create_prerequisites(system, "CloudServer")
+        item, labels = in_namespace(kinds.subject("CloudServer"), EVIL), await labels_for(system, "ElasticIP")
         for number, size in enumerate((120_000, 120_000, 8000, 4000, 2000, *[0] * 20)):
             named = {"name": f"fat-{number}", "labels": labels}
             ballast = annotations_patch(suspend="true", ballast="x" * size)["metadata"]
             await system.apply({**item, "metadata": item["metadata"] | ballast | named})
-        await system.apply(moved(kinds.subject("CloudServer"), "team"))
-        await until_ready(system, "CloudServer", "Available", "team")
+        await system.apply(in_namespace(kinds.subject("CloudServer"), "team"))
+        await until_ready_reason(system, "CloudServer", "Available", "team")
         await asyncio.sleep(5)
         address = await system.get("ElasticIP", "shop")
         assert address["metadata"]["annotations"].get("arubacloud.com/used-by") == "CloudServer team/shop"
@@ -166,12 +165,12 @@ async def test_strangers_do_not_push_the_true_user_of_an_address_out_of_its_call
 async def test_records_without_a_status_count_only_if_their_author_may_adopt(allowed: str, stops: bool) -> None:
     """The stranger's object is too large for a call, so it never gets a status."""
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as system:
-        [project] = (await orphaned_resources(system, kinds.subject("Project"))).values()
-        await say(system, "default", allow_adoption_in=project)
+        [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
+        await annotate_namespace(system, "default", allow_adoption_in=project)
         await system.apply(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
         await system.until(system.all_active)
-        await system.apply(with_resource_id(moved(kinds.subject("Project"), EVIL), project, ballast="x" * 2**16))
-        await say(system, EVIL, allow_adoption_in=allowed)
+        await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), EVIL), project, ballast="x" * 2**16))
+        await annotate_namespace(system, EVIL, allow_adoption_in=allowed)
         uid = (await system.get("Project", "shop", EVIL))["metadata"]["uid"]
         await system.patch("Project", "shop", annotations_patch(resource_path=f"/projects {uid}"), EVIL)
         await system.delete("Project", "shop")
@@ -183,40 +182,40 @@ async def test_records_without_a_status_count_only_if_their_author_may_adopt(all
 @pytest.mark.kinds(*schedules.KINDS)
 async def test_a_label_does_not_keep_an_old_copy_of_a_schedule() -> None:
     async with running_system() as system:
-        await schedules.start(system, schedules.schedule(kind="Snapshot", keep=1))
-        await schedules.nights(system, 2)
+        await schedules.create_schedule(system, schedules.schedule(kind="Snapshot", keep=1))
+        await schedules.run_nights(system, 2)
         [old] = await system.list("Snapshot")
-        stranger = moved(kinds.subject("BlockStorage"), EVIL)
+        stranger = in_namespace(kinds.subject("BlockStorage"), EVIL)
         stranger["metadata"] |= annotations_patch(suspend="true")["metadata"]
         stranger["metadata"]["labels"] = {user_label(old["metadata"]["uid"]): "true"}
         await system.apply(stranger)
-        await schedules.nights(system, 3)
-        assert await schedules.copies(system, "Snapshot") == schedules.named(3)
+        await schedules.run_nights(system, 3)
+        assert await schedules.copy_names(system, "Snapshot") == schedules.copy_names_of_days(3)
 
 
 async def test_a_rename_does_not_write_to_an_object_that_only_has_the_label() -> None:
     async with running_system() as system:
-        await kinds.active(system, "ElasticIP")
+        await kinds.create_subject(system, "ElasticIP")
         await plant(system, "CloudServer", "ElasticIP")
         before = (await system.get("CloudServer", "shop", EVIL))["metadata"]["labels"]
-        await system.apply(make("ElasticIP", "new", kinds.subject("ElasticIP")["spec"], moved_from="shop"))
+        await system.apply(cloud_object("ElasticIP", "new", kinds.subject("ElasticIP")["spec"], moved_from="shop"))
         await system.delete("ElasticIP", "shop")
-        await system.until(lambda: kinds.absent(system, "ElasticIP"))
+        await system.until(lambda: kinds.is_subject_gone(system, "ElasticIP"))
         assert (await system.get("CloudServer", "shop", EVIL))["metadata"]["labels"] == before
 
 
 @pytest.mark.parametrize("kind", ["BlockStorage", "VPC"])
 async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_not_adopt(kind: str) -> None:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_DELETION_DELAY": "5m"}) as system:
-        await kinds.active(system, kind)
-        await system.apply(make("Project", "mine", {}, EVIL))
+        await kinds.create_subject(system, kind)
+        await system.apply(cloud_object("Project", "mine", {}, EVIL))
         await system.until(system.all_active)
         own = (await system.status("Project", "mine", EVIL))["resourceID"]
         await annotate(system, "Namespace", EVIL, allow_adoption_in=own)
         await system.delete(kind, "shop")
         spec, messages = kinds.subject(kind)["spec"] | {"projectReference": ref("mine", EVIL)}, set()
         for name in ("shop", "none"):
-            await system.apply(make(kind, f"guess-{name}", spec, EVIL, moved_from=f"default/{name}"))
+            await system.apply(cloud_object(kind, f"guess-{name}", spec, EVIL, moved_from=f"default/{name}"))
             await asyncio.sleep(10)
             messages.add((await system.status(kind, f"guess-{name}", EVIL))["message"].replace(name, "NAME"))
         [message] = messages
@@ -224,16 +223,16 @@ async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_
 
 
 async def test_a_child_in_another_namespace_that_cannot_be_written_does_not_stop_a_rename() -> None:
-    too_large = refused(413, "RequestEntityTooLarge", WRITES)
+    too_large = respond_with_status(413, "RequestEntityTooLarge", WRITES)
 
     async def refuse_theirs(app, scope, receive, send) -> None:
-        await (too_large if f"/namespaces/{EVIL}/" in scope["path"] else straight)(app, scope, receive, send)
+        await (too_large if f"/namespaces/{EVIL}/" in scope["path"] else pass_through)(app, scope, receive, send)
 
     async with running_system() as system:
-        await kinds.active(system, "Project")
-        await system.apply(make("VPC", "theirs", {"projectReference": ref("shop")}, EVIL))
+        await kinds.create_subject(system, "Project")
+        await system.apply(cloud_object("VPC", "theirs", {"projectReference": ref("shop")}, EVIL))
         await system.until(system.all_active)
         FaultyKubernetes(system).begin(refuse_theirs)
-        await system.apply(make("Project", "renamed", kinds.subject("Project")["spec"], moved_from="shop"))
+        await system.apply(cloud_object("Project", "renamed", kinds.subject("Project")["spec"], moved_from="shop"))
         await system.delete("Project", "shop")
-        await system.until(lambda: kinds.absent(system, "Project"))
+        await system.until(lambda: kinds.is_subject_gone(system, "Project"))

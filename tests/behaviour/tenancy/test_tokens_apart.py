@@ -1,4 +1,4 @@
-"""No request carries the token of another tenant, even with parallel calls and expiring tokens (cases 4)."""
+"""No request carries the token of another tenant, even with parallel calls and expiring tokens."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from hooks.aruba.cloud.session import CloudSession
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient, Request, Response
 from hooks.fakes.aruba_cloud import token_path
-from tests.support.manifests import make, project, ref
+from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import CLOUD, HOOKS, PLURALS, System
-from tests.support.tenants import CLIENTS, OTHER, OWN, everything_since, last
+from tests.support.tenants import CLIENTS, OTHER, OWN, last_request_number, requests_since
 from tests.support.types import Object
-from tests.support.vault import FakeVault, of_vault
+from tests.support.vault import FakeVault, vault_options
 
 Trouble = Callable[[System], Awaitable[None]]
 EACH = 25
@@ -33,13 +33,13 @@ class Barrier:
     """Holds each call between "token fetched" and "request sent" until a call with another token is there too."""
 
     def __init__(self) -> None:
-        self.met = 0
+        self.arrivals = 0
         self._waiting: dict[str, set[asyncio.Event]] = {}
 
     async def __call__(self, token: str) -> None:
         others = [event for other, events in self._waiting.items() if other != token for event in events]
         if others:
-            self.met += 1
+            self.arrivals += 1
             for event in others:
                 event.set()
             return
@@ -106,7 +106,7 @@ class ParallelCalls:
 @asynccontextmanager
 async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
     """Creates a Project for each tenant with many new VPCs, and delays calls randomly."""
-    system = System(**of_vault(FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})))
+    system = System(**vault_options(FakeVault(**{OWN: ("one", "s1"), OTHER: ("two", "s2")})))
     await system.prepare()
     await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})
     made = ParallelCalls(system)
@@ -125,7 +125,7 @@ async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
 
 def network(tenant: str, number: int) -> Object:
     of = ref("prj-own" if tenant == OWN else "prj-other")
-    return make("VPC", f"{stem(tenant)}{number}", {"tenant": tenant, "projectReference": of})
+    return cloud_object("VPC", f"{stem(tenant)}{number}", {"tenant": tenant, "projectReference": of})
 
 
 def stem(tenant: str) -> str:
@@ -180,9 +180,8 @@ async def revocation(system: System) -> None:
 
 
 @pytest.mark.parametrize(("seed", "trouble"), list(enumerate([nothing, expiry, cut_short, revocation])))
-async def test_case_04_every_call_carries_the_token_of_its_own_tenant(
-    barrier: Barrier, seed: int, trouble: Trouble
-) -> None:
+@pytest.mark.field_case(4)
+async def test_every_call_carries_the_token_of_its_own_tenant(barrier: Barrier, seed: int, trouble: Trouble) -> None:
     """Fifty calls for two tenants run in parallel, from the first sync to Active."""
     async with parallel_calls(seed) as both:
         system = both.system
@@ -190,10 +189,10 @@ async def test_case_04_every_call_carries_the_token_of_its_own_tenant(
             (await system.status("Project", name))["resourceID"]: tenant
             for name, tenant in (("prj-own", OWN), ("prj-other", OTHER))
         }
-        since, barrier.met = await last(system), 0
+        since, barrier.arrivals = await last_request_number(system), 0
         await both.until_active("VPC", 40, 4.8 if trouble is expiry else 3.0, trouble)
         carried(both.wire, projects)
-        judged(await everything_since(system, since), projects, barrier, trouble)
+        judged(await requests_since(system, since), projects, barrier, trouble)
         made = await system.resources("VPC")
         assert len(made) == 2 * EACH
         assert all(item["name"].startswith(stem(projects[item["projectId"]])) for item in made)
@@ -216,7 +215,7 @@ def judged(calls: list[Object], projects: dict[str, str], barrier: Barrier, trou
         if call["method"] == "POST":
             assert call["requestBody"]["metadata"]["name"].startswith(stem(tenant))
     assert sum(call["method"] == "POST" and call["status"] == 201 for call in inside) == 2 * EACH
-    assert barrier.met > EACH
+    assert barrier.arrivals > EACH
     asked = [call["clientId"] for call in calls if call["path"] == token_path()]
     for client in CLIENTS.values():
         assert (asked.count(client) > 1) == (trouble is not nothing)

@@ -9,8 +9,8 @@ import pytest
 from hooks.aruba.model.annotations import owner_tag
 from tests.behaviour.create.test_concurrent_calls import CHANGED
 from tests.support import kinds
-from tests.support.console import last_call
-from tests.support.running_system import running_system
+from tests.support.console import last_call_number
+from tests.support.system import running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -20,10 +20,10 @@ pytestmark = pytest.mark.every_kind
 async def test_a_resource_that_got_the_tag_of_another_object_is_not_changed(kind: str) -> None:
     """The last lookup is minutes old when the spec is edited."""
     async with running_system() as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(90)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": [owner_tag("another")]}})
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
         await asyncio.sleep(60)
         assert await system.writes(since) == []

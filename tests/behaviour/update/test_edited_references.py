@@ -9,8 +9,8 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.console import last_call
-from tests.support.edits import edit, up_to_date
+from tests.support.console import last_call_number
+from tests.support.edits import edit, is_up_to_date
 from tests.support.manifests import name_of, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -42,11 +42,11 @@ def bound_references(kind: str) -> list[tuple[str, str]]:
 @pytest.mark.parametrize("kind", [kind for kind in kinds.ALL if bound_references(kind)])
 async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str) -> None:
     async with running_system() as system:
-        await kinds.active(system, kind)
-        since, before = await last_call(system), await kinds.shown(system, kind)
+        await kinds.create_subject(system, kind)
+        since, before = await last_call_number(system), await kinds.live_subject(system, kind)
         for turn, (field, target) in enumerate(bound_references(kind)):
             named = before["spec"][field]
-            if any(field in item["spec"] for item in kinds.needs(kind)) and (kind, field) != RESTORED:
+            if any(field in item["spec"] for item in kinds.prerequisites(kind)) and (kind, field) != RESTORED:
                 continue  # the other references must agree with it, which the validation checks
             original = await system.get(target, named["name"]) or {}
             await stand_in(system, original, f"same-{turn}", original["status"]["resourceID"])
@@ -54,13 +54,13 @@ async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str
             for name, reason in (("other", "ChangeRefused"), ("missing", "WaitingForReferences"), ("same", "")):
                 await edit(system, kind, field, ref(f"{name}-{turn}"))
                 await asyncio.sleep(15)
-                item = await kinds.shown(system, kind)
+                item = await kinds.live_subject(system, kind)
                 assert condition(item, "Ready")["reason"] == (reason or "Available"), (field, item["status"]["message"])
                 assert "delete" not in item["status"].get("message", "")
                 id_field = kinds.KINDS[kind].by_name[field].id_field
                 assert item["status"][id_field] == before["status"][id_field]
             await edit(system, kind, field, named)
-            await system.until(lambda: up_to_date(system, kind))
+            await system.until(lambda: is_up_to_date(system, kind))
         assert await system.writes(since) == []
 
 
@@ -68,13 +68,13 @@ async def test_a_reference_follows_a_new_name_but_not_another_resource(kind: str
 @pytest.mark.kinds("Subnet")
 async def test_a_refused_owner_does_not_take_the_object_along_when_it_is_deleted() -> None:
     async with running_system() as system:
-        made = await kinds.active(system, "Subnet")
+        made = await kinds.create_subject(system, "Subnet")
         other = kinds.subject("VPC")
         other["metadata"]["name"] = "other"
         await system.apply(other)
         await system.until(system.all_active)
         await edit(system, "Subnet", "vpcReference", ref(name_of(other)))
-        await system.until(lambda: kinds.reason_is(system, "Subnet", "ChangeRefused"))
+        await system.until(lambda: kinds.has_ready_reason(system, "Subnet", "ChangeRefused"))
         await system.delete("VPC", "other")
         await asyncio.sleep(120)
         assert await system.get("VPC", "other") is None
@@ -84,7 +84,7 @@ async def test_a_refused_owner_does_not_take_the_object_along_when_it_is_deleted
 @pytest.mark.kinds("Backup")
 async def test_a_copy_follows_the_rename_of_a_source_that_has_got_a_new_resource() -> None:
     async with running_system() as system:
-        await kinds.active(system, "Backup")
+        await kinds.create_subject(system, "Backup")
         old = (await system.status("BlockStorage", "shop"))["resourceID"]
         await asyncio.sleep(65)
         await system.admin("DELETE", f"resources/{old}")
@@ -95,4 +95,4 @@ async def test_a_copy_follows_the_rename_of_a_source_that_has_got_a_new_resource
         assert volume["status"]["resourceID"] != old
         await stand_in(system, volume, "renamed", volume["status"]["resourceID"])
         await edit(system, "Backup", "volumeReference", ref("renamed"))
-        await system.until(lambda: up_to_date(system, "Backup"), within=10)
+        await system.until(lambda: is_up_to_date(system, "Backup"), within=10)

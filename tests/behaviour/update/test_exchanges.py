@@ -12,7 +12,7 @@ import pytest
 from hooks.aruba.model.annotations import PROTECTION, SUSPEND, TIMEOUT
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.console import last_call
+from tests.support.console import last_call_number
 from tests.support.manifests import ref
 from tests.support.resizing import OLD, servers
 from tests.support.stacks import stack_of
@@ -45,9 +45,11 @@ def server(name: str, letter: str, **spec: Any) -> Object:
 @asynccontextmanager
 async def with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[System]:
     async with running_system() as system:
-        await system.quirks(**quirks)
+        await system.set_quirks(**quirks)
         data = stack_of("full")[-2]
-        await system.apply(*(item for item in kinds.needs(SERVER) if item["kind"] not in ("BlockStorage", "ElasticIP")))
+        await system.apply(
+            *(item for item in kinds.prerequisites(SERVER) if item["kind"] not in ("BlockStorage", "ElasticIP"))
+        )
         for letter in "abc":
             boot, address = kinds.subject("BlockStorage"), kinds.subject("ElasticIP")
             await system.apply(named(boot, f"boot-{letter}"), named(address, f"address-{letter}"))
@@ -120,7 +122,7 @@ async def test_an_exchange_waits_for_a_suspended_server_and_ends_after_a_timeout
 
 async def test_a_server_keeps_its_address_while_the_holder_waits_for_another_server() -> None:
     async with with_servers(START | {"c": "c"}) as system:
-        since = await last_call(system)
+        since = await last_call_number(system)
         await apply(system, {"a": "b", "b": "c"})
         await asyncio.sleep(60)
         assert await system.writes(since) == []
@@ -149,12 +151,14 @@ async def test_an_address_moves_to_another_kind_before_the_server_sees_it_free()
         system.net.hosts[CLOUD] = suspending
         await apply(system, {"a": "a"}, elasticIPReference=ref("address-b"))
         missing = [
-            item for item in kinds.needs("DBaaS") if not await system.get(item["kind"], item["metadata"]["name"])
+            item
+            for item in kinds.prerequisites("DBaaS")
+            if not await system.get(item["kind"], item["metadata"]["name"])
         ]
         await system.apply(*missing, kinds.subject("DBaaS", elasticIPReference=ref("address-a")))
         await asyncio.sleep(60)
         assert (await system.status("DBaaS", kinds.name("DBaaS")))["phase"] == "Active"
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.patch(SERVER, "server-a", {"metadata": {"annotations": {SUSPEND: None}}})
         await asyncio.sleep(60)
         assert await system.writes(since) == []

@@ -1,4 +1,4 @@
-"""Edits of immutable fields after the create (cases 21, 23, 69).
+"""Edits of immutable fields after the create.
 
 The API server rejects them. If an edit gets through, the object reports it, and the old value clears the message. The
 operator never recreates a resource.
@@ -17,49 +17,55 @@ from hooks.aruba.manifests import crds
 from tests.kinds.test_update import right_call
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
-from tests.support.console import last_call
+from tests.support.console import last_call_number
 from tests.support.edits import (
     ACTIONS,
-    attempt,
-    cloud_has,
+    as_cloud_value,
+    cloud_value,
+    create_for_edits,
     edit,
-    in_cloud_words,
-    laid,
-    present,
-    spares,
-    up,
-    up_to_date,
-    values,
+    edit_values,
+    initial_value,
+    is_up_to_date,
+    nest_value,
+    spare_objects,
+    try_patch,
 )
-from tests.support.fixed_fields import FIXED, extras, fixed_of, other, refused_of, resource_of
-from tests.support.kinds import shown
+from tests.support.fixed_fields import (
+    IMMUTABLE_FIELDS,
+    extra_objects,
+    immutable_fields,
+    other_value,
+    refused_fields,
+    resource_of,
+)
+from tests.support.kinds import live_subject
 from tests.support.manifests import TARGETS, name_of, ref
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 RULES = "x-kubernetes-validations"
-KINDS = [kind for kind in kinds.ALL if any(of == kind for of, _ in FIXED)]
+KINDS = [kind for kind in kinds.ALL if any(of == kind for of, _ in IMMUTABLE_FIELDS)]
 TIED = ("region", "zone", "projectReference", "vpcReference")
 """Fields that must agree with the referenced objects (S13), so tests edit all of these objects."""
 
 
 async def with_others(system: System, kind: str, fields: list[str]) -> str:
     """Creates the subject and the objects that other values of these fields refer to. Returns its resource ID."""
-    found = [item for field in fields for item in extras(kind, field, other_name(kind, field))]
+    found = [item for field in fields for item in extra_objects(kind, field, other_name(kind, field))]
     unique = {(item["kind"], name_of(item)): item for item in found}
-    await system.apply(*kinds.needs(kind), *unique.values(), *spares(kind, "securityGroupReferences"))
+    await system.apply(*kinds.prerequisites(kind), *unique.values(), *spare_objects(kind, "securityGroupReferences"))
     await system.until(system.all_active)
     await system.apply(kinds.subject(kind))
     await system.until(system.all_active)
-    return str((await shown(system, kind))["status"]["resourceID"])
+    return str((await live_subject(system, kind))["status"]["resourceID"])
 
 
 def other_name(kind: str, field: str) -> str:
-    value = other(kind, field)
+    value = other_value(kind, field)
     return value["name"] if isinstance(value, dict) else ""
 
 
@@ -80,10 +86,10 @@ async def unguarded(kind: str, fields: list[str]) -> AsyncIterator[tuple[System,
 
 async def everywhere(system: System, kind: str, field: str, value: Any, beside: Object) -> None:
     """Edits the subject, and first the objects that must agree with it."""
-    for item in [*kinds.needs(kind), *spares(kind, *beside)] if field in TIED else []:
+    for item in [*kinds.prerequisites(kind), *spare_objects(kind, *beside)] if field in TIED else []:
         if field in item["spec"]:
             await system.patch(item["kind"], name_of(item), {"spec": {field: value}})
-    await system.patch(kind, kinds.name(kind), {"spec": {**laid(field, value), **beside}})
+    await system.patch(kind, kinds.name(kind), {"spec": {**nest_value(field, value), **beside}})
 
 
 async def in_words(system: System, field: str, value: Any) -> str:
@@ -105,7 +111,7 @@ FINE = ("Active", "True", "Available", "False", "False")
 
 
 async def tells(system: System, kind: str, wanted: tuple[str, ...]) -> bool:
-    item = await shown(system, kind)
+    item = await live_subject(system, kind)
     return told(item) == wanted and item["status"]["observedGeneration"] == item["metadata"]["generation"]
 
 
@@ -125,35 +131,39 @@ def beside(kind: str, turn: int) -> Object:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-async def test_case_69_an_edit_of_an_immutable_field_gets_through(kind: str) -> None:
+@pytest.mark.field_case(69)
+async def test_an_edit_of_an_immutable_field_gets_through(kind: str) -> None:
     """The object stays Active. Ready is False with `ChangeRefused`, the field and both values.
 
     Other changes in the same edit are applied. The old value clears the message.
     """
-    async with unguarded(kind, fixed_of(kind)) as (system, made):
+    async with unguarded(kind, immutable_fields(kind)) as (system, made):
         count = len(await system.resources(everything=True))
         hidden = (("DBaaS", "elasticIPReference"), ("ScheduledJob", "region"))  # unknown is not different
         hidden += (("VPCPeering", "region"), ("VPCPeeringRoute", "region"))
         hidden += (("VPCPeeringRoute", "vpcReference"),)  # the same edit everywhere would move the remote subnet too
         hidden += (("DBaaSBackup", "dbaasReference"),)  # it must agree with the database
-        for turn, field in enumerate(name for name in refused_of(kind) if (kind, name) not in hidden):
-            since, before, more = await last_call(system), present(kind, field), beside(kind, turn)
-            await everywhere(system, kind, field, other(kind, field), more)
+        for turn, field in enumerate(name for name in refused_fields(kind) if (kind, name) not in hidden):
+            since, before, more = await last_call_number(system), initial_value(kind, field), beside(kind, turn)
+            await everywhere(system, kind, field, other_value(kind, field), more)
             await system.until(lambda: tells(system, kind, REFUSED), within=30)
-            message = (await shown(system, kind))["status"]["message"]
+            message = (await live_subject(system, kind))["status"]["message"]
             actual = before if before is not None else DEFAULTS[field]
-            for part in (f"spec.{field}", *[await in_words(system, field, v) for v in (other(kind, field), actual)]):
+            for part in (
+                f"spec.{field}",
+                *[await in_words(system, field, v) for v in (other_value(kind, field), actual)],
+            ):
                 assert part.lower() in message.lower()
             await asyncio.sleep(20)
             assert await tells(system, kind, REFUSED)
             for name, value in more.items():
-                assert cloud_has(system, kind, made, name) == await in_cloud_words(system, name, value)
+                assert cloud_value(system, kind, made, name) == await as_cloud_value(system, name, value)
             assert len(await system.writes(since)) == len(more)
             assert await events_of(system, kind, "ChangeRefused") == turn + 1
             await everywhere(system, kind, field, before, more)
             await system.until(lambda: tells(system, kind, FINE), within=30)
             assert len(await system.writes(since)) == len(more)
-        assert (await shown(system, kind))["status"]["resourceID"] == made
+        assert (await live_subject(system, kind))["status"]["resourceID"] == made
         assert len(await system.resources(everything=True)) == count
 
 
@@ -162,53 +172,56 @@ DEFAULTS = {"type": "Standard"}
 
 
 @pytest.mark.quick
-async def test_case_69_a_smaller_size_gets_through() -> None:
+@pytest.mark.field_case(69)
+async def test_a_smaller_size_gets_through() -> None:
     """It is reported like an immutable field. The tags of the same edit are sent with the real size."""
     async with unguarded("BlockStorage", []) as (system, made):
-        since = await last_call(system)
+        since = await last_call_number(system)
         await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 39, "tags": ["smaller-one"]}})
         await system.until(lambda: tells(system, "BlockStorage", REFUSED), within=20)
-        message = (await shown(system, "BlockStorage"))["status"]["message"]
+        message = (await live_subject(system, "BlockStorage"))["status"]["message"]
         assert "spec.sizeGB is 39, the cloud has 40" in message
         [put] = await system.writes(since)
         assert (put["status"], put["requestBody"]["properties"]["sizeGb"]) == (202, 40)
-        assert cloud_has(system, "BlockStorage", made, "tags") == ["smaller-one"]
+        assert cloud_value(system, "BlockStorage", made, "tags") == ["smaller-one"]
         await edit(system, "BlockStorage", "sizeGB", 40)
         await system.until(lambda: tells(system, "BlockStorage", FINE), within=20)
         assert len(await system.writes(since)) == 1
 
 
-async def test_case_21_a_server_changes_only_through_actions() -> None:
+@pytest.mark.field_case(21)
+async def test_a_server_changes_only_through_actions() -> None:
     """Each action has only the difference. Other edits are rejected. No PUT is sent and no server is powered off."""
     kind = "CloudServer"
-    wanted = {field: values(kind, field)[0] for field in ACTIONS}
+    wanted = {field: edit_values(kind, field)[0] for field in ACTIONS}
     async with running_system() as system:
-        made = await up(system, kind, *ACTIONS)
-        since = await last_call(system)
+        made = await create_for_edits(system, kind, *ACTIONS)
+        since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": wanted})
-        await system.until(lambda: up_to_date(system, kind), within=60)
+        await system.until(lambda: is_up_to_date(system, kind), within=60)
         calls = await system.writes(since)
         assert [call["path"].rsplit("/", 1)[1] for call in calls] == [action.name for action in ACTIONS.values()]
         for call, field in zip(calls, ACTIONS, strict=True):
-            await right_call(system, kind, field, present(kind, field), call)
-            assert cloud_has(system, kind, made, field) == await in_cloud_words(system, field, wanted[field])
+            await right_call(system, kind, field, initial_value(kind, field), call)
+            assert cloud_value(system, kind, made, field) == await as_cloud_value(system, field, wanted[field])
         for field in ("tags", "flavorName"):
-            answer = await attempt(system, kind, {field: other(kind, field)})
+            answer = await try_patch(system, kind, {field: other_value(kind, field)})
             assert answer.status_code == 422
             assert f"{field} cannot be changed once the resource exists" in answer.json()["message"]
         await asyncio.sleep(60)
         assert len(await system.writes(since)) == len(ACTIONS)
 
 
-async def test_case_23_a_security_rule_changes_only_its_metadata() -> None:
+@pytest.mark.field_case(23)
+async def test_a_security_rule_changes_only_its_metadata() -> None:
     """New tags are one PUT with name, tags and the unchanged properties. The rule keeps its ID."""
     async with unguarded("SecurityRule", []) as (system, made):
-        since = await last_call(system)
+        since = await last_call_number(system)
         await edit(system, "SecurityRule", "tags", ["web-front"])
-        await system.until(lambda: up_to_date(system, "SecurityRule"), within=20)
+        await system.until(lambda: is_up_to_date(system, "SecurityRule"), within=20)
         [put] = await system.writes(since)
         assert (put["method"], put["status"], list(put["requestBody"])) == ("PUT", 200, ["metadata", "properties"])
-        [post] = await kinds.posts(system, "SecurityRule")
+        [post] = await kinds.create_requests(system, "SecurityRule")
         created = post["requestBody"]["properties"]
         as_read = {**created, "target": {**created["target"], "kind": "IP"}}  # the cloud returns `IP` for `Ip`
         assert put["requestBody"]["properties"] == as_read
@@ -217,4 +230,4 @@ async def test_case_23_a_security_rule_changes_only_its_metadata() -> None:
         assert [tag for tag in metadata["tags"] if not OWNER_TAG.fullmatch(tag)] == ["web-front"]
         await asyncio.sleep(120)
         assert len(await system.writes(since)) == 1
-        assert [row["id"] for row in await kinds.ever(system, "SecurityRule")] == [made]
+        assert [row["id"] for row in await kinds.resources_ever_created(system, "SecurityRule")] == [made]

@@ -10,13 +10,13 @@ import pytest
 from hooks.aruba.model.annotations import ATTACHMENTS
 from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.behaviour.commands.test_probe import DATA_QUIRKS, MANAGED_QUIRKS
-from tests.support.apply_and_delete import all_settled, ended
-from tests.support.checks import condition, no_refusals, settled
-from tests.support.edits import ACTIONS, spares
-from tests.support.importing import check_adoption, imported
+from tests.support.apply_and_delete import all_settled, until_all_deleted
+from tests.support.checks import assert_no_rejected_writes, condition, is_settled
+from tests.support.edits import ACTIONS, spare_objects
+from tests.support.importing import check_adoption, run_import
 from tests.support.manifests import ref
 from tests.support.stacks import stack_of
-from tests.support.system import BEHIND, CLOUD, System, running_system
+from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
 from tests.support.types import Object
 
 SERVER, SOON = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}
@@ -71,10 +71,10 @@ def named(quirks: Object) -> str:
 
 
 async def start(system: System, quirks: Object, wait: bool = True) -> None:
-    await system.quirks(**quirks)
+    await system.set_quirks(**quirks)
     *items, server = stack_of("full")
     server["spec"]["flavorName"] = "CSO1A2"
-    more = [item for field in EDIT for item in spares(SERVER, field) if item["metadata"]["name"] == "next"]
+    more = [item for field in EDIT for item in spare_objects(SERVER, field) if item["metadata"]["name"] == "next"]
     await system.apply(*items, *more, server)
     if wait:
         await system.until(lambda: all_settled(system), within=300)
@@ -130,9 +130,9 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         assert sorted(await sent(system, since)) == sorted(
             [f"PUT {volume}", *(f"POST {action.name}" for action in ACTIONS.values())]
         )
-        await no_refusals(system)
+        await assert_no_rejected_writes(system)
         await system.delete("Project", "shop")
-        await ended(system, within=400)
+        await until_all_deleted(system, within=400)
 
 
 @pytest.mark.parametrize("quirks", SHAPES, ids=named)
@@ -141,8 +141,8 @@ async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> Non
     async with running_system() as lost:
         await start(lost, quirks)
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
-        made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
+        made, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         assert made.skipped == ()
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
         names = [item["name"] for field in EDIT for item in (spec[field] if field[-1] == "s" else [spec[field]])]
@@ -152,12 +152,12 @@ async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> Non
 
 async def test_a_server_that_nothing_shows_is_imported_if_its_vpc_leaves_no_choice() -> None:
     async with running_system() as lost:
-        await lost.quirks(**BLIND)
+        await lost.set_quirks(**BLIND)
         await lost.apply(*stack_of("server"))
         await lost.until(lost.all_active)
     async with running_system(seed=1) as system:
-        system.net.hosts |= {CLOUD: lost.simulator.app, BEHIND: lost.simulator.app}
-        made, items = await imported(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
+        made, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         assert made.skipped == ()
         await check_adoption(system, items)
 
@@ -171,7 +171,7 @@ async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_
 ) -> None:
     async with running_system() as system:
         await start(system, BLIND | {"refuseSecondAssociate": True})
-        await system.faults({"match": {"path": GROUPS}, "times": 1, "then": fault})
+        await system.inject_faults({"match": {"path": GROUPS}, "times": 1, "then": fault})
         await edit(system, securityGroupReferences=[ref("next")])
         await system.until(lambda: system.calls(path=GROUPS), every=0.01)
         if taken_back:
@@ -184,7 +184,7 @@ async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_
 
 async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost() -> None:
     async with running_system() as system:
-        await system.faults({"match": {"method": "POST", "path": "cloudServers$"}, "then": {"drop": "after"}})
+        await system.inject_faults({"match": {"method": "POST", "path": "cloudServers$"}, "then": {"drop": "after"}})
         await start(system, BLIND, wait=False)
         await system.until(lambda: system.resources(SERVER), every=0.01)
         await edit(system, **EDIT)
@@ -200,7 +200,7 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
         since, uid = await last_call(system), (await server(system))["metadata"]["uid"]
         await system.patch(SERVER, "shop", {"metadata": {"annotations": {ATTACHMENTS: record and f"{record} {uid}"}}})
         await asyncio.sleep(60)
-        assert (settled(await server(system)), await sent(system, since)) == (True, [])
+        assert (is_settled(await server(system)), await sent(system, since)) == (True, [])
         assert "cloud does not show spec.subnetReferences" in (await server(system))["status"]["message"]
         await edit(system, **EDIT)
         await system.until(lambda: all_settled(system))
@@ -219,7 +219,7 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
 async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
     async with running_system() as system:
         await start(system, {})
-        await system.faults({"match": {"path": "Disassociate(Subnets|SecurityGroups)"}, "then": fault})
+        await system.inject_faults({"match": {"path": "Disassociate(Subnets|SecurityGroups)"}, "then": fault})
         await edit(system, **EDIT)
         await asyncio.sleep(900)
         assert attached(system) == EDITED | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}

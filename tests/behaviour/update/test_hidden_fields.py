@@ -8,8 +8,8 @@ import pytest
 
 from tests.support import kinds
 from tests.support.databases import until_reason
-from tests.support.edits import up_to_date
-from tests.support.manifests import make, ref
+from tests.support.edits import is_up_to_date
+from tests.support.manifests import cloud_object, ref
 from tests.support.shop import annotate, until_gone
 from tests.support.system import System, running_system
 from tests.unit.cli.test_plan_report import plan
@@ -18,25 +18,25 @@ RULE = "SecurityRule", kinds.name("SecurityRule")
 
 
 async def omit(system: System, kind: str, member: str) -> None:
-    await system.quirks(omitted=[{"kind": kind, "member": member}])
+    await system.set_quirks(omitted=[{"kind": kind, "member": member}])
 
 
 async def test_emptying_hidden_tags_is_sent() -> None:
     async with running_system() as system:
         await omit(system, "BlockStorage", "metadata.tags")
-        await kinds.active(system, "Project")
-        await system.apply(make("BlockStorage", "shop", {"projectReference": ref("shop"), "tags": ["first"]}))
+        await kinds.create_subject(system, "Project")
+        await system.apply(cloud_object("BlockStorage", "shop", {"projectReference": ref("shop"), "tags": ["first"]}))
         await system.until(system.all_active)
         await system.patch("BlockStorage", "shop", {"spec": {"tags": []}})
         await system.until(lambda: system.calls(method="PUT"))
-        await system.until(lambda: up_to_date(system, "BlockStorage"))
+        await system.until(lambda: is_up_to_date(system, "BlockStorage"))
         assert "first" not in (await system.resources("BlockStorage"))[0]["tags"]
 
 
 async def test_a_server_without_a_flavor_says_that_it_cannot_be_resized() -> None:
     async with running_system() as system:
         await omit(system, "CloudServer", "properties.flavor")
-        await kinds.active(system, "CloudServer")
+        await kinds.create_subject(system, "CloudServer")
         message = (await system.status("CloudServer", "shop"))["message"]
         assert "spec.flavorName has no effect, because the cloud does not show properties.flavor.name" in message
 
@@ -44,12 +44,12 @@ async def test_a_server_without_a_flavor_says_that_it_cannot_be_resized() -> Non
 async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None:
     async with running_system() as system:
         await omit(system, "SecurityRule", "properties.target")
-        rule_id = await kinds.active(system, "SecurityRule")
+        rule_id = await kinds.create_subject(system, "SecurityRule")
         assert "no effect" not in (await system.status(*RULE)).get("message", "")
         await annotate(system, *RULE, delete_policy="orphan")
         await system.delete(*RULE)
         await until_gone(system, *RULE)
-        await system.apply(make(*RULE, kinds.subject("SecurityRule")["spec"], resource_id=rule_id))
+        await system.apply(cloud_object(*RULE, kinds.subject("SecurityRule")["spec"], resource_id=rule_id))
         await system.until(system.all_active)
         assert "does not show properties.target.value" in (await system.status(*RULE))["message"]
 
@@ -59,9 +59,9 @@ async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None
 )
 async def test_a_refused_replacement_names_the_member_that_would_explain_it(member: str, edit: dict) -> None:
     async with running_system() as system:
-        await system.quirks(uniqueNames=True, oneRulePerPort=True)
+        await system.set_quirks(uniqueNames=True, oneRulePerPort=True)
         await omit(system, "SecurityRule", member)
-        await kinds.active(system, "SecurityRule")
+        await kinds.create_subject(system, "SecurityRule")
         await system.patch(*RULE, {"spec": edit})
         await asyncio.sleep(100)
         message = await until_reason(system, RULE[0], "ValidationFailed", RULE[1])
@@ -70,9 +70,9 @@ async def test_a_refused_replacement_names_the_member_that_would_explain_it(memb
 
 async def test_plan_shows_the_tags_that_a_list_omits() -> None:
     async with running_system() as system:
-        await system.quirks(listsOmitTags=True)
-        await kinds.active(system, "Project")
-        await system.apply(make("VPC", "shop", {"projectReference": ref("shop"), "tags": ["first"]}))
+        await system.set_quirks(listsOmitTags=True)
+        await kinds.create_subject(system, "Project")
+        await system.apply(cloud_object("VPC", "shop", {"projectReference": ref("shop"), "tags": ["first"]}))
         await system.until(system.all_active)
-        made = await plan(system, make("VPC", "shop", {"projectReference": ref("shop"), "tags": ["second"]}))
+        made = await plan(system, cloud_object("VPC", "shop", {"projectReference": ref("shop"), "tags": ["second"]}))
         assert "first" in str(made.data["changes"])

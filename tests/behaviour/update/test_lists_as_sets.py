@@ -1,4 +1,4 @@
-"""Lists in another order, and lists that name something twice (cases 68)."""
+"""Lists in another order, and lists that name something twice."""
 
 from __future__ import annotations
 
@@ -8,10 +8,9 @@ from typing import Any
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition, settled
-from tests.support.manifests import TARGETS, make, ref
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.checks import condition, is_settled
+from tests.support.manifests import TARGETS, cloud_object, ref
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 SOON = {"ARUBA_LISTING_AGE": "10s"}
@@ -31,12 +30,12 @@ def two(field: str) -> list[Object]:
     specs = [volume(), volume()] if kind == "BlockStorage" else [kinds.subject(kind)["spec"] for _ in range(2)]
     if kind == "Subnet":
         specs = [{**spec, "cidr": f"192.168.{at}.0/24"} for at, spec in enumerate(specs, start=20)]
-    return [make(kind, name, dict(spec)) for name, spec in zip(("one-more", "two-more"), specs, strict=True)]
+    return [cloud_object(kind, name, dict(spec)) for name, spec in zip(("one-more", "two-more"), specs, strict=True)]
 
 
 async def both(system: System, field: str, **spec: Any) -> str:
     """Creates the server with both in its list. Returns its resource ID."""
-    await system.apply(*kinds.needs("CloudServer"), *two(field))
+    await system.apply(*kinds.prerequisites("CloudServer"), *two(field))
     await system.until(system.all_active)
     await system.apply(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("two-more")], **spec}))
     await system.until(system.all_active)
@@ -58,33 +57,35 @@ def shown_round(system: System, made: str) -> Object:
 
 
 @pytest.mark.parametrize("field", LISTS)
-async def test_case_68_another_order_is_no_difference(field: str) -> None:
+@pytest.mark.field_case(68)
+async def test_another_order_is_no_difference(field: str) -> None:
     """The order changes in the cloud and in the spec. Nothing is sent."""
     async with running_system(environ=SOON) as system:
         made = await both(system, field)
         since = (await system.calls())[-1]["n"]
         await system.admin("POST", f"resources/{made}", {"properties": shown_round(system, made)})
         await asyncio.sleep(30)
-        assert settled(await system.get("CloudServer", SERVER) or {})
+        assert is_settled(await system.get("CloudServer", SERVER) or {})
         await system.patch("CloudServer", SERVER, {"spec": {field: [ref("two-more"), ref("one-more")]}})
         await asyncio.sleep(30)
         item = await system.get("CloudServer", SERVER) or {}
-        assert (settled(item), item["status"]["observedGeneration"]) == (True, 2)
+        assert (is_settled(item), item["status"]["observedGeneration"]) == (True, 2)
         assert await system.writes(since) == []
 
 
 @pytest.mark.parametrize("field", LISTS)
-async def test_case_68_a_duplicate_in_a_list_is_rejected(field: str) -> None:
+@pytest.mark.field_case(68)
+async def test_a_duplicate_in_a_list_is_rejected(field: str) -> None:
     """The message names it and nothing is created. An existing server does not get the edit either."""
     async with running_system() as system:
-        await system.apply(*kinds.needs("CloudServer"), *two(field))
+        await system.apply(*kinds.prerequisites("CloudServer"), *two(field))
         await system.until(system.all_active)
         await system.apply(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("one-more")]}))
         await system.until(lambda: _refused(system), within=10)
         item = await system.get("CloudServer", SERVER) or {}
         assert condition(item, "Failed")["reason"] == "IntentionValidationFailed"
         assert f"[NoDuplicates] spec.{field} names default/one-more more than once" in item["status"]["message"]
-        assert await kinds.posts(system, "CloudServer") == []
+        assert await kinds.create_requests(system, "CloudServer") == []
         await system.patch("CloudServer", SERVER, {"spec": {field: [ref("one-more")]}})
         await system.until(system.all_active, within=30)
         since = (await system.calls())[-1]["n"]
@@ -101,4 +102,4 @@ async def _refused(system: System) -> bool:
 
 
 async def _settled(system: System) -> bool:
-    return settled(await system.get("CloudServer", SERVER) or {})
+    return is_settled(await system.get("CloudServer", SERVER) or {})

@@ -9,11 +9,10 @@ import pytest
 
 from tests.kinds.data.kaas import JOBS, MAIN
 from tests.support import kinds
-from tests.support.adoption import key, orphaned_resources, with_resource_id
-from tests.support.console import last_call
-from tests.support.edits import attempt, edit, ready, up, up_to_date
-from tests.support.running_system import running_system
-from tests.support.system import HOOKS, System
+from tests.support.adoption import create_orphaned_resources, kind_and_name, with_resource_id
+from tests.support.console import last_call_number
+from tests.support.edits import create_for_edits, edit, is_up_to_date, prepare_for_edits, try_patch
+from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
 
@@ -40,7 +39,7 @@ async def at_console(system: System, made: str, name: str, nodes: int) -> None:
 
 async def change(system: System, field: str, value: Any) -> None:
     await edit(system, KAAS, field, value)
-    await system.until(lambda: up_to_date(system, KAAS))
+    await system.until(lambda: is_up_to_date(system, KAAS))
 
 
 async def told(system: System, text: str) -> None:
@@ -51,18 +50,18 @@ async def told(system: System, text: str) -> None:
 
 
 async def omit(system: System, *members: str) -> None:
-    await system.quirks(omitted=[{"kind": KAAS, "member": member} for member in members])
+    await system.set_quirks(omitted=[{"kind": KAAS, "member": member} for member in members])
 
 
 async def next_put(system: System, then: Object) -> None:
-    await system.faults({"match": {"method": "PUT"}, "times": 1, "then": then})
+    await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": then})
 
 
 @pytest.mark.quick
 async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
     """The operator's last reading is older than both changes."""
     async with running_system() as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         await change(system, "nodePools", [SCALING, JOBS])
         await at_console(system, made, "main", 5)
         await at_console(system, made, "theirs", 3)
@@ -79,9 +78,9 @@ async def test_neither_the_autoscaler_nor_a_person_is_undone() -> None:
 
 async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_bounds() -> None:
     async with running_system(environ=SOON) as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         await change(system, "nodePools", [SCALING])
-        since = await last_call(system)
+        since = await last_call_number(system)
         await at_console(system, made, "main", 6)
         await change(system, "nodePools", [SCALING | {"nodes": 3}])
         await asyncio.sleep(60)
@@ -97,9 +96,9 @@ async def test_the_count_of_a_scaling_pool_is_no_difference_and_follows_new_boun
 
 async def test_no_put_for_what_somebody_has_done_meanwhile() -> None:
     async with running_system() as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         await asyncio.sleep(30)
-        since = await last_call(system)
+        since = await last_call_number(system)
         await at_console(system, made, "main", 3)
         await change(system, "nodePools", [MAIN | {"nodes": 3}])
         assert await system.writes(since) == []
@@ -108,8 +107,8 @@ async def test_no_put_for_what_somebody_has_done_meanwhile() -> None:
 @pytest.mark.parametrize("killed", [False, True])
 async def test_a_pool_is_ours_although_the_reply_was_lost(killed: bool) -> None:
     async with running_system() as system:
-        made = await up(system, KAAS)
-        await system.quirks(neverSettle=KAAS)
+        made = await create_for_edits(system, KAAS)
+        await system.set_quirks(neverSettle=KAAS)
         await next_put(system, {"drop": "after", "delay": 1})
         await edit(system, KAAS, "nodePools", [MAIN, JOBS])
         await system.until(lambda: system.calls(method="PUT"), every=0.01)
@@ -121,18 +120,20 @@ async def test_a_pool_is_ours_although_the_reply_was_lost(killed: bool) -> None:
         if killed:
             system.operator.limiter.cancel_all()
             system.start_hooks()
-        await system.quirks(neverSettle=None)
-        await system.until(lambda: up_to_date(system, KAAS), within=400)
+        await system.set_quirks(neverSettle=None)
+        await system.until(lambda: is_up_to_date(system, KAAS), within=400)
         await asyncio.sleep(400)
         assert await pools(system, made) == {"main": 2}
 
 
 async def test_a_pool_of_the_create_is_ours_although_the_spec_dropped_it_at_once() -> None:
     async with running_system() as system:
-        await ready(system, KAAS)
-        await system.faults({"match": {"method": "POST", "path": "kaas$"}, "times": 1, "then": {"drop": "after"}})
+        await prepare_for_edits(system, KAAS)
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": "kaas$"}, "times": 1, "then": {"drop": "after"}}
+        )
         await system.apply(kinds.subject(KAAS, nodePools=[MAIN, JOBS]))
-        await system.until(lambda: kinds.posted(system, KAAS), every=0.01)
+        await system.until(lambda: kinds.was_create_sent(system, KAAS), every=0.01)
         await change(system, "nodePools", [MAIN])
         assert await pools(system, (await system.status(KAAS, "shop"))["resourceID"]) == {"main": 2}
 
@@ -140,11 +141,11 @@ async def test_a_pool_of_the_create_is_ours_although_the_spec_dropped_it_at_once
 @pytest.mark.parametrize("history", ["replaced", "removed", "lost", "refused", "named"])
 async def test_a_persons_pool_stays_whatever_its_name_once_meant(history: str) -> None:
     async with running_system(environ=SOON) as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         if history in ("replaced", "removed"):
             await change(system, "nodePools", [MAIN, JOBS])
         if history in ("lost", "refused"):
-            await system.faults(
+            await system.inject_faults(
                 {"match": {"method": "PUT"}, "then": {"drop": "before"} if history == "lost" else REFUSAL}
             )
             await edit(system, KAAS, "nodePools", [MAIN, JOBS])
@@ -163,9 +164,9 @@ async def test_a_persons_pool_stays_whatever_its_name_once_meant(history: str) -
 
 async def test_no_pool_of_an_adopted_cluster_is_ours_also_after_a_create_that_failed() -> None:
     async with running_system() as system:
-        items = [*kinds.needs(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
-        ids = await orphaned_resources(system, *items)
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items[:-1]))
+        items = [*kinds.prerequisites(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
+        ids = await create_orphaned_resources(system, *items)
+        await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items[:-1]))
         items[-1]["metadata"]["annotations"] = {"arubacloud.com/resource-name": "another"}
         await system.apply(items[-1])
         await told(system, "Set spec.nodeCIDR")
@@ -179,7 +180,7 @@ async def test_no_pool_of_an_adopted_cluster_is_ours_also_after_a_create_that_fa
 async def test_the_pools_of_a_confirmed_create_are_ours_without_tags_and_dates() -> None:
     async with running_system() as system:
         await omit(system, "metadata.tags", "metadata.creationDate", "properties.nodePools.creationDate")
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         await at_console(system, made, "theirs", 3)
         await change(system, "nodePools", [JOBS])
         assert await pools(system, made) == {"theirs": 3, "jobs": 1}
@@ -189,19 +190,19 @@ async def test_the_pools_of_a_confirmed_create_are_ours_without_tags_and_dates()
 async def test_a_written_created_id_does_not_make_the_pools_of_an_older_cluster_ours(evidence: str) -> None:
     """A refused create has announced both pools. Only `evidence` shows that it did not create the cluster."""
     async with running_system() as system:
-        items = [*kinds.needs(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
-        ids = await orphaned_resources(system, *items)
+        items = [*kinds.prerequisites(KAAS), kinds.subject(KAAS, nodePools=[MAIN, JOBS])]
+        ids = await create_orphaned_resources(system, *items)
         made = ids[KAAS, "shop"]
         members = ("metadata.tags", "metadata.name", "metadata.creationDate", "properties.nodePools.creationDate")
         await omit(system, *(member for member in members if not member.endswith(evidence)))
         await asyncio.sleep(300)
-        await system.apply(*(with_resource_id(item, ids[key(item)]) for item in items[:-1]))
+        await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items[:-1]))
         items[-1]["metadata"]["annotations"] = {"arubacloud.com/resource-name": "another"}
         await system.apply(items[-1])
         await told(system, "Set spec.nodeCIDR")
         named = {"arubacloud.com/resource-id": made, "arubacloud.com/adoption-policy": "always"}
         await system.patch(KAAS, "shop", {"metadata": {"annotations": named}})
-        await system.until(lambda: up_to_date(system, KAAS))
+        await system.until(lambda: is_up_to_date(system, KAAS))
         uid = "copied" if evidence == "uid" else (await system.get(KAAS, "shop"))["metadata"]["uid"]
         await system.patch(KAAS, "shop", {"metadata": {"annotations": {"arubacloud.com/created-id": f"{made} {uid}"}}})
         await change(system, "nodePools", [MAIN | {"nodes": 3}])
@@ -211,8 +212,8 @@ async def test_a_written_created_id_does_not_make_the_pools_of_an_older_cluster_
 @pytest.mark.parametrize("shown", [None, [], [{"name": "main", "nodes": 2}]])
 async def test_nothing_is_sent_while_the_cloud_hides_pools(shown: Any) -> None:
     async with running_system() as system:
-        made = await up(system, KAAS)
-        since = await last_call(system)
+        made = await create_for_edits(system, KAAS)
+        since = await last_call_number(system)
         await system.admin("POST", f"resources/{made}", {"properties": {"nodePools": shown}})
         await edit(system, KAAS, "tags", ["other-tag"])
         await told(system, "does not show all of spec.nodePools")
@@ -222,10 +223,10 @@ async def test_nothing_is_sent_while_the_cloud_hides_pools(shown: Any) -> None:
 @pytest.mark.parametrize("member", ["autoscaling", "minCount"])
 async def test_a_cluster_is_ready_without_the_autoscaling_of_a_pool_and_an_edit_names_the_member(member: str) -> None:
     async with running_system() as system:
-        await ready(system, KAAS)
+        await prepare_for_edits(system, KAAS)
         await omit(system, f"properties.nodePools.{member}")
         await system.apply(kinds.subject(KAAS, nodePools=[SCALING, JOBS]))
-        await system.until(lambda: up_to_date(system, KAAS))
+        await system.until(lambda: is_up_to_date(system, KAAS))
         status = await system.status(KAAS, "shop")
         theirs = {"name": "theirs", "nodes": 3, "autoscaling": True, "minCount": 0, "maxCount": 9}
         await system.admin("POST", f"resources/{status['resourceID']}/pools", theirs)
@@ -233,7 +234,7 @@ async def test_a_cluster_is_ready_without_the_autoscaling_of_a_pool_and_an_edit_
         await told(system, f"(properties.nodePools.{member} missing)")
         assert (status["nodes"], await sent_pools(system)) == (3, [])
         await omit(system)
-        await system.until(lambda: up_to_date(system, KAAS), within=400)
+        await system.until(lambda: is_up_to_date(system, KAAS), within=400)
         shown = await system.admin("GET", f"resources/{status['resourceID']}/pools")
         assert {pool["name"]: pool["autoscaling"] for pool in shown} == {"main": False, "theirs": True}
 
@@ -241,7 +242,7 @@ async def test_a_cluster_is_ready_without_the_autoscaling_of_a_pool_and_an_edit_
 async def test_no_put_clears_a_hidden_allow_list_that_the_spec_has() -> None:
     async with running_system(environ=SOON) as system:
         await omit(system, "properties.apiServerAccessProfile.authorizedIpRanges")
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         await at_console(system, made, "main", 4)
         await system.until(lambda: system.calls(method="PUT"))
         await change(system, "tags", ["other-tag"])
@@ -251,8 +252,8 @@ async def test_no_put_clears_a_hidden_allow_list_that_the_spec_has() -> None:
 
 async def test_other_shapes_of_a_cluster() -> None:
     async with running_system() as system:
-        await system.quirks(thinCluster=True, poolsMisnamed=True, putResetsOmitted=True)
-        made = await up(system, KAAS)
+        await system.set_quirks(thinCluster=True, poolsMisnamed=True, putResetsOmitted=True)
+        made = await create_for_edits(system, KAAS)
         await change(system, "nodePools", [JOBS])
         await asyncio.sleep(400)
         assert (await pools(system, made), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 2)
@@ -260,33 +261,33 @@ async def test_other_shapes_of_a_cluster() -> None:
 
 async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
     async with running_system() as system:
-        await system.quirks(putKeepsPools=True)
-        await up(system, KAAS)
+        await system.set_quirks(putKeepsPools=True)
+        await create_for_edits(system, KAAS)
         await edit(system, KAAS, "nodePools", [JOBS])
-        await system.until(lambda: kinds.reason_is(system, KAAS, "Timeout"), within=900, every=10)
+        await system.until(lambda: kinds.has_ready_reason(system, KAAS, "Timeout"), within=900, every=10)
         assert await sent_pools(system) == [["main", "jobs"], ["jobs"]]
 
 
 async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one() -> None:
     async with running_system() as system:
-        made = await up(system, KAAS)
-        await system.quirks(neverSettle=KAAS)
+        made = await create_for_edits(system, KAAS)
+        await system.set_quirks(neverSettle=KAAS)
         await edit(system, KAAS, "nodePools", [JOBS])
         await told(system, "Only then does the operator remove nodePools[main]")
         await asyncio.sleep(200)
         assert await pools(system, made) == {"main": 2, "jobs": 1}
         [event] = [event["message"] for event in await system.events() if event["reason"] == "Changing"]
         assert ("nodePools[jobs]" in event, "nodePools[main]" in event) == (True, False)
-        await system.quirks(neverSettle=None)
-        await system.until(lambda: up_to_date(system, KAAS))
+        await system.set_quirks(neverSettle=None)
+        await system.until(lambda: is_up_to_date(system, KAAS))
         assert await sent_pools(system) == [["main", "jobs"], ["jobs"]]
 
 
 @pytest.mark.parametrize("then", [REFUSAL, {"status": 200, "body": {}}], ids=["refused", "ignored"])
 async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: Object) -> None:
     async with running_system() as system:
-        made = await up(system, KAAS)
-        await system.faults({"match": {"method": "PUT"}, "then": then})
+        made = await create_for_edits(system, KAAS)
+        await system.inject_faults({"match": {"method": "PUT"}, "then": then})
         await edit(system, KAAS, "nodePools", [JOBS])
         await asyncio.sleep(700)
         assert {tuple(names) for names in await sent_pools(system)} == {("main", "jobs")}
@@ -296,7 +297,7 @@ async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: 
 
 async def test_plan_says_what_happens_to_a_pool() -> None:
     async with running_system() as system:
-        await up(system, KAAS)
+        await create_for_edits(system, KAAS)
         renamed = await plan(system, kinds.subject(KAAS, nodePools=[JOBS]))
         assert "- nodePools[main] of KaaS default/shop" in renamed.lines
         assert renamed.summary.startswith("Plan: 0 to add, 1 to change, 1 to destroy. 1 of 1")
@@ -309,7 +310,7 @@ async def test_plan_says_what_happens_to_a_pool() -> None:
 
 async def test_drift_names_the_pool_and_the_field() -> None:
     async with running_system(environ=SOON) as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         await system.patch(KAAS, "shop", {"metadata": {"annotations": {"arubacloud.com/drift-policy": "report"}}})
         await at_console(system, made, "main", 4)
         await told(system, "Drift: spec.nodePools[main].nodes is 2, the cloud has 4. ")
@@ -317,7 +318,7 @@ async def test_drift_names_the_pool_and_the_field() -> None:
 
 async def test_bad_input_names_the_field_and_the_next_edit_mends_it() -> None:
     async with running_system() as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         for field, value, text in (
             ("nodePools", [MAIN | {"nodes": 0}], "spec.nodePools[main] needs at least 1 node"),
             ("nodePools", [MAIN | {"autoscaling": {"min": 3, "max": 2}}], "autoscaling.min is above max"),
@@ -330,15 +331,15 @@ async def test_bad_input_names_the_field_and_the_next_edit_mends_it() -> None:
             await change(system, field, kinds.subject(KAAS)["spec"][field])
         assert await pools(system, made) == {"main": 2}
         for wrong in ([], [MAIN, MAIN]):
-            assert (await attempt(system, KAAS, {"nodePools": wrong})).status_code == 422
+            assert (await try_patch(system, KAAS, {"nodePools": wrong})).status_code == 422
 
 
 async def test_versions_and_redundancy_only_go_up() -> None:
     async with running_system(environ=SOON) as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         await change(system, "highAvailability", True)
         for spec in ({"kubernetesVersion": "1.9.9"}, {"kubernetesVersion": "1.32.2"}, {"highAvailability": False}):
-            refusal = await attempt(system, KAAS, spec)
+            refusal = await try_patch(system, KAAS, spec)
             assert (refusal.status_code, f"{next(iter(spec))} can only" in refusal.text) == (422, True)
         await change(system, "highAvailability", None)
         await system.admin("POST", f"resources/{made}", {"properties": {"kubernetesVersion": {"value": "1.34.1"}}})
@@ -351,19 +352,19 @@ async def test_versions_and_redundancy_only_go_up() -> None:
 @pytest.mark.parametrize("asked", [False, True])
 async def test_the_addresses_of_load_balancers_go_only_on_request(asked: bool) -> None:
     async with running_system() as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         project = (await system.status("Project", "shop"))["resourceID"]
         address = await system.admin("POST", "resources", {"kind": "ElasticIP", "projectId": project, "name": "front"})
         await system.admin("POST", f"resources/{made}", {"uses": [address["id"]]})
         await change(system, "deleteLoadBalancerIPs", asked)
         await system.delete(KAAS, "shop")
-        await system.until(lambda: kinds.absent(system, KAAS))
+        await system.until(lambda: kinds.is_subject_gone(system, KAAS))
         assert (len(await system.resources("ElasticIP")), await system.calls(method="PUT")) == (0 if asked else 1, [])
 
 
 async def test_an_edit_keeps_an_upgrade_that_was_scheduled_in_the_console() -> None:
     async with running_system() as system:
-        made = await up(system, KAAS)
+        made = await create_for_edits(system, KAAS)
         running = (await system.status(KAAS, "shop"))["kubernetesVersion"]
         scheduled = {"value": running, "upgradeTo": {"value": "1.34.1", "scheduledAt": "2040-01-01T03:00:00Z"}}
         await system.admin("POST", f"resources/{made}", {"properties": {"kubernetesVersion": scheduled}})

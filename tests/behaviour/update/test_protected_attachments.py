@@ -9,11 +9,10 @@ import pytest
 from tests.behaviour.delete.test_protection import refuse
 from tests.support.adoption import annotations_patch
 from tests.support.checks import condition
-from tests.support.console import last_call
-from tests.support.edits import ACTIONS, MERGE, edit, spares, up, up_to_date, uris
+from tests.support.console import last_call_number
+from tests.support.edits import ACTIONS, MERGE, create_for_edits, edit, is_up_to_date, referenced_uris, spare_objects
 from tests.support.manifests import TARGETS, ref
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 
 SERVER = "CloudServer"
 DATA = "dataVolumeReferences"
@@ -28,12 +27,12 @@ def dropped(field: str) -> str:
 
 async def running(system: System, field: str) -> int:
     """Creates a server whose data volumes are `next` and `third`. Returns the number of the last call."""
-    await up(system, SERVER, field)
+    await create_for_edits(system, SERVER, field)
     if field == DATA:
         await edit(system, SERVER, field, [ref("next"), ref("third")])
-        await system.until(lambda: up_to_date(system, SERVER), within=30)
+        await system.until(lambda: is_up_to_date(system, SERVER), within=30)
     await asyncio.sleep(5)
-    return await last_call(system)
+    return await last_call_number(system)
 
 
 async def protect(system: System, where: str, field: str, value: str | None) -> None:
@@ -69,7 +68,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         [event] = [event for event in await system.events() if event["reason"] == "DetachBlocked"]
         assert named in event["message"]
         await protect(system, where, field, None)
-        await system.until(lambda: up_to_date(system, SERVER), within=60)
+        await system.until(lambda: is_up_to_date(system, SERVER), within=60)
         [call] = await system.writes(since)
         assert call["path"].endswith(ACTIONS[field].name)
 
@@ -80,7 +79,7 @@ async def test_a_protected_volume_does_not_hold_up_others() -> None:
     async with running_system() as system:
         since = await running(system, DATA)
         await system.patch("BlockStorage", "next", annotations_patch(deletion_protection="true"))
-        spare = spares(SERVER, DATA)[0]
+        spare = spare_objects(SERVER, DATA)[0]
         spare["metadata"]["name"] = "fourth"
         await system.apply(spare)
         await system.until(system.all_active)
@@ -89,7 +88,7 @@ async def test_a_protected_volume_does_not_hold_up_others() -> None:
         [call] = [row for row in await system.writes(since) if "cloudServers" in row["path"]]
         action = ACTIONS[DATA]
         sides = {side: [item["uri"] for item in found] for side, found in call["requestBody"].items()}
-        new, old = [await uris(system, DATA, ref(name)) for name in ("fourth", "third")]
+        new, old = [await referenced_uris(system, DATA, ref(name)) for name in ("fourth", "third")]
         assert sides == {action.add: new, action.remove: old}
 
 
@@ -104,7 +103,7 @@ async def test_a_protected_address_is_not_replaced() -> None:
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         await edit(system, SERVER, field, ref("shop"))
-        await system.until(lambda: up_to_date(system, SERVER), within=5)
+        await system.until(lambda: is_up_to_date(system, SERVER), within=5)
         assert await system.writes(since) == []
 
 

@@ -7,9 +7,8 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition, settled
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.checks import condition, is_settled
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -21,7 +20,7 @@ TENANT = {"spec": {"tenant": "ARU-000009"}}
 
 async def told(system: System, kind: str) -> tuple[str, str, str]:
     """Returns the phase, the reason of Ready, and whether a person must act."""
-    item = await kinds.shown(system, kind)
+    item = await kinds.live_subject(system, kind)
     return item["status"]["phase"], condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]
 
 
@@ -36,7 +35,7 @@ async def until_told(system: System, kind: str, *wanted: str, within: float) -> 
 async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: str) -> None:
     """A new subnet is created, a server stays Ready, and the corrected VPC is Ready within seconds."""
     async with running_system() as system:
-        await kinds.active(system, "CloudServer")
+        await kinds.create_subject(system, "CloudServer")
         before = await system.writes()
         right = kinds.subject("VPC")["spec"]
         await system.patch("VPC", "shop", {"spec": WRONG[reason]})
@@ -45,7 +44,7 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
         new["metadata"]["name"] = "later"
         await system.apply(new)
         await asyncio.sleep(40)
-        assert [item["metadata"]["name"] for item in await system.objects() if not settled(item)] == ["shop"]
+        assert [item["metadata"]["name"] for item in await system.objects() if not is_settled(item)] == ["shop"]
         assert [call["path"].rpartition("/")[2] for call in (await system.writes())[len(before) :]] == ["subnets"]
         await system.patch("VPC", "shop", {"spec": {"tenant": right["tenant"], "tags": right.get("tags")}})
         await until_told(system, "VPC", "Active", "Available", "False", within=5)
@@ -55,12 +54,12 @@ async def test_what_refers_to_a_network_with_a_refused_edit_continues(reason: st
 async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: str) -> None:
     """The cloud reports a failure, the provider repairs it, and later somebody deletes the resource."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        resource = await kinds.active(system, kind)
+        resource = await kinds.create_subject(system, kind)
         await system.patch(kind, kinds.name(kind), TENANT)
         await until_told(system, kind, "Active", "TenantMismatch", "True", within=5)
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "no power"})
         await until_told(system, kind, "Failed", "CloudFailed", "True", within=45)
-        await system.admin("POST", f"resources/{resource}", {"state": kinds.rest(kind)})
+        await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(kind)})
         await until_told(system, kind, "Active", "TenantMismatch", "True", within=45)
         await system.admin("DELETE", f"resources/{resource}")
         await until_told(system, kind, "Failed", "TenantMismatch", "True", within=45)
@@ -69,7 +68,7 @@ async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: st
 async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
     """The message has the object, both IDs and the choices. The server is not touched."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        await kinds.active(system, "CloudServer")
+        await kinds.create_subject(system, "CloudServer")
         old = (await system.status("KeyPair", "shop"))["resourceID"]
         await asyncio.sleep(60)
         await system.admin("DELETE", f"resources/{old}")

@@ -46,8 +46,8 @@ async def with_rule(deleted_first: int = 0, **quirks: Any) -> AsyncIterator[tupl
             await cloud(scope, receive, send)
 
         system.net.hosts[CLOUD] = watched
-        await system.quirks(**quirks)
-        await kinds.active(system, "SecurityRule")
+        await system.set_quirks(**quirks)
+        await kinds.create_subject(system, "SecurityRule")
         yield system, (await system.status(*RULE))["resourceID"]
         assert len(gaps) == deleted_first
 
@@ -133,7 +133,7 @@ async def test_edits_in_quick_succession(quirks: Object) -> None:
 @pytest.mark.parametrize("side", ["before", "after"])
 async def test_a_lost_request_or_reply(match: Object, side: str) -> None:
     async with with_rule() as (system, _):
-        await system.faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
+        await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
         await edit(system, port=443)
         await ready(system)
         assert await ports(system) == ["443"]
@@ -166,7 +166,11 @@ async def test_a_kill_after_any_write(write: int, then: str) -> None:
         if then == "replace" and write in (3, 4, 5):  # nothing shows any more that the new rule is the object's
             assert f"has not deleted the replaced resource {old}" in (await ready(system, "Ambiguous"))["message"]
             await annotate(system, {RESOURCE_ID: (await system.resources("SecurityRule"))[-1]["id"]})
-        await (system.until(lambda: kinds.absent(system, "SecurityRule"), 600) if then == "delete" else ready(system))
+        await (
+            system.until(lambda: kinds.is_subject_gone(system, "SecurityRule"), 600)
+            if then == "delete"
+            else ready(system)
+        )
         assert await ports(system) == ([] if then == "delete" else ["443"])
         assert len(await system.resources("SecurityRule", everything=True)) <= 2
 
@@ -176,7 +180,7 @@ async def test_the_old_rule_stays_while_the_new_one_is_refused() -> None:
     async with with_rule() as (system, old):
         await edit(system, port="90-80")
         assert (await ready(system, "IntentionValidationFailed"))["resourceID"] == old
-        await system.faults({"match": POST, "times": 1, "then": {"status": 422}})
+        await system.inject_faults({"match": POST, "times": 1, "then": {"status": 422}})
         await edit(system, port=443)
         assert (await ready(system, "ValidationFailed"))["replaces"][0].endswith(old)
         assert await ports(system) == ["8080-8090"]
@@ -192,7 +196,7 @@ async def targets(system: System) -> list[str]:
 @pytest.mark.parametrize("then", [None, refusal(409), refusal(400)], ids=["field", "conflict", "no field"])
 async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | None) -> None:
     async with with_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old):
-        await system.faults(*[{"match": POST, "then": then}] * bool(then))
+        await system.inject_faults(*[{"match": POST, "then": then}] * bool(then))
         await edit(system, target=NARROW)
         await asyncio.sleep(100)
         message = (await ready(system, "DependencyInUse"))["message"]
@@ -205,7 +209,7 @@ async def test_the_old_rule_is_deleted_first_if_it_has_the_port(then: Object | N
 
 async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_brings_it_back() -> None:
     async with with_rule(deleted_first=1, oneRulePerPort=True) as (system, old):
-        await system.faults({"match": POST, "then": refusal(400, "Unknown")})
+        await system.inject_faults({"match": POST, "then": refusal(400, "Unknown")})
         await edit(system, target=NARROW)
         await asyncio.sleep(900)
         assert await system.replace(kinds.subject("SecurityRule", target={"type": "Ip"} | NARROW)) == 200
@@ -235,7 +239,7 @@ async def test_without_a_rule_the_create_is_repeated_every_minute_and_a_revert_b
 )
 async def test_a_refusal_for_another_reason_keeps_the_old_rule(spec: Object, then: Object) -> None:
     async with with_rule(oneRulePerPort=True) as (system, old):
-        await system.faults({"match": POST, "then": then})
+        await system.inject_faults({"match": POST, "then": then})
         await edit(system, **spec)
         await asyncio.sleep(420)
         assert f"has not deleted the replaced resource {old}" in (await system.status(*RULE))["message"]
@@ -245,11 +249,11 @@ async def test_only_an_unbroken_series_in_a_ready_group_deletes_first() -> None:
     async with with_rule(oneRulePerPort=True) as (system, _):
         await edit(system, target=NARROW)
         await asyncio.sleep(60)
-        await system.faults({"match": POST, "times": 3, "then": refusal(403)})
+        await system.inject_faults({"match": POST, "times": 3, "then": refusal(403)})
         await asyncio.sleep(200)
         group = (await system.status("SecurityGroup", "shop"))["resourceID"]
         busy = {"status": 200, "body": {"metadata": {"id": group}, "status": {"state": "Updating"}}}
-        await system.faults({"match": {"method": "GET", "path": f"{group}$"}, "then": busy})
+        await system.inject_faults({"match": {"method": "GET", "path": f"{group}$"}, "then": busy})
         await asyncio.sleep(300)
         assert await targets(system) == ["0.0.0.0/0"]
 
@@ -258,7 +262,7 @@ async def test_a_port_that_another_rule_has_too_keeps_the_old_rule() -> None:
     async with with_rule() as (system, _):
         await system.apply(named_rule("other", target={"type": "Ip", "value": "10.2.0.0/16"}))
         await system.until(system.all_active)
-        await system.quirks(oneRulePerPort=True)
+        await system.set_quirks(oneRulePerPort=True)
         await edit(system, target=NARROW)
         await asyncio.sleep(300)
         await ready(system, "ValidationFailed")
@@ -267,8 +271,8 @@ async def test_a_port_that_another_rule_has_too_keeps_the_old_rule() -> None:
 @pytest.mark.parametrize("scope", ["any", "none"])
 async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> None:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
-        await system.quirks(oneRulePerPort=True, uniqueNames=True)
-        await kinds.active(system, "SecurityRule")
+        await system.set_quirks(oneRulePerPort=True, uniqueNames=True)
+        await kinds.create_subject(system, "SecurityRule")
         old = (await system.status(*RULE))["resourceID"]
         await edit(system, target=NARROW)
         await asyncio.sleep(60)
@@ -286,7 +290,7 @@ async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> No
 )
 async def test_an_edit_does_not_depend_on_the_rename(then: Object | None) -> None:
     async with with_rule(deleted_first=bool(then), uniqueNames=True, rulePutNeedsProperties=True) as (system, _):
-        await system.faults(*[{"match": PUT, "then": then}] * bool(then))
+        await system.inject_faults(*[{"match": PUT, "then": then}] * bool(then))
         await edit(system, port=443)
         await ready(system)
         assert await ports(system) == ["443"]
@@ -306,9 +310,11 @@ def named_rule(name: str, **spec: Any) -> Object:
 )
 async def test_rules_exchange_their_values(field: str, values: list[Any], strict: bool) -> None:
     async with running_system() as system:
-        await system.quirks(oneRulePerPort=strict, uniqueNames=strict)
+        await system.set_quirks(oneRulePerPort=strict, uniqueNames=strict)
         names = [f"rule-{number}" for number in range(len(values))]
-        await system.apply(*kinds.needs("SecurityRule"), *(named_rule(n, port=81 + i) for i, n in enumerate(names)))
+        await system.apply(
+            *kinds.prerequisites("SecurityRule"), *(named_rule(n, port=81 + i) for i, n in enumerate(names))
+        )
         await system.until(system.all_active)
         for wanted in ([values] if field == "target" else []) + [values[1:] + values[:1]]:
             for name, value in zip(names, wanted, strict=True):
@@ -334,7 +340,7 @@ async def test_a_rule_that_waits_for_a_stuck_one_is_not_deleted_first() -> None:
 
 async def test_an_untagged_rule_is_deleted_although_the_status_has_lost_it() -> None:
     async with with_rule() as (system, _):
-        await system.faults({"match": DELETE, "then": {"status": 503}})
+        await system.inject_faults({"match": DELETE, "then": {"status": 503}})
         await edit(system, port=443)
         await ready(system, "ApiUnreachable")
         await asyncio.sleep(1)
@@ -349,7 +355,7 @@ async def test_an_untagged_rule_is_deleted_although_the_status_has_lost_it() -> 
 
 async def test_it_is_not_ready_while_the_old_rule_cannot_be_deleted() -> None:
     async with with_rule() as (system, old):
-        await system.faults({"match": DELETE, "times": 3, "then": {"status": 503}})
+        await system.inject_faults({"match": DELETE, "times": 3, "then": {"status": 503}})
         await edit(system, port=443)
         assert f"cannot delete the replaced resource {old}" in (await ready(system, "ApiUnreachable"))["message"]
         await ready(system)
@@ -366,7 +372,7 @@ async def test_an_adopted_rule_is_replaced_only_if_it_may_be_deleted() -> None:
     async with with_rule() as (system, old):
         await annotate(system, {DELETE_POLICY: "orphan"})
         await system.delete(*RULE)
-        await system.until(lambda: kinds.absent(system, "SecurityRule"))
+        await system.until(lambda: kinds.is_subject_gone(system, "SecurityRule"))
         await system.admin("POST", f"resources/{old}", {"metadata": {"tags": []}})
         item = kinds.subject("SecurityRule")
         item["metadata"]["annotations"] = {RESOURCE_ID: old}
@@ -425,7 +431,7 @@ async def test_an_address_as_target_is_followed_and_cannot_go_first() -> None:
         [rule] = await rules(system)
         assert rule["target"]["value"] == f"{(await system.status('ElasticIP', 'shop'))['address']}/32"
         await system.delete("ElasticIP", "shop")
-        await system.until(lambda: kinds.reason_is(system, "ElasticIP", "InUse"))
+        await system.until(lambda: kinds.has_ready_reason(system, "ElasticIP", "InUse"))
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         assert await system.resources() == []
@@ -444,5 +450,5 @@ async def test_a_rule_needs_to_name_only_its_group() -> None:
         assert (await ready(system))["vpcReference"] == ref("shop")
         assert [event["message"] for event in await system.events() if event["type"] == "Warning"] == []
         await system.delete("VPC", "shop")
-        await system.until(lambda: kinds.absent(system, "VPC"))
+        await system.until(lambda: kinds.is_subject_gone(system, "VPC"))
         assert [row["kind"] for row in await system.resources()] == ["Project"]

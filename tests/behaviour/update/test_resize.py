@@ -10,10 +10,10 @@ import pytest
 
 from hooks.aruba.model.annotations import RESIZING
 from tests.support import kinds
-from tests.support.checks import settled
-from tests.support.console import call, row
-from tests.support.edits import attempt
-from tests.support.manifests import make, ref
+from tests.support.checks import is_settled
+from tests.support.console import call, stored_resource
+from tests.support.edits import try_patch
+from tests.support.manifests import cloud_object, ref
 from tests.support.resizing import (
     DELETE,
     NEW,
@@ -22,11 +22,11 @@ from tests.support.resizing import (
     SERVER,
     check_server,
     resize,
+    running_server,
     servers,
     stack,
     until_reason,
     until_replaced,
-    with_server,
 )
 from tests.support.shop import ORPHAN, PROTECTED, annotate, renamed, until_gone, until_ready
 from tests.support.system import CLOUD, HOOKS, KUBE, System
@@ -38,11 +38,11 @@ SOON = {"ARUBA_LISTING_AGE": "20s"}
 @pytest.mark.quick
 @pytest.mark.kinds("ScheduledJob")
 async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_the_jobs() -> None:
-    async with with_server(SOON) as (system, old):
+    async with running_server(SOON) as (system, old):
         job = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00:00:00Z"}
-        await system.apply(make("ScheduledJob", "shop", job))
+        await system.apply(cloud_object("ScheduledJob", "shop", job))
         await until_ready(system)
-        await call(system, "POST", f"{(await row(system, *SERVER))['uri']}/poweroff", {})
+        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", {})
         address = (await system.status(*SERVER))["publicIP"]
         await resize(system)
         await until_ready(system, within=30)
@@ -60,11 +60,11 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
 
 
 async def test_afterwards_the_power_state_is_left_alone_and_a_lost_server_is_only_reported() -> None:
-    async with with_server(SOON) as (system, _):
-        await call(system, "POST", f"{(await row(system, *SERVER))['uri']}/poweroff", {})
+    async with running_server(SOON) as (system, _):
+        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", {})
         await resize(system)
         await until_reason(system)
-        await call(system, "POST", f"{(await row(system, *SERVER))['uri']}/poweron", {})
+        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweron", {})
         await asyncio.sleep(60)
         check_server(system, NEW)
         await system.admin("DELETE", f"resources/{servers(system)[0].id}")
@@ -72,9 +72,9 @@ async def test_afterwards_the_power_state_is_left_alone_and_a_lost_server_is_onl
 
 
 async def test_without_the_policy_the_edit_is_refused_with_its_name() -> None:
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         for spec in ({"flavorName": NEW}, {"flavorName": NEW, "resizePolicy": "Refuse"}):
-            answer = await attempt(system, "CloudServer", spec)
+            answer = await try_patch(system, "CloudServer", spec)
             assert (answer.status_code, "unless spec.resizePolicy is Replace" in answer.text) == (422, True)
         await resize(system, OLD)
         assert (await until_reason(system))["resourceID"] == old
@@ -82,7 +82,7 @@ async def test_without_the_policy_the_edit_is_refused_with_its_name() -> None:
 
 @pytest.mark.quick
 async def test_a_refused_flavor_names_the_old_one_and_a_revert_brings_the_server_back() -> None:
-    async with with_server(trialAccount=True) as (system, _):
+    async with running_server(trialAccount=True) as (system, _):
         await resize(system)
         message = (await until_reason(system, "ValidationFailed"))["message"]
         assert f"may not use spec.flavorName {NEW}" in message
@@ -93,7 +93,7 @@ async def test_a_refused_flavor_names_the_old_one_and_a_revert_brings_the_server
 
 
 async def test_the_volumes_stay_in_use_while_no_server_exists() -> None:
-    async with with_server(trialAccount=True) as (system, _):
+    async with running_server(trialAccount=True) as (system, _):
         await resize(system)
         await until_reason(system, "ValidationFailed")
         await system.delete("BlockStorage", "shop-data")
@@ -102,7 +102,7 @@ async def test_the_volumes_stay_in_use_while_no_server_exists() -> None:
 
 
 async def test_a_revert_replaces_a_new_server_that_has_failed() -> None:
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         await resize(system)
         await system.admin("POST", f"resources/{await until_replaced(system, old)}", {"state": "Failed"})
         await until_reason(system, "CloudFailed", text=f"set spec.flavorName to {OLD}")
@@ -112,8 +112,8 @@ async def test_a_revert_replaces_a_new_server_that_has_failed() -> None:
 
 
 async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> None:
-    async with with_server(SOON) as (system, old):
-        await system.faults({"match": DELETE, "then": {"drop": "before"}})
+    async with running_server(SOON) as (system, old):
+        await system.inject_faults({"match": DELETE, "then": {"drop": "before"}})
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"))
         await resize(system, OLD, resizePolicy=None)
@@ -123,7 +123,7 @@ async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> 
 
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
 async def test_a_policy_that_comes_after_the_delete_keeps_the_new_server(policy: dict[str, str]) -> None:
-    async with with_server() as (system, _):
+    async with running_server() as (system, _):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.05)
         await annotate(system, *SERVER, **policy)
@@ -134,8 +134,8 @@ async def test_a_policy_that_comes_after_the_delete_keeps_the_new_server(policy:
 
 
 async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_server_back() -> None:
-    async with with_server() as (system, old):
-        await system.faults({"match": DELETE, "times": 1, "then": {"delay": 3.0}})
+    async with running_server() as (system, old):
+        await system.inject_faults({"match": DELETE, "times": 1, "then": {"delay": 3.0}})
         await resize(system)
 
         async def is_fenced() -> bool:
@@ -149,9 +149,9 @@ async def test_a_revert_by_kubectl_replace_just_after_the_delete_brings_the_serv
 
 
 async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again() -> None:
-    async with with_server() as (system, _):
+    async with running_server() as (system, _):
         refusal = {"status": 403, "body": {"title": "No", "status": 403}, "work": True}
-        await system.faults({"match": POST, "times": 1, "then": refusal})
+        await system.inject_faults({"match": POST, "times": 1, "then": refusal})
         await resize(system)
         await until_reason(system, "Forbidden")
         await resize(system, "CSO2A4")
@@ -160,8 +160,8 @@ async def test_an_edit_during_a_create_that_was_refused_but_done_resizes_again()
 
 
 async def test_a_refused_delete_is_reported_and_repeated() -> None:
-    async with with_server() as (system, old):
-        await system.faults({"match": DELETE, "times": 2, "then": {"status": 403}})
+    async with running_server() as (system, old):
+        await system.inject_faults({"match": DELETE, "times": 2, "then": {"status": 403}})
         await resize(system)
         status = await until_reason(system, "ResizeBlocked", text="cannot delete the server")
         assert (status["phase"], check_server(system, OLD)) == ("Active", old)
@@ -173,14 +173,14 @@ async def test_a_refused_delete_is_reported_and_repeated() -> None:
 @pytest.mark.parametrize("match", [DELETE, POST], ids=["DELETE", "POST"])
 @pytest.mark.parametrize("side", ["before", "after"])
 async def test_two_replicas_and_a_lost_request_or_reply(match: Object, side: str) -> None:
-    async with with_server() as (system, _):
+    async with running_server() as (system, _):
         apps = cycle([system.operator.app, system.start_hooks("second.test").app])
         system.net.hosts[HOOKS] = lambda *call: next(apps)(*call)  # noqa: PLW0108 - another replica for each call
-        await system.faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
+        await system.inject_faults({"match": match, "times": 1, "then": {"delay": 0.5, "drop": side}})
         await resize(system)
         await until_reason(system)
         check_server(system, NEW)
-        assert len(await kinds.ever(system, "CloudServer")) == 2
+        assert len(await kinds.resources_ever_created(system, "CloudServer")) == 2
 
 
 @pytest.mark.parametrize(
@@ -192,7 +192,7 @@ async def test_two_replicas_and_a_lost_request_or_reply(match: Object, side: str
     ids=["hidden links", "late lists"],
 )
 async def test_a_cloud_that_shows_less(quirks: Object) -> None:
-    async with with_server(**quirks) as (system, _):
+    async with running_server(**quirks) as (system, _):
         await resize(system)
         await until_reason(system)
         check_server(system, NEW)
@@ -217,7 +217,7 @@ async def kill_after(system: System, number: int, writes_only: bool) -> bool:
 
     async def is_over() -> bool:
         [server] = [item for item in await system.objects() if item["kind"] == "CloudServer"]
-        return killed.is_set() or (settled(server) and server["status"].get("flavorName") == NEW)
+        return killed.is_set() or (is_settled(server) and server["status"].get("flavorName") == NEW)
 
     await system.until(is_over, every=0.05)
     requests = count(number + 1)  # no kill comes later
@@ -257,23 +257,23 @@ WRITES, REQUESTS = 19, 125
 
 async def test_the_kills_cover_the_whole_resize() -> None:
     for number, writes_only in ((WRITES, True), (REQUESTS, False)):
-        async with with_server() as (system, _):
+        async with running_server() as (system, _):
             assert not await kill_after(system, number + 1, writes_only)
 
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("request_number", range(1, REQUESTS + 1))
 async def test_a_kill_after_any_request(request_number: int) -> None:
-    async with with_server() as (system, _):
+    async with running_server() as (system, _):
         await kill_after(system, request_number, writes_only=False)
         await continue_after_kill(system, "nothing")
-        assert len(await kinds.ever(system, "CloudServer")) == 2
+        assert len(await kinds.resources_ever_created(system, "CloudServer")) == 2
 
 
 @pytest.mark.sample(4)
 @pytest.mark.parametrize("then", ["replace", "revert", "rename", "delete"])
 @pytest.mark.parametrize("write", range(1, WRITES + 1))
 async def test_a_kill_after_any_write_and_then_a_change(write: int, then: str) -> None:
-    async with with_server() as (system, _):
+    async with running_server() as (system, _):
         await kill_after(system, write, writes_only=True)
         await continue_after_kill(system, then)

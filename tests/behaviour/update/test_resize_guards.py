@@ -10,21 +10,21 @@ import pytest
 from hooks.aruba.model.marks import USER_DATA
 from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, leave
 from tests.support import kinds
-from tests.support.adoption import orphaned_resources, with_resource_id
-from tests.support.console import move, row
-from tests.support.daily import command
-from tests.support.manifests import make, ref
+from tests.support.adoption import create_orphaned_resources, with_resource_id
+from tests.support.cloud_commands import run_command
+from tests.support.console import change_attachments, stored_resource
+from tests.support.manifests import cloud_object, ref
 from tests.support.resizing import (
     NEW,
     OLD,
     SERVER,
     check_server,
     resize,
+    running_server,
     servers,
     stack,
     until_reason,
     until_replaced,
-    with_server,
 )
 from tests.support.second_cluster import apply_backup, restore_database, second_cluster
 from tests.support.shop import annotate, renamed, until_gone, until_ready
@@ -36,22 +36,22 @@ Prepare = Callable[[System], Awaitable[object]]
 
 
 async def in_console(system: System, kind: str, name: str, change: dict[str, object]) -> None:
-    await system.admin("POST", f"resources/{(await row(system, kind, name))['id']}", change)
+    await system.admin("POST", f"resources/{(await stored_resource(system, kind, name))['id']}", change)
 
 
 async def attach_unnamed(system: System) -> None:
-    await system.apply(make("BlockStorage", "extra", {"projectReference": ref("shop")}))
+    await system.apply(cloud_object("BlockStorage", "extra", {"projectReference": ref("shop")}))
     await until_ready(system)
-    await move(system, "dataVolumeReferences", add=("extra",))
+    await change_attachments(system, "dataVolumeReferences", add=("extra",))
 
 
 async def attach_hidden(system: System) -> None:
-    await system.quirks(serverLinks="null")
+    await system.set_quirks(serverLinks="null")
     await attach_unnamed(system)
 
 
 async def lose_key(system: System) -> None:
-    await system.admin("DELETE", f"resources/{(await row(system, 'KeyPair', 'shop'))['id']}")
+    await system.admin("DELETE", f"resources/{(await stored_resource(system, 'KeyPair', 'shop'))['id']}")
 
 
 OBSTACLES: dict[str, tuple[Prepare, str]] = {
@@ -68,7 +68,7 @@ OBSTACLES: dict[str, tuple[Prepare, str]] = {
     "unnamed volume": (attach_unnamed, "spec.dataVolumeReferences does not name"),
     "hidden volume": (attach_hidden, "spec.dataVolumeReferences does not name"),
     "no list": (
-        lambda system: system.faults({"match": {"path": "elasticIps$"}, "then": {"status": 403}}),
+        lambda system: system.inject_faults({"match": {"path": "elasticIps$"}, "then": {"status": 403}}),
         "403",
     ),
 }
@@ -78,7 +78,7 @@ OBSTACLES: dict[str, tuple[Prepare, str]] = {
 @pytest.mark.parametrize("name", [pytest.param(n, marks=[pytest.mark.quick] * (n == "protected")) for n in OBSTACLES])
 async def test_an_obstacle_keeps_the_server(name: str) -> None:
     prepare, text = OBSTACLES[name]
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         await prepare(system)
         if name == "other zone":
             await annotate(system, *SERVER, reconcile_at="now")
@@ -86,11 +86,11 @@ async def test_an_obstacle_keeps_the_server(name: str) -> None:
         status = await until_reason(system, "ResizeBlocked", text=text)
         assert f"To cancel the resize, set spec.flavorName to {OLD}" in status["message"]
         assert (status["phase"], [server.id for server in servers(system)]) == ("Active", [old])
-        assert await kinds.deletes(system, "CloudServer") == []
+        assert await kinds.deleted_paths(system, "CloudServer") == []
 
 
 async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         for flavor, text in (("CSO4A9", "not in the catalog, which has CSO4A8"), ("cso4a8", "spells")):
             await resize(system, flavor)
             assert (await until_reason(system, "ResizeBlocked", text=text))["resourceID"] == old
@@ -118,8 +118,10 @@ async def test_windows_and_user_data_are_checked_first() -> None:
 
 
 async def test_another_server_with_the_name_is_found_first() -> None:
-    async with with_server() as (system, old):
-        boot = make("BlockStorage", "other", {"projectReference": ref("shop"), "bootable": True, "image": "LU24-001"})
+    async with running_server() as (system, old):
+        boot = cloud_object(
+            "BlockStorage", "other", {"projectReference": ref("shop"), "bootable": True, "image": "LU24-001"}
+        )
         other = renamed(stack(bootVolumeReference=ref("other"))[-1], "other")
         del other["spec"]["dataVolumeReferences"], other["spec"]["elasticIPReference"]
         await system.apply(boot, other)
@@ -130,7 +132,7 @@ async def test_another_server_with_the_name_is_found_first() -> None:
 
 
 async def test_suspend_observe_and_a_removed_policy_hold_it_back() -> None:
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         await annotate(system, *SERVER, suspend="true")
         await resize(system)
         await asyncio.sleep(40)
@@ -148,7 +150,7 @@ async def test_suspend_observe_and_a_removed_policy_hold_it_back() -> None:
 
 @pytest.mark.quick
 async def test_a_change_in_the_console_replaces_nothing_even_together_with_an_edit() -> None:
-    async with with_server(SOON) as (system, old):
+    async with running_server(SOON) as (system, old):
         await in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
         await resize(system, OLD, powerState="On")
         await until_reason(system, "ChangeRefused", text="Only a later edit")
@@ -158,14 +160,14 @@ async def test_a_change_in_the_console_replaces_nothing_even_together_with_an_ed
 
 
 async def test_a_change_in_the_console_that_no_listing_has_shown_yet_replaces_nothing() -> None:
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         await in_console(system, *SERVER, {"properties": {"flavorName": "CSO2A4"}})
         await resize(system)
         assert (await until_reason(system, "ChangeRefused"))["resourceID"] == check_server(system, "CSO2A4") == old
 
 
 async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
-    async with with_server(SOON) as (system, old):
+    async with running_server(SOON) as (system, old):
         await in_console(system, *SERVER, {"metadata": {"tags": stack()[-1]["spec"].get("tags", [])}})
         await asyncio.sleep(90)
         assert await system.replace(stack(flavorName=NEW, resizePolicy="Replace")[-1]) == 200
@@ -173,7 +175,7 @@ async def test_a_server_that_only_the_status_names_is_not_deleted() -> None:
 
 
 async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         await system.apply(renamed(stack(flavorName=NEW, resizePolicy="Replace")[-1], "store", moved_from="shop"))
         await system.delete(*SERVER)
         await until_gone(system, "CloudServer")
@@ -182,7 +184,7 @@ async def test_a_rename_with_another_flavor_replaces_nothing() -> None:
 
 async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it() -> None:
     async with running_system() as system:
-        ids = await orphaned_resources(system, *stack())
+        ids = await create_orphaned_resources(system, *stack())
         items = stack(flavorName=NEW, resizePolicy="Replace")
         await system.apply(*(with_resource_id(item, ids[item["kind"], item["metadata"]["name"]]) for item in items))
         await until_reason(system, "ChangeRefused")
@@ -201,7 +203,7 @@ async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it()
 
 async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> None:
     async with running_system() as system:
-        ids = await orphaned_resources(system, *stack())
+        ids = await create_orphaned_resources(system, *stack())
         system.net.cut(HOOKS)
         for item in stack(flavorName=NEW, resizePolicy="Replace"):
             await leave(system, ACTIVE, item, ids)
@@ -215,7 +217,7 @@ async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> 
 
 @pytest.mark.parametrize("source", ["objects", "etcd"])
 async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) -> None:
-    async with with_server() as (system, _):
+    async with running_server() as (system, _):
         await resize(system, OLD)
         await until_reason(system)
         saved = await system.objects()
@@ -223,7 +225,7 @@ async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) ->
         new = (await until_reason(system))["resourceID"]
         system.net.cut(HOOKS)
         async with second_cluster(system, ARUBA_ADOPTION_POLICY="restore") as other:
-            await other.namespace("default")
+            await other.ensure_namespace("default")
             await (apply_backup(saved, other) if source == "objects" else restore_database(system, other, saved))
             for item in saved if source == "etcd" else ():
                 await annotate(other, item["kind"], item["metadata"]["name"], installation="this")
@@ -232,7 +234,7 @@ async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) ->
 
 
 async def test_plan_shows_the_replacement_and_why_follows_an_obstacle(capsys: pytest.CaptureFixture[str]) -> None:
-    async with with_server() as (system, old):
+    async with running_server() as (system, old):
         items = stack(flavorName=NEW, resizePolicy="Replace")
         made = await plan(system, *items)
         assert made.lines[:6] == [
@@ -244,11 +246,11 @@ async def test_plan_shows_the_replacement_and_why_follows_an_obstacle(capsys: py
             "+ CloudServer default/shop",
         ]
         assert (made.data["problems"], codes(made), check_server(system, OLD)) == ([], (0, 2), old)
-        await system.quirks(serverLinks="null", backLinks="null")
+        await system.set_quirks(serverLinks="null", backLinks="null")
         assert (await plan(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")
         await resize(system)
         await until_reason(system, "ResizeBlocked")
         assert "is not resized" in (await plan(system, items[-1])).data["problems"][0]["message"]
-        await command(system, "why cs shop")
+        await run_command(system, "why cs shop")
         assert "because BlockStorage default/shop-data is Deleting" in capsys.readouterr().out

@@ -1,4 +1,4 @@
-"""Resources attached to a server, and changes to them in the console (cases 64)."""
+"""Resources attached to a server, and changes to them in the console."""
 
 from __future__ import annotations
 
@@ -8,12 +8,11 @@ from typing import Any
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition, settled
-from tests.support.console import last_call, move
-from tests.support.edits import ACTIONS, as_list, cloud_has, present, spares, uris
+from tests.support.checks import condition, is_settled
+from tests.support.console import change_attachments, last_call_number
+from tests.support.edits import ACTIONS, as_list, cloud_value, initial_value, referenced_uris, spare_objects
 from tests.support.manifests import TARGETS, ref
-from tests.support.running_system import running_system
-from tests.support.system import System
+from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -32,7 +31,7 @@ async def up(system: System, field: str, annotations: dict[str, str] | None = No
     if field == "dataVolumeReferences":
         server["spec"][field] = [ref("next"), ref("third")]
     server["metadata"]["annotations"] = annotations or {}
-    await system.apply(*kinds.needs(SERVER), *spares(SERVER, field), server)
+    await system.apply(*kinds.prerequisites(SERVER), *spare_objects(SERVER, field), server)
     await system.until(system.all_active)
     return str((await system.status(SERVER, "shop"))["resourceID"])
 
@@ -62,18 +61,19 @@ async def events(system: System, reason: str) -> list[Object]:
 
 async def has_all(system: System, server: str, field: str) -> bool:
     wanted = (await shown(system))["spec"][field]
-    return cloud_has(system, SERVER, server, field) == await uris(system, field, wanted)
+    return cloud_value(system, SERVER, server, field) == await referenced_uris(system, field, wanted)
 
 
 @pytest.mark.parametrize("field", ATTACHED)
-async def test_case_64_a_detached_resource_is_attached_again(field: str) -> None:
+@pytest.mark.field_case(64)
+async def test_a_detached_resource_is_attached_again(field: str) -> None:
     """One action attaches exactly what was detached in the console, and an Event reports it."""
     async with running_system(environ=SOON) as system:
         server = await up(system, field)
-        [uri] = await uris(system, field, ref(victim(field)))
-        await move(system, field, remove=(victim(field),))
-        assert uri not in cloud_has(system, SERVER, server, field)
-        since = await last_call(system)
+        [uri] = await referenced_uris(system, field, ref(victim(field)))
+        await change_attachments(system, field, remove=(victim(field),))
+        assert uri not in cloud_value(system, SERVER, server, field)
+        since = await last_call_number(system)
         await system.until(lambda: has_all(system, server, field), within=20)
         await system.until(lambda: _settled(system), within=20)
         await asyncio.sleep(30)
@@ -86,16 +86,17 @@ async def test_case_64_a_detached_resource_is_attached_again(field: str) -> None
 
 
 async def _settled(system: System) -> bool:
-    return settled(await shown(system))
+    return is_settled(await shown(system))
 
 
 @pytest.mark.parametrize("field", ATTACHED)
-async def test_case_64_a_detached_resource_is_only_reported(field: str) -> None:
+@pytest.mark.field_case(64)
+async def test_a_detached_resource_is_only_reported(field: str) -> None:
     """With `drift-policy: report` the message has the field and both values, and nothing is sent. Edits still apply."""
     async with running_system(environ=SOON) as system:
         server = await up(system, field, {POLICY: "report"})
-        await move(system, field, remove=(victim(field),))
-        since = await last_call(system)
+        await change_attachments(system, field, remove=(victim(field),))
+        since = await last_call_number(system)
         await system.until(lambda: _drifted(system), within=20)
         await asyncio.sleep(30)
         item = await shown(system)
@@ -119,8 +120,8 @@ async def _drifted(system: System) -> bool:
 async def sides(system: System, server: str, field: str) -> tuple[str, str]:
     """Returns the wanted and the actual IDs in the form of a message."""
     item = await shown(system)
-    wanted = sorted(uri.rpartition("/")[2] for uri in await uris(system, field, item["spec"][field]))
-    has = sorted(uri.rpartition("/")[2] for uri in cloud_has(system, SERVER, server, field))
+    wanted = sorted(uri.rpartition("/")[2] for uri in await referenced_uris(system, field, item["spec"][field]))
+    has = sorted(uri.rpartition("/")[2] for uri in cloud_value(system, SERVER, server, field))
     many = isinstance(item["spec"][field], list)
     return (f"[{', '.join(wanted)}]", f"[{', '.join(has)}]") if many else (wanted[0], has[0] if has else "none")
 
@@ -142,18 +143,19 @@ EXTRA = {
 
 
 @pytest.mark.parametrize("field", ATTACHED)
-async def test_case_64_an_additional_resource_is_reported_and_stays(field: str) -> None:
+@pytest.mark.field_case(64)
+async def test_an_additional_resource_is_reported_and_stays(field: str) -> None:
     """The server stays Ready. The message and one Event name the resource. Edits of the spec do not detach it."""
     extra, edited, value = EXTRA[field]
     async with running_system(environ=SOON) as system:
         group = kinds.subject("SecurityGroup")
         group["metadata"]["name"] = "also"
-        await system.apply(*kinds.needs(SERVER), group, *spares(SERVER, field), lone(field))
+        await system.apply(*kinds.prerequisites(SERVER), group, *spare_objects(SERVER, field), lone(field))
         await system.until(system.all_active)
         server = str((await system.status(SERVER, "shop"))["resourceID"])
-        [uri] = await uris(system, field, ref(extra))
-        await move(system, field, add=(extra,))
-        since = await last_call(system)
+        [uri] = await referenced_uris(system, field, ref(extra))
+        await change_attachments(system, field, add=(extra,))
+        since = await last_call_number(system)
         await system.until(lambda: _message_has(system, uri), within=20)
         await asyncio.sleep(30)
         item = await shown(system)
@@ -172,15 +174,17 @@ async def test_case_64_an_additional_resource_is_reported_and_stays(field: str) 
         await system.until(lambda: _applied(system, edited, server, value), within=20)
         await asyncio.sleep(30)
         [call] = await system.writes(since)
-        before = [] if edited == "dataVolumeReferences" else present(SERVER, edited)
-        new = sorted(set(await uris(system, edited, value)) - set(await uris(system, edited, before)))
+        before = [] if edited == "dataVolumeReferences" else initial_value(SERVER, edited)
+        new = sorted(
+            set(await referenced_uris(system, edited, value)) - set(await referenced_uris(system, edited, before))
+        )
         assert call["requestBody"] == {
             ACTIONS[edited].add: [{"uri": entry} for entry in new],
             ACTIONS[edited].remove: [],
         }
-        assert uri in cloud_has(system, SERVER, server, field)
-        await move(system, field, remove=(extra,))
-        since = await last_call(system)
+        assert uri in cloud_value(system, SERVER, server, field)
+        await change_attachments(system, field, remove=(extra,))
+        since = await last_call_number(system)
         await system.until(lambda: _message_is(system, ""), within=20)
         assert (*(await ready(system)), await system.writes(since)) == ("True", "Available", [])
 
@@ -194,16 +198,17 @@ async def _message_is(system: System, text: str) -> bool:
 
 
 async def _applied(system: System, field: str, server: str, value: Any) -> bool:
-    return set(await uris(system, field, value)) <= set(cloud_has(system, SERVER, server, field))
+    return set(await referenced_uris(system, field, value)) <= set(cloud_value(system, SERVER, server, field))
 
 
 @pytest.mark.quick
-async def test_case_64_an_additional_volume_survives_the_deletion_of_the_server() -> None:
+@pytest.mark.field_case(64)
+async def test_an_additional_volume_survives_the_deletion_of_the_server() -> None:
     """A volume that was attached in the console still exists and is free afterwards."""
     async with running_system(environ=SOON) as system:
-        await system.apply(*kinds.needs(SERVER), *spares(SERVER, "dataVolumeReferences"), lone(""))
+        await system.apply(*kinds.prerequisites(SERVER), *spare_objects(SERVER, "dataVolumeReferences"), lone(""))
         await system.until(system.all_active)
-        await move(system, "dataVolumeReferences", add=("next",))
+        await change_attachments(system, "dataVolumeReferences", add=("next",))
         await system.delete(SERVER, "shop")
         await system.until(lambda: _gone(system), within=60)
         volume = (await system.status("BlockStorage", "next"))["resourceID"]

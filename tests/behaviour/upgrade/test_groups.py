@@ -18,9 +18,8 @@ from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.lean_client import LeanClient
 from tests.support import kinds
-from tests.support.kubernetes_faults import FaultyKubernetes, refuse
-from tests.support.running_system import running_system
-from tests.support.system import HOOKS, KUBE, System
+from tests.support.faults import FaultyKubernetes, forbid
+from tests.support.system import HOOKS, KUBE, System, running_system
 from tests.unit.cli.test_plan_report import plan
 
 GROUPED = [kind.names.plural for kind in discover() if kind.group]
@@ -42,12 +41,12 @@ async def restart(system: System, groups: str = "") -> set[str]:
     return {plural for plural, answer in answers.items() if answer.status_code != 404}
 
 
-@pytest.mark.kinds(*kinds.ALWAYS)
+@pytest.mark.kinds(*kinds.CORE_KINDS)
 async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_secret() -> None:
     async with running_system() as system:
         kube = FaultyKubernetes(system)
         assert await restart(system) == set()
-        await kinds.active(system, "CloudServer")
+        await kinds.create_subject(system, "CloudServer")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         paths = {item.path for item in kube.asked} | {call["path"] for call in await system.calls()}
@@ -59,11 +58,11 @@ async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_sec
 @pytest.mark.kinds("KaaS")
 async def test_a_group_stays_on_while_it_has_objects() -> None:
     async with running_system() as system:
-        await kinds.active(system, "KaaS")
+        await kinds.create_subject(system, "KaaS")
         assert await restart(system) == {"containerregistries", "kaases"}
         assert "containers remains enabled" in system.operator.health.notes()[0]
         await system.delete("KaaS", "shop")
-        await system.until(lambda: kinds.absent(system, "KaaS"))
+        await system.until(lambda: kinds.is_subject_gone(system, "KaaS"))
         assert await restart(system) == set()
         assert await restart(system, "containers") == {"containerregistries", "kaases"}
 
@@ -71,9 +70,9 @@ async def test_a_group_stays_on_while_it_has_objects() -> None:
 @pytest.mark.kinds("Subnet")
 async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> None:
     async with running_system() as system:
-        refuse(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED)
+        forbid(system, lambda scope: scope["path"].rpartition("/")[2] in GROUPED)
         assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()
-        made = await plan(system, *kinds.needs("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"}))
+        made = await plan(system, *kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"}))
         assert "no kind KaaS: it needs the group containers" in " ".join(" ".join(map(str, made.lines)).split())
         assert (await system.kube.get("/api/v1/secrets")).json()["items"] == []
 
@@ -82,8 +81,8 @@ async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> N
 @pytest.mark.parametrize("status", [401, 403, 500])
 async def test_an_import_goes_on_if_the_service_of_a_group_refuses(status: int) -> None:
     async with running_system() as system:
-        await kinds.active(system, "KaaS")
-        await system.faults({"match": {"path": ".*Aruba.Database.*"}, "then": {"status": status}})
+        await kinds.create_subject(system, "KaaS")
+        await system.inject_faults({"match": {"path": ".*Aruba.Database.*"}, "then": {"status": status}})
         catalog, settings = discover(), Settings.load({}, {}, system.environ).settings
         kind, (project,) = catalog["Project"], await system.resources("Project")
         async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", print) as cloud:

@@ -1,4 +1,4 @@
-"""Calls of a Metacontroller configuration that cannot work are rejected (cases 112)."""
+"""Calls of a Metacontroller configuration that cannot work are rejected."""
 
 from __future__ import annotations
 
@@ -38,13 +38,14 @@ async def asked(system: System, kind: str, hook: str, controller: Object) -> tup
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_112_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
+@pytest.mark.field_case(112)
+async def test_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
     """Version v1 does not show objects of other Namespaces, so references would never be found.
 
     An old CRD of CompositeController drops the field `version`, and Metacontroller then uses v1.
     """
     async with running_system() as system:
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         since = int((await system.calls())[-1]["n"])
         old = copy.deepcopy(declared(kind))
         for hook in old["spec"]["hooks"].values():

@@ -1,4 +1,4 @@
-"""A kind's schema changes while objects are stored (cases 113).
+"""A kind's schema changes while objects are stored.
 
 The API server reads these objects with the new schema, but sends no event. Metacontroller still shows them as it read
 them before.
@@ -13,8 +13,8 @@ import pytest
 
 from hooks.fakes.metacontroller import Delivery
 from tests.support import kinds
-from tests.support.checks import settled
-from tests.support.running_system import running_system
+from tests.support.checks import is_settled
+from tests.support.system import running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("VPC")
@@ -43,16 +43,17 @@ class ReadBefore(Delivery):
 
 @pytest.mark.parametrize("more", [True, False], ids=["a field is gone", "a field is new"])
 @pytest.mark.parametrize("kind", TAGGED)
-async def test_case_113_metacontroller_shows_an_object_of_an_older_schema(kind: str, more: bool) -> None:
+@pytest.mark.field_case(113)
+async def test_metacontroller_shows_an_object_of_an_older_schema(kind: str, more: bool) -> None:
     """The object is created, updated and deleted exactly once, with the values that Kubernetes has."""
     async with running_system(delivery=ReadBefore(kind, more=more)) as system:
-        await kinds.prepared(system, kind)
+        await kinds.create_prerequisites(system, kind)
         item = kinds.subject(kind)
         item["spec"]["tags"] = ["as-it-is-stored"]
         await system.apply(item)
 
         async def active() -> bool:
-            return settled(await system.get(kind, kinds.name(kind)) or {})
+            return is_settled(await system.get(kind, kinds.name(kind)) or {})
 
         await system.until(active, within=180)
         posts = [call for call in await system.writes() if call["method"] == "POST" and _names(call, kind)]

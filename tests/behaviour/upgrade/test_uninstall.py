@@ -1,4 +1,4 @@
-"""The operator or its CRDs are removed while objects exist. Nothing in the cloud is deleted (cases 61, 107)."""
+"""The operator or its CRDs are removed while objects exist. Nothing in the cloud is deleted."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.stacks import stack_of
-from tests.support.system import PLURALS, STACK, System, running_system
+from tests.support.system import PLURALS, SERVER_KINDS, System, running_system
 
 pytestmark = pytest.mark.every_kind
 
@@ -30,7 +30,8 @@ async def left(system: System) -> list[str]:
 
 
 @pytest.mark.quick
-async def test_case_61_the_operator_is_removed_before_its_objects() -> None:
+@pytest.mark.field_case(61)
+async def test_the_operator_is_removed_before_its_objects() -> None:
     """Deleted objects wait. They are removed when the operator is installed again."""
     async with running_system() as system:
         await system.apply(*stack_of("rules"))
@@ -40,13 +41,14 @@ async def test_case_61_the_operator_is_removed_before_its_objects() -> None:
             await system.delete(item["kind"], item["metadata"]["name"])
         await asyncio.sleep(900)
         assert len(await system.objects()) == len(stack_of("rules"))
-        assert await kinds.deletes(system) == []
+        assert await kinds.deleted_paths(system) == []
         restart_operator(system)
         await system.until(system.all_gone, within=400)
         assert await system.resources() == []
 
 
-async def test_case_107_all_crds_are_deleted() -> None:
+@pytest.mark.field_case(107)
+async def test_all_crds_are_deleted() -> None:
     """All objects are removed without a DELETE. An Event says that the resource stays."""
     async with running_system() as system:
         await system.apply(*stack_of("full"))
@@ -65,9 +67,10 @@ async def _none(system: System) -> bool:
     return await left(system) == []
 
 
-@pytest.mark.kinds(*STACK)
+@pytest.mark.kinds(*SERVER_KINDS)
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_case_107_one_crd_is_deleted(kind: str) -> None:
+@pytest.mark.field_case(107)
+async def test_one_crd_is_deleted(kind: str) -> None:
     """Only objects of this kind are removed. Their resources stay."""
     async with running_system() as system:
         await system.apply(*stack_of("full"))
@@ -83,11 +86,12 @@ async def test_case_107_one_crd_is_deleted(kind: str) -> None:
         assert [item for item in found if item["metadata"].get("deletionTimestamp")] == []
 
 
-async def test_case_107_the_crd_of_an_object_with_delete_policy_delete_is_deleted() -> None:
+@pytest.mark.field_case(107)
+async def test_the_crd_of_an_object_with_delete_policy_delete_is_deleted() -> None:
     """The annotation on the object decides, so its resource is deleted."""
     async with running_system() as system:
-        resource = await kinds.active(system, "ElasticIP")
+        resource = await kinds.create_subject(system, "ElasticIP")
         await system.patch("ElasticIP", kinds.name("ElasticIP"), annotations_patch(delete_policy="delete"))
         await uninstalled(system, "ElasticIP")
         await asyncio.sleep(30)
-        assert [path.rpartition("/")[2] for path in await kinds.deletes(system)] == [resource]
+        assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [resource]

@@ -10,7 +10,7 @@ from typing import NamedTuple
 import yaml
 
 from tests.support.artifacts import Repository, pack
-from tests.support.component.user import marks
+from tests.support.component.user import operator_annotations
 from tests.support.types import Object
 
 NAMESPACE = "bench"
@@ -91,7 +91,10 @@ def waves(count: int) -> Manifests:
     """ConfigMaps in ten waves. All of them change."""
 
     def wave(number: int) -> Folder:
-        names, order = [f"map-{item}" for item in range(number, count, WAVES)], marks({"apply_order": number})
+        names, order = (
+            [f"map-{item}" for item in range(number, count, WAVES)],
+            operator_annotations({"apply_order": number}),
+        )
         after = f"wave-{number - 1}" if number else ""
         return Folder(f"wave-{number}", lambda version: [_map(name, version, order) for name in names], after)
 

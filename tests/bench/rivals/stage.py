@@ -29,7 +29,7 @@ from tests.e2e.controlplane.cluster import Cluster
 from tests.e2e.flux import controller
 from tests.e2e.installing.absent import WITHOUT_WEBHOOKS
 from tests.e2e.waiting import PATIENCE
-from tests.support.artifacts import GROUP, KINDS, Flux, listening
+from tests.support.artifacts import GROUP, KINDS, FakeSourceController, serving_artifacts
 from tests.support.component.app import AppUser
 from tests.support.types import Object
 
@@ -80,7 +80,7 @@ class Admin(AppUser):
 
 
 class Stage:
-    def __init__(self, cluster: Cluster, admin: Admin, flux: Flux) -> None:
+    def __init__(self, cluster: Cluster, admin: Admin, flux: FakeSourceController) -> None:
         self.cluster, self.admin, self.flux = cluster, admin, flux
         self.folder = cluster.folder
         self._audit = cluster.folder / "audit.log"
@@ -163,9 +163,9 @@ async def staged(start_time: float = 0) -> AsyncIterator[Stage]:
         admin = Admin(kube)
         await admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         await opened.enter_async_context(meanwhile(*(report_ready(kube, plural, start_time) for plural in GROUPS)))
-        played = admin, await opened.enter_async_context(listening()), definitions("SOURCE_CONTROLLER_CRDS")
+        played = admin, await opened.enter_async_context(serving_artifacts()), definitions("SOURCE_CONTROLLER_CRDS")
         real = controller.real_flux(*played, cluster, folder)
-        flux = await opened.enter_async_context(real) if controller.BINARY else Flux(*played)
+        flux = await opened.enter_async_context(real) if controller.BINARY else FakeSourceController(*played)
         flux.interval = "1h"  # a poll would disturb the measurement
         await flux.install()
         yield Stage(cluster, admin, flux)

@@ -13,7 +13,7 @@ from tests.e2e.controlplane.children import die_with_us
 from tests.e2e.controlplane.cluster import HOST, Cluster, free_ports
 from tests.e2e.flux.servers import Servers
 from tests.e2e.installed import serving
-from tests.support.artifacts import Artifacts, Flux, Meanwhile, Repository
+from tests.support.artifacts import ArtifactServer, FakeSourceController, Meanwhile, Repository
 from tests.support.component.app import AppUser
 from tests.support.types import Object
 
@@ -23,11 +23,11 @@ LABEL = "real-flux"
 FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=1s", f"--watch-label-selector={LABEL}")
 
 
-class RealFlux(Flux):
+class RealFlux(FakeSourceController):
     interval = "1s"
 
     def __init__(
-        self, user: AppUser, artifacts: Artifacts, definitions: Iterable[str], cluster: Cluster, folder: Path
+        self, user: AppUser, artifacts: ArtifactServer, definitions: Iterable[str], cluster: Cluster, folder: Path
     ) -> None:
         super().__init__(user, artifacts, definitions)
         self.servers = Servers(folder, self.down)
@@ -35,7 +35,7 @@ class RealFlux(Flux):
         self._kubeconfig, self._folder = cluster.admin, folder
         self._digests: dict[tuple[Repository, str], str] = {}
 
-    async def install(self) -> Flux:
+    async def install(self) -> FakeSourceController:
         await super().install()
         storage, address = self._folder / "artifacts", f"{HOST}:{free_ports(1)[0]}"
         storage.mkdir()
@@ -93,8 +93,8 @@ class RealFlux(Flux):
 
 @asynccontextmanager
 async def real_flux(
-    user: AppUser, artifacts: Artifacts, definitions: Iterable[str], cluster: Cluster, folder: Path
-) -> AsyncIterator[Flux]:
+    user: AppUser, artifacts: ArtifactServer, definitions: Iterable[str], cluster: Cluster, folder: Path
+) -> AsyncIterator[FakeSourceController]:
     """Starts the servers. The controller starts with `install`, and `folder` gets its log."""
     flux = RealFlux(user, artifacts, definitions, cluster, folder)
     async with serving(flux.servers) as server:

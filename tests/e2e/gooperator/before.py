@@ -6,12 +6,12 @@ import json
 
 from tests.e2e.gooperator.left import One, leave, make_resources, tree
 from tests.e2e.site import Site
-from tests.support.adoption import Key, key
-from tests.support.kinds import OF_GO
+from tests.support.adoption import Key, kind_and_name
+from tests.support.kinds import GO_OPERATOR_KINDS
 from tests.support.system import GROUP, PLURALS
 from tests.support.types import Object
 
-KINDS = [f"{PLURALS[kind]}.{GROUP}" for kind in OF_GO]
+KINDS = [f"{PLURALS[kind]}.{GROUP}" for kind in GO_OPERATOR_KINDS]
 
 
 class Before:
@@ -25,20 +25,22 @@ class Before:
         self.kinds = ""
 
     async def note(self) -> None:
-        self.uids = {key(item): item["metadata"]["uid"] for item in await objects(self.here)}
+        self.uids = {kind_and_name(item): item["metadata"]["uid"] for item in await objects(self.here)}
         self.kinds = await kinds(self.here)
 
     async def unchanged(self, *, gone: bool = False) -> None:
         """Checks that CRDs, objects and IDs are unchanged. With `gone`, objects in deletion must have disappeared."""
         assert await kinds(self.here) == self.kinds
-        now = {key(item): item for item in await objects(self.here)}
+        now = {kind_and_name(item): item for item in await objects(self.here)}
         left = [one for one in self.ones if not (gone and one.going)]
         assert {name: item["metadata"]["uid"] for name, item in now.items()} == {
-            key(item.item): self.uids[key(item.item)] for item in left
+            kind_and_name(item.item): self.uids[kind_and_name(item.item)] for item in left
         }
         for entry in left:
-            shown = now[key(entry.item)]["status"].get("resourceID")
-            assert shown == self.ids.get(key(entry.item)) or not entry.left.known, now[key(entry.item)]["status"]
+            shown = now[kind_and_name(entry.item)]["status"].get("resourceID")
+            assert shown == self.ids.get(kind_and_name(entry.item)) or not entry.left.known, now[
+                kind_and_name(entry.item)
+            ]["status"]
 
 
 async def objects(here: Site) -> list[Object]:
@@ -71,5 +73,5 @@ async def told(here: Site) -> dict[Key, tuple[str, str, str]]:
     now = {}
     for item in await objects(here):
         status, ready = item["status"], conditions(item).get("Ready", {})
-        now[key(item)] = (status.get("phase", ""), ready.get("reason", ""), status.get("message", ""))
+        now[kind_and_name(item)] = (status.get("phase", ""), ready.get("reason", ""), status.get("message", ""))
     return now

@@ -11,7 +11,7 @@ import yaml
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from tests.e2e.looser import loosen
-from tests.support.kinds import OF_GO
+from tests.support.kinds import GO_OPERATOR_KINDS
 from tests.support.types import Object
 
 HERE = Path(__file__).parent
@@ -45,7 +45,7 @@ def _kinds_chart(folder: Path) -> None:
 
 def kinds() -> list[Object]:
     """Returns this operator's CRDs, reduced to what the Go operator's have: no rules, and fewer fields and columns."""
-    return [_loosened(deepcopy(crd)) for crd in crds(discover()) if crd["spec"]["names"]["kind"] in OF_GO]
+    return [_loosened(deepcopy(crd)) for crd in crds(discover()) if crd["spec"]["names"]["kind"] in GO_OPERATOR_KINDS]
 
 
 def _loosened(crd: Object) -> Object:

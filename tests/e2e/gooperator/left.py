@@ -10,7 +10,7 @@ from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status_of, theirs
 from tests.e2e.site import Site
 from tests.support import kinds
-from tests.support.adoption import Key, key
+from tests.support.adoption import Key, kind_and_name
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
 from tests.support.types import Object
@@ -71,7 +71,7 @@ async def make_resources(here: Site, ones: list[One]) -> dict[Key, str]:
         }
         row = (await here.books.post(f"{ADMIN_PATH}/resources", json=made)).json()
         assert "id" in row, row
-        ids[key(one.item)], uris[key(one.item)] = row["id"], row["uri"]
+        ids[kind_and_name(one.item)], uris[kind_and_name(one.item)] = row["id"], row["uri"]
     return ids
 
 
@@ -133,7 +133,7 @@ async def leave(here: Site, ones: list[One], ids: dict[Key, str]) -> None:
         _own(item, uids)
         url = f"{API}/namespaces/{item['metadata']['namespace']}/{PLURALS[item['kind']]}"
         live = await here.until(lambda url=url, item=item: _made(here, url, item))
-        uids[key(item)] = live["metadata"]["uid"]
+        uids[kind_and_name(item)] = live["metadata"]["uid"]
         url = f"{url}/{item['metadata']['name']}"
         answer = await here.kube.put(f"{url}/status", json={**live, "status": status_of(one.left, item, ids)})
         assert answer.status_code == 200, answer.text

@@ -8,7 +8,7 @@ import yaml
 
 from tests.e2e.controlplane.kubelet import EXIT_CODE, READY_AFTER
 from tests.e2e.histories.story import ALWAYS, FIRST, MISSING, RUNNING, Story, Thing, among
-from tests.support.component.user import definition
+from tests.support.component.user import crd_manifest
 from tests.support.types import Object
 
 LABEL, TEXT = "example.org/compared", "example.org/text"
@@ -35,7 +35,7 @@ def files_of(story: Story, namespace: str, number: int) -> dict[str, str]:
             HEAD + f'{{{{ if {among(story.broken)} }}}}{{{{ fail "broken" }}}}{{{{ end }}}}\n'
         )
     if story.defines:
-        files["crds/widgets.yaml"] = definition(f"{namespace}.example.org")
+        files["crds/widgets.yaml"] = crd_manifest(f"{namespace}.example.org")
     return files
 
 

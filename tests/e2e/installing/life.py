@@ -12,7 +12,7 @@ from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.e2e.installing import expected
 from tests.e2e.installing.absent import standing_in
 from tests.e2e.waiting import PATIENCE
-from tests.support.artifacts import Artifacts, digest_of, listening, pack
+from tests.support.artifacts import ArtifactServer, digest_of, pack, serving_artifacts
 from tests.support.component.user import User, component
 from tests.support.types import Object
 
@@ -23,7 +23,7 @@ LASTING_ERROR = 30.0
 async def live_through(cluster: Cluster, chart: Path) -> dict[str, list[str]]:
     """Returns the hook runs of each operation. Raises AssertionError if something is not as the chart calls for."""
     async with (
-        listening() as artifacts,
+        serving_artifacts() as artifacts,
         real_components(cluster, cluster.folder, processes=True) as user,
         kubelet(cluster) as node,
         standing_in(cluster),
@@ -35,7 +35,7 @@ async def live_through(cluster: Cluster, chart: Path) -> dict[str, list[str]]:
 class Life:
     """Each operation returns its hook runs. Component and Namespace have the name of the chart's folder."""
 
-    def __init__(self, cluster: Cluster, user: User, node: Kubelet, artifacts: Artifacts, chart: Path) -> None:
+    def __init__(self, cluster: Cluster, user: User, node: Kubelet, artifacts: ArtifactServer, chart: Path) -> None:
         self._cluster = cluster
         self._user = user
         self._node = node

@@ -8,11 +8,11 @@ import tarfile
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from tests.support.rendering import Files, chart, inside, showing
+from tests.support.rendering import Files, chart, config_map_template, in_folder
 
 HOOKS = ("pre-install", "post-install", "pre-upgrade", "post-upgrade", "pre-rollback", "post-rollback", "test")
 HEAD = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: plain}\n"
-VALUES = showing(".Values | toJson", '"{{ .Chart.Name }}"')
+VALUES = config_map_template(".Values | toJson", '"{{ .Chart.Name }}"')
 
 
 class Case(NamedTuple):
@@ -29,7 +29,7 @@ def hook(name: str, types: str, **more: str) -> str:
 
 
 def _shown(*pipelines: str, files: Files | None = None, **values: Any) -> Case:
-    templates = {f"templates/{n}.yaml": showing(one, f"shown-{n}") for n, one in enumerate(pipelines)}
+    templates = {f"templates/{n}.yaml": config_map_template(one, f"shown-{n}") for n, one in enumerate(pipelines)}
     return Case({**chart(), **templates, **(files or {})}, len(pipelines), values)
 
 
@@ -38,7 +38,7 @@ def _parent(*dependencies: dict[str, Any], name: str = "shop") -> dict[str, str]
 
 
 def _sub(name: str, values: str = "port: 1") -> dict[str, str]:
-    return inside(f"charts/{name}", chart(name, a=VALUES) | {"values.yaml": values})
+    return in_folder(f"charts/{name}", chart(name, a=VALUES) | {"values.yaml": values})
 
 
 def _crd(name: str) -> str:
@@ -93,12 +93,12 @@ CHARTS = {
         2,
     ),
     "nested with globals": Case(
-        _parent({"name": "mid"}) | inside("charts/mid", _parent({"name": "db"}, name="mid") | _sub("db")),
+        _parent({"name": "mid"}) | in_folder("charts/mid", _parent({"name": "db"}, name="mid") | _sub("db")),
         3,
         {"global": {"zone": "a"}, "mid": {"db": {"port": 3}}},
     ),
     "archive": Case(
-        {**_parent({"name": "db"}), "charts/db-1.0.0.tgz": _packed(inside("db", chart("db", a=VALUES)))}, 2
+        {**_parent({"name": "db"}), "charts/db-1.0.0.tgz": _packed(in_folder("db", chart("db", a=VALUES)))}, 2
     ),
     "requirements.yaml": Case(
         chart(meta={"apiVersion": "v1"})
@@ -106,7 +106,7 @@ CHARTS = {
         | {"requirements.yaml": "dependencies: [{name: db, version: 1.0.0, alias: old}]"},
         1,
     ),
-    "library": _shown('include "lib.name" .', files=inside("charts/lib", _LIBRARY)),
+    "library": _shown('include "lib.name" .', files=in_folder("charts/lib", _LIBRARY)),
     "crds": Case(
         _parent({"name": "db", "condition": "db.enabled"}, {"name": "cache"})
         | _TWO
@@ -154,11 +154,16 @@ CHARTS = {
         1,
     ),
     "documents": Case(
-        chart(a="{{ range until 3 }}\n---\n" + showing(".", "n{{ . }}") + "---\n# nothing\n{{ end }}", empty="")
+        chart(
+            a="{{ range until 3 }}\n---\n" + config_map_template(".", "n{{ . }}") + "---\n# nothing\n{{ end }}",
+            empty="",
+        )
         | {"templates/deep/b.yml": HEAD.replace("\n", "\r\n"), "templates/NOTES.txt": "Thanks, {{ .Release.Name }}"},
         4,
     ),
     "text at the end of a file": Case(chart(a=HEAD + "data:\n  a: |\n    text"), 1),
-    "blanks around separators": Case(chart(a=f"  ---{HEAD}data:\n  a: |\n    text  \n     \n---\n  {showing('1')}"), 2),
+    "blanks around separators": Case(
+        chart(a=f"  ---{HEAD}data:\n  a: |\n    text  \n     \n---\n  {config_map_template('1')}"), 2
+    ),
     "schema": _shown(".Values.port", files={"values.schema.json": '{"required": ["port"]}'}, port=80),
 }

@@ -20,7 +20,7 @@ from hooks.component.render.documents import read_objects
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import RenderResult, WorkerProcess
 from hooks.component.render.renderer import Renderer
-from tests.support.offline import KUBE_VERSION, offline
+from tests.support.offline import KUBE_VERSION, load_component
 
 EQUAL, RANDOM, REFUSED, INVALID = "equal", "equal but for random text", "refused", "refused by Helm too"
 DIFFERENT, UNSTABLE = "different", "not repeatable"
@@ -33,7 +33,7 @@ class Operator(NamedTuple):
 
     def render(self, files: Files, **options: Any) -> RenderResult:
         """Renders without a cache."""
-        return self.runner.run(self.runner.run(offline(files, **options)).render(Renderer(self.pool)))
+        return self.runner.run(self.runner.run(load_component(files, **options)).render(Renderer(self.pool)))
 
 
 @contextmanager

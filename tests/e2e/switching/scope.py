@@ -62,7 +62,7 @@ class Scope:
     def path(self, key: Key) -> str:
         return self._kinds[key[:2]].path(key.namespace, key.name)
 
-    async def provide(self) -> None:
+    async def set_manifests(self) -> None:
         for name in self._namespaces - {key.name for key in self._keys if key.kind == "Namespace"}:
             await self._stage.admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
         await self._stage.admin.apply(*self._case.provided)

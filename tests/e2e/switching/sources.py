@@ -6,10 +6,10 @@ import hashlib
 from contextlib import suppress
 
 from tests.e2e.controlplane.watching import changes
-from tests.support.artifacts import GROUP, Flux, Meanwhile, Repository, digest_of
+from tests.support.artifacts import GROUP, FakeSourceController, Meanwhile, Repository, digest_of
 
 
-class PlayedSources(Flux):
+class PlayedSources(FakeSourceController):
     """Has revisions in Flux's format, and also serves the HelmCharts that others create."""
 
     def revision(self, source: Repository, tag: str) -> str:

@@ -24,7 +24,7 @@ from tests.e2e.flux.definitions import flux_definitions
 from tests.e2e.installing.absent import standing_in
 from tests.e2e.switching.sources import PlayedSources
 from tests.e2e.waiting import PATIENCE
-from tests.support.artifacts import KINDS, Flux, listening
+from tests.support.artifacts import KINDS, FakeSourceController, serving_artifacts
 from tests.support.types import Object
 
 FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=5s", "--requeue-dependency=1s")
@@ -70,7 +70,7 @@ class Stage(NamedTuple):
     cluster: Cluster
     kube: AsyncClient
     admin: Admin
-    flux: Flux
+    flux: FakeSourceController
     node: Kubelet
     reservations: Reservations
 
@@ -132,9 +132,9 @@ def ready_condition(live: Object) -> Object:
 
 
 @asynccontextmanager
-async def _sources(admin: Admin, cluster: Cluster) -> AsyncIterator[Flux]:
+async def _sources(admin: Admin, cluster: Cluster) -> AsyncIterator[FakeSourceController]:
     crds = definitions("SOURCE_CONTROLLER_CRDS") or flux_definitions(*KINDS, "HelmRepository", "ExternalArtifact")
-    async with listening() as artifacts:
+    async with serving_artifacts() as artifacts:
         if controller.BINARY:
             async with controller.real_flux(admin, artifacts, crds, cluster, cluster.folder) as real:
                 real.interval = "5s"

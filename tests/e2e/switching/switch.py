@@ -76,7 +76,7 @@ class Switch:
 
     async def _install(self) -> None:
         self._step = "installation"
-        await self._scope.provide()
+        await self._scope.set_manifests()
         await self._tool.install()
         for edit in self._case.edits:
             key = self._scope.key(manifest(edit.api_version, edit.kind, edit.name))

@@ -8,7 +8,7 @@ from typing import Any
 
 from hooks.common.http import AsyncClient, Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator, Timings, token_path
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
 from tests.support.time import LoopClock
 
 PLACE = {"location": {"value": "ITBG-Bergamo"}}

@@ -7,13 +7,13 @@ import pytest
 from tests.fakes.kubernetes.real_kubectl import kubectl
 from tests.fakes.kubernetes.widgets import serving
 from tests.support.component.user import User
-from tests.support.rights import answers_of_rbac, username
+from tests.support.rbac import check_rbac_responses, username
 from tests.support.time import LoopClock
 
 
 async def test_roles_and_bindings_decide():
     async with serving() as client:
-        await answers_of_rbac(User(client, LoopClock()))
+        await check_rbac_responses(User(client, LoopClock()))
 
 
 @pytest.mark.real_time

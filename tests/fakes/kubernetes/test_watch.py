@@ -11,8 +11,8 @@ from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.kubernetes.kinds.builtin import builtin_kinds
 from hooks.fakes.kubernetes.registry.store import Store
 from hooks.fakes.kubernetes.registry.watch import Watch, parse_request
+from hooks.fakes.loopback import Loopback
 from tests.fakes.kubernetes.widgets import WIDGETS, make, merge, serving, watching
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 ONE = f"{WIDGETS}/one"

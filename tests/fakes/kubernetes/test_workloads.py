@@ -9,9 +9,9 @@ import pytest
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.loopback import Loopback
 from tests.fakes.kubernetes.manifests import PODS, SELECTED, apply, manifest, path
 from tests.fakes.kubernetes.widgets import merge, serving, watching
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}

@@ -10,7 +10,7 @@ from typing import Any
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient, Response
 from hooks.fakes.kubernetes import KubernetesApi
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
 from tests.support.time import LoopClock
 
 GROUP = "toys.example.com"

@@ -7,8 +7,8 @@ import asyncio
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.loopback import Loopback
 from tests.fakes.metacontroller.world import DONE, World, composite
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 ROOT = "/apis/net.example.com/v1"

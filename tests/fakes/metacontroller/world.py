@@ -12,9 +12,9 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.loopback import Loopback
 from hooks.fakes.metacontroller import Metacontroller
 from tests.fakes.metacontroller.kubernetes import FakeKubernetes
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 DONE = {"status": {"phase": "Active"}, "children": []}

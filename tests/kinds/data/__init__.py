@@ -24,31 +24,31 @@ LOWER_CASE_REGION = {"metadata": {"location": {"value": "itbg-bergamo"}}}
 CONSOLE_TAGS = {"metadata": {"tags": ["console"]}}
 
 
-class Wrong(NamedTuple):
+class InvalidValue(NamedTuple):
     """A value that is rejected before creation: with which reason of the phase, and with which text in the message."""
 
     value: Any
     reason: str
-    told: str
+    message: str
 
 
-def by_rule(value: Any, rule: str) -> Wrong:
-    return Wrong(value, "IntentionValidationFailed", f"[{rule}]")
+def rejected_by_rule(value: Any, rule: str) -> InvalidValue:
+    return InvalidValue(value, "IntentionValidationFailed", f"[{rule}]")
 
 
-def by_cloud(value: Any, told: str) -> Wrong:
-    return Wrong(value, "ValidationFailed", told)
+def rejected_by_cloud(value: Any, message: str) -> InvalidValue:
+    return InvalidValue(value, "ValidationFailed", message)
 
 
-class Fixed(NamedTuple):
+class ImmutableValues(NamedTuple):
     """Other values of an immutable field. `good` is None if no other valid value fits the references."""
 
-    wrong: Wrong | None = None
+    wrong: InvalidValue | None = None
     good: Any = None
 
 
-UNKNOWN_REGION = Fixed(by_cloud("ITBG-Other", "Location Value: ITBG-Other not found"))
-OTHER_TENANT = by_rule(ELSEWHERE, "TenantMustMatchProject")
+UNKNOWN_REGION = ImmutableValues(rejected_by_cloud("ITBG-Other", "Location Value: ITBG-Other not found"))
+OTHER_TENANT = rejected_by_rule(ELSEWHERE, "TenantMustMatchProject")
 
 
 @dataclass(frozen=True)
@@ -56,7 +56,7 @@ class KindData:
     plural: str
     spec: Object
     """Of the subject: the object of this kind that tests use."""
-    fixed: Mapping[str, Fixed]
+    fixed: Mapping[str, ImmutableValues]
     """Every immutable field. Those that the cloud does not show have no values."""
     edits: Mapping[str, tuple[Any, ...]]
     """Every mutable field, with at least two new values, each unlike the one before. Empty if it has only one."""
@@ -99,7 +99,7 @@ class KindData:
 
 
 @cache
-def data(kind: str) -> KindData:
+def kind_data(kind: str) -> KindData:
     module = f"{__name__}.{kind.lower()}"
     try:
         return import_module(module).DATA

@@ -1,4 +1,15 @@
-from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SECOND, SHOP, TAGS, Fixed, KindData, by_cloud, by_rule
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    ImmutableValues,
+    KindData,
+    rejected_by_cloud,
+    rejected_by_rule,
+)
 
 DATA = KindData(
     plural="backups",
@@ -10,11 +21,11 @@ DATA = KindData(
         "retentionDays": 7,
     },
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVolume")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "volumeReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
-        "type": Fixed(good="Incremental"),
-        "retentionDays": Fixed(by_cloud(9999, "days are expected"), 14),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVolume")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
+        "type": ImmutableValues(good="Incremental"),
+        "retentionDays": ImmutableValues(rejected_by_cloud(9999, "days are expected"), 14),
     },
     edits={"tags": TAGS},
     spelled={"properties": {"type": "full"}},

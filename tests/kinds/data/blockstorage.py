@@ -1,4 +1,14 @@
-from tests.kinds.data import IN_PROJECT, OTHER_TENANT, SECOND, TAGS, UNKNOWN_REGION, Fixed, KindData, by_cloud, by_rule
+from tests.kinds.data import (
+    IN_PROJECT,
+    OTHER_TENANT,
+    SECOND,
+    TAGS,
+    UNKNOWN_REGION,
+    ImmutableValues,
+    KindData,
+    rejected_by_cloud,
+    rejected_by_rule,
+)
 
 DATA = KindData(
     plural="blockstorages",
@@ -14,11 +24,11 @@ DATA = KindData(
     },
     fixed={
         "region": UNKNOWN_REGION,
-        "projectReference": Fixed(OTHER_TENANT, SECOND),
-        "zone": Fixed(by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
-        "type": Fixed(good="Performance"),
-        "bootable": Fixed(by_rule(False, "ImageWhenBootable")),
-        "image": Fixed(by_cloud("XX99-001", "image 'XX99-001' not found"), "LU24-001"),
+        "projectReference": ImmutableValues(OTHER_TENANT, SECOND),
+        "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
+        "type": ImmutableValues(good="Performance"),
+        "bootable": ImmutableValues(rejected_by_rule(False, "ImageWhenBootable")),
+        "image": ImmutableValues(rejected_by_cloud("XX99-001", "image 'XX99-001' not found"), "LU24-001"),
     },
     edits={"billingPeriod": (), "sizeGB": (50, 60), "tags": TAGS},
     spelled={

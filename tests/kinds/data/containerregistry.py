@@ -6,11 +6,11 @@ from tests.kinds.data import (
     SECOND,
     SHOP,
     TAGS,
-    Fixed,
+    ImmutableValues,
     KindData,
-    by_rule,
+    rejected_by_rule,
 )
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 
 RULE = {
     **IN_PROJECT,
@@ -35,19 +35,19 @@ DATA = KindData(
     },
     own={"elasticIPReference": {}, "volumeReference": {"bootable": None, "image": None}},
     beside=(
-        make("SecurityRule", "https-in", RULE | {"direction": "Ingress", "protocol": "TCP", "port": "443"}),
-        make("SecurityRule", "traffic-out", RULE | {"direction": "Egress", "protocol": "ALL"}),
+        cloud_object("SecurityRule", "https-in", RULE | {"direction": "Ingress", "protocol": "TCP", "port": "443"}),
+        cloud_object("SecurityRule", "traffic-out", RULE | {"direction": "Egress", "protocol": "ALL"}),
     ),
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "size": Fixed(good="Medium"),
-        "adminUsername": Fixed(by_rule("admin", "UsernameIsFree"), "other"),
-        "vpcReference": Fixed(by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
-        "subnetReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
-        "securityGroupReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
-        "elasticIPReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
-        "volumeReference": Fixed(by_rule(SECOND, "VolumeMustNotBeBootable"), ref("plain")),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "size": ImmutableValues(good="Medium"),
+        "adminUsername": ImmutableValues(rejected_by_rule("admin", "UsernameIsFree"), "other"),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
+        "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
+        "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
+        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
+        "volumeReference": ImmutableValues(rejected_by_rule(SECOND, "VolumeMustNotBeBootable"), ref("plain")),
     },
     edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
     spelled={"properties": {"size": "small"}, **LOWER_CASE_REGION},

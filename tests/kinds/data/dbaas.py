@@ -6,10 +6,10 @@ from tests.kinds.data import (
     SECOND,
     SHOP,
     TAGS,
-    Fixed,
+    ImmutableValues,
     KindData,
-    by_cloud,
-    by_rule,
+    rejected_by_cloud,
+    rejected_by_rule,
 )
 from tests.support.types import Object
 
@@ -46,16 +46,18 @@ DATA = KindData(
         "securityGroupReference": SHOP,
     },
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "engine": Fixed(by_cloud("oracle-1", "does not offer spec.engine oracle-1"), "mssql-2022-web"),
-        "flavorName": Fixed(by_cloud("DBO9A9", "does not offer spec.flavorName DBO9A9"), "DBO4A8"),
-        "zone": Fixed(by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
-        "billingPeriod": Fixed(good="Month"),
-        "vpcReference": Fixed(by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
-        "subnetReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
-        "securityGroupReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
-        "elasticIPReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "engine": ImmutableValues(
+            rejected_by_cloud("oracle-1", "does not offer spec.engine oracle-1"), "mssql-2022-web"
+        ),
+        "flavorName": ImmutableValues(rejected_by_cloud("DBO9A9", "does not offer spec.flavorName DBO9A9"), "DBO4A8"),
+        "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), "ITBG-2"),
+        "billingPeriod": ImmutableValues(good="Month"),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
+        "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
+        "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
+        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
     },
     edits={
         "tags": TAGS,

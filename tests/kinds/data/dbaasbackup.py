@@ -1,15 +1,24 @@
-from tests.kinds.data import ELSEWHERE, IN_PROJECT, LOWER_CASE_REGION, SECOND, SHOP, Fixed, KindData, by_rule
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    LOWER_CASE_REGION,
+    SECOND,
+    SHOP,
+    ImmutableValues,
+    KindData,
+    rejected_by_rule,
+)
 
 DATA = KindData(
     plural="dbaasbackups",
     spec={**IN_PROJECT, "tags": ["nightly"], "databaseReference": SHOP, "dbaasReference": SHOP, "zone": "ITBG-1"},
     fixed={
-        "tags": Fixed(by_rule(["no"], "TagsFit"), ["weekly"]),
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchDbaas")),
-        "projectReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchDatabase")),
-        "dbaasReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchDbaas")),
-        "databaseReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchDatabase"), SECOND),
-        "zone": Fixed(by_rule("ITBG-2", "ZoneMustMatchDbaas")),
+        "tags": ImmutableValues(rejected_by_rule(["no"], "TagsFit"), ["weekly"]),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchDbaas")),
+        "projectReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDatabase")),
+        "dbaasReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDbaas")),
+        "databaseReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchDatabase"), SECOND),
+        "zone": ImmutableValues(rejected_by_rule("ITBG-2", "ZoneMustMatchDbaas")),
     },
     edits={},
     spelled={"properties": {"dataCenter": "itbg-1"}, **LOWER_CASE_REGION},

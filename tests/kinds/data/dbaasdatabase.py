@@ -1,9 +1,13 @@
-from tests.kinds.data import SECOND, SHOP, Fixed, KindData
+from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
 DATA = KindData(
     plural="dbaasdatabases",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "dbaasReference": SHOP, "name": "shop"},
-    fixed={"projectReference": Fixed(), "dbaasReference": Fixed(good=SECOND), "name": Fixed(good="other")},
+    fixed={
+        "projectReference": ImmutableValues(),
+        "dbaasReference": ImmutableValues(good=SECOND),
+        "name": ImmutableValues(good="other"),
+    },
     edits={},
     spelled={},
     drift=({}, ""),

@@ -1,4 +1,4 @@
-from tests.kinds.data import SECOND, SHOP, Fixed, KindData
+from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
 DATA = KindData(
     plural="dbaasgrants",
@@ -11,11 +11,11 @@ DATA = KindData(
         "role": "liteadmin",
     },
     fixed={
-        "projectReference": Fixed(),
-        "dbaasReference": Fixed(),
-        "databaseReference": Fixed(good=SECOND),
-        "userReference": Fixed(good=SECOND),
-        "role": Fixed(good="readonly"),
+        "projectReference": ImmutableValues(),
+        "dbaasReference": ImmutableValues(),
+        "databaseReference": ImmutableValues(good=SECOND),
+        "userReference": ImmutableValues(good=SECOND),
+        "role": ImmutableValues(good="readonly"),
     },
     edits={},
     spelled={},

@@ -1,4 +1,4 @@
-from tests.kinds.data import SECOND, SHOP, Fixed, KindData
+from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
 DATA = KindData(
     plural="dbaasrestores",
@@ -10,10 +10,10 @@ DATA = KindData(
         "backupReference": SHOP,
     },
     fixed={
-        "projectReference": Fixed(),
-        "dbaasReference": Fixed(),
-        "databaseReference": Fixed(good=SECOND),
-        "backupReference": Fixed(good=SECOND),
+        "projectReference": ImmutableValues(),
+        "dbaasReference": ImmutableValues(),
+        "databaseReference": ImmutableValues(good=SECOND),
+        "backupReference": ImmutableValues(good=SECOND),
     },
     edits={},
     spelled={},

@@ -1,4 +1,4 @@
-from tests.kinds.data import SECOND, SHOP, Fixed, KindData
+from tests.kinds.data import SECOND, SHOP, ImmutableValues, KindData
 
 DATA = KindData(
     plural="dbaasusers",
@@ -9,7 +9,11 @@ DATA = KindData(
         "username": "shop",
         "passwordFrom": {"secretKeyRef": {"name": "password", "key": "password"}},
     },
-    fixed={"projectReference": Fixed(), "dbaasReference": Fixed(good=SECOND), "username": Fixed(good="other")},
+    fixed={
+        "projectReference": ImmutableValues(),
+        "dbaasReference": ImmutableValues(good=SECOND),
+        "username": ImmutableValues(good="other"),
+    },
     edits={"passwordFrom.secretKeyRef": ()},
     spelled={},
     drift=({}, ""),

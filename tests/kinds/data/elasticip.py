@@ -1,10 +1,10 @@
-from tests.kinds.data import IN_PROJECT, OTHER_TENANT, SECOND, TAGS, UNKNOWN_REGION, Fixed, KindData
+from tests.kinds.data import IN_PROJECT, OTHER_TENANT, SECOND, TAGS, UNKNOWN_REGION, ImmutableValues, KindData
 
 MONTHLY = {"properties": {"billingPlan": {"billingPeriod": "Month"}}}
 DATA = KindData(
     plural="elasticips",
     spec={**IN_PROJECT, "tags": ["public", "front-end"], "billingPeriod": "Hour"},
-    fixed={"region": UNKNOWN_REGION, "projectReference": Fixed(OTHER_TENANT, SECOND)},
+    fixed={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, SECOND)},
     edits={"billingPeriod": ("Month", "Hour"), "tags": TAGS},
     spelled={"properties": {"billingPlan": {"billingPeriod": "hourly"}}},
     drift=(MONTHLY, "PUT"),

@@ -6,10 +6,10 @@ from tests.kinds.data import (
     SECOND,
     SHOP,
     TAGS,
-    Fixed,
+    ImmutableValues,
     KindData,
-    by_cloud,
-    by_rule,
+    rejected_by_cloud,
+    rejected_by_rule,
 )
 from tests.support.types import Object
 
@@ -54,12 +54,14 @@ DATA = KindData(
     plural="kaases",
     spec=SPEC,
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "vpcReference": Fixed(by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
-        "subnetReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
-        "nodeCIDR": Fixed(by_cloud("192.168.0.0/16", "Set spec.nodeCIDR to a private range"), "172.17.0.0/24"),
-        "podCIDR": Fixed(good="10.201.0.0/16"),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
+        "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), SECOND),
+        "nodeCIDR": ImmutableValues(
+            rejected_by_cloud("192.168.0.0/16", "Set spec.nodeCIDR to a private range"), "172.17.0.0/24"
+        ),
+        "podCIDR": ImmutableValues(good="10.201.0.0/16"),
     },
     edits={
         "tags": TAGS,

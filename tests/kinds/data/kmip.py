@@ -1,11 +1,11 @@
-from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, Fixed, KindData, by_rule
+from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, ImmutableValues, KindData, rejected_by_rule
 
 DATA = KindData(
     plural="kmips",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "kmsReference": SHOP},
     fixed={
-        "projectReference": Fixed(OTHER_TENANT),
-        "kmsReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchKms"), SECOND),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "kmsReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchKms"), SECOND),
     },
     edits={},
     spelled={},

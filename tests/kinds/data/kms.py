@@ -6,7 +6,7 @@ from tests.kinds.data import (
     SECOND,
     TAGS,
     UNKNOWN_REGION,
-    Fixed,
+    ImmutableValues,
     KindData,
 )
 
@@ -15,7 +15,7 @@ DATA = KindData(
     spec={**IN_PROJECT, "tags": ["keys"], "billingPeriod": "Hour"},
     fixed={
         "region": UNKNOWN_REGION,
-        "projectReference": Fixed(OTHER_TENANT, SECOND),
+        "projectReference": ImmutableValues(OTHER_TENANT, SECOND),
     },
     edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
     spelled=LOWER_CASE_REGION,

@@ -1,12 +1,12 @@
-from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, Fixed, KindData, by_rule
+from tests.kinds.data import ELSEWHERE, OTHER_TENANT, SECOND, SHOP, ImmutableValues, KindData, rejected_by_rule
 
 DATA = KindData(
     plural="kmskeys",
     spec={"tenant": "ARU-000001", "projectReference": SHOP, "kmsReference": SHOP, "algorithm": "Aes"},
     fixed={
-        "projectReference": Fixed(OTHER_TENANT),
-        "kmsReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchKms"), SECOND),
-        "algorithm": Fixed(good="Rsa"),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "kmsReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchKms"), SECOND),
+        "algorithm": ImmutableValues(good="Rsa"),
     },
     edits={},
     spelled={"properties": {"algorithm": "AES"}},

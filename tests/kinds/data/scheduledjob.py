@@ -1,4 +1,14 @@
-from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SHOP, TAGS, Fixed, KindData, by_cloud, by_rule
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    OTHER_TENANT,
+    SHOP,
+    TAGS,
+    ImmutableValues,
+    KindData,
+    rejected_by_cloud,
+    rejected_by_rule,
+)
 
 UNTIL = "2099-12-31T00:00:00Z"
 
@@ -14,12 +24,12 @@ DATA = KindData(
         "enabled": True,
     },
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchServer")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "serverReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchServer")),
-        "action": Fixed(good="PowerOn"),
-        "cron": Fixed(by_cloud("0 20-10 * * *", "does not accept spec.cron"), "30 21 29 2 *"),
-        "until": Fixed(by_rule("2001-01-01T00:00:00Z", "TimeAhead"), "2098-12-31T00:00:00Z"),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchServer")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "serverReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchServer")),
+        "action": ImmutableValues(good="PowerOn"),
+        "cron": ImmutableValues(rejected_by_cloud("0 20-10 * * *", "does not accept spec.cron"), "30 21 29 2 *"),
+        "until": ImmutableValues(rejected_by_rule("2001-01-01T00:00:00Z", "TimeAhead"), "2098-12-31T00:00:00Z"),
     },
     edits={"tags": TAGS, "enabled": (False, True)},
     spelled={"properties": {"executeUntil": "2099-12-31T01:00:00.000+01:00"}},

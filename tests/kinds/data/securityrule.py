@@ -1,4 +1,14 @@
-from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SECOND, SHOP, TAGS, Fixed, KindData, by_rule
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    ImmutableValues,
+    KindData,
+    rejected_by_rule,
+)
 
 DATA = KindData(
     plural="securityrules",
@@ -14,17 +24,17 @@ DATA = KindData(
         "vpcReference": SHOP,
     },
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchSecurityGroup")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "vpcReference": Fixed(by_rule(ELSEWHERE, "VPCMustMatchSecurityGroup")),
-        "securityGroupReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
-        "protocol": Fixed(by_rule("ICMP", "PortFits"), "UDP"),
-        "port": Fixed(by_rule("90-80", "PortFits"), "8443"),
-        "direction": Fixed(good="Ingress"),
-        "target.type": Fixed(by_rule("SecurityGroup", "TargetMustExist")),
-        "target.value": Fixed(by_rule("no-range", "TargetFits"), "10.1.0.0/16"),
-        "target.securityGroupReference": Fixed(),
-        "target.elasticIPReference": Fixed(),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchSecurityGroup")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSecurityGroup")),
+        "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
+        "protocol": ImmutableValues(rejected_by_rule("ICMP", "PortFits"), "UDP"),
+        "port": ImmutableValues(rejected_by_rule("90-80", "PortFits"), "8443"),
+        "direction": ImmutableValues(good="Ingress"),
+        "target.type": ImmutableValues(rejected_by_rule("SecurityGroup", "TargetMustExist")),
+        "target.value": ImmutableValues(rejected_by_rule("no-range", "TargetFits"), "10.1.0.0/16"),
+        "target.securityGroupReference": ImmutableValues(),
+        "target.elasticIPReference": ImmutableValues(),
     },
     edits={"tags": TAGS},
     spelled={

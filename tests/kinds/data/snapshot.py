@@ -7,18 +7,18 @@ from tests.kinds.data import (
     SECOND,
     SHOP,
     TAGS,
-    Fixed,
+    ImmutableValues,
     KindData,
-    by_rule,
+    rejected_by_rule,
 )
 
 DATA = KindData(
     plural="snapshots",
     spec={**IN_PROJECT, "tags": ["nightly", "of-the-shop"], "volumeReference": SHOP},
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVolume")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "volumeReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVolume")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume"), SECOND),
     },
     edits={"tags": TAGS},
     spelled=LOWER_CASE_REGION,

@@ -1,4 +1,14 @@
-from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SECOND, SHOP, TAGS, Fixed, KindData, by_rule
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    ImmutableValues,
+    KindData,
+    rejected_by_rule,
+)
 
 DHCP = {
     "range": {"start": "192.168.1.100", "count": 20, "last": "192.168.1.119"},
@@ -16,12 +26,12 @@ DATA = KindData(
         "vpcReference": SHOP,
     },
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "vpcReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
-        "type": Fixed(good="Basic"),
-        "cidr": Fixed(by_rule("8.8.8.0/24", "CidrMustBeValid"), "192.168.7.0/24"),
-        **dict.fromkeys(("dhcp.range.start", "dhcp.range.count", "dhcp.routes", "dhcp.dns"), Fixed()),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
+        "type": ImmutableValues(good="Basic"),
+        "cidr": ImmutableValues(rejected_by_rule("8.8.8.0/24", "CidrMustBeValid"), "192.168.7.0/24"),
+        **dict.fromkeys(("dhcp.range.start", "dhcp.range.count", "dhcp.routes", "dhcp.dns"), ImmutableValues()),
     },
     edits={"dhcp.enabled": (False, True), "tags": TAGS},
     spelled={"properties": {"type": "advanced"}},

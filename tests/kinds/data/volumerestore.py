@@ -1,4 +1,14 @@
-from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SECOND, SHOP, TAGS, Fixed, KindData, by_rule
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    ImmutableValues,
+    KindData,
+    rejected_by_rule,
+)
 from tests.support.manifests import ref
 
 DATA = KindData(
@@ -6,10 +16,10 @@ DATA = KindData(
     spec={**IN_PROJECT, "tags": ["undo", "of-the-shop"], "backupReference": SHOP, "volumeReference": ref("scratch")},
     own={"volumeReference": {"bootable": None, "image": None}},
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchBackup")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "backupReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchBackup"), SECOND),
-        "volumeReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVolume")),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchBackup")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "backupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchBackup"), SECOND),
+        "volumeReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVolume")),
     },
     edits={"tags": TAGS},
     spelled={"metadata": {"location": {"value": "itbg-bergamo"}}},

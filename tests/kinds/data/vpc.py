@@ -6,14 +6,14 @@ from tests.kinds.data import (
     SECOND,
     TAGS,
     UNKNOWN_REGION,
-    Fixed,
+    ImmutableValues,
     KindData,
 )
 
 DATA = KindData(
     plural="vpcs",
     spec={**IN_PROJECT, "tags": ["network", "backbone"]},
-    fixed={"region": UNKNOWN_REGION, "projectReference": Fixed(OTHER_TENANT, SECOND)},
+    fixed={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, SECOND)},
     edits={"tags": TAGS},
     spelled=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),

@@ -6,9 +6,9 @@ from tests.kinds.data import (
     SECOND,
     SHOP,
     TAGS,
-    Fixed,
+    ImmutableValues,
     KindData,
-    by_rule,
+    rejected_by_rule,
 )
 from tests.support.manifests import ref
 
@@ -17,10 +17,10 @@ DATA = KindData(
     spec={**IN_PROJECT, "tags": ["backbone"], "vpcReference": SHOP, "remoteVpcReference": ref("remote")},
     own={"remoteVpcReference": {}},
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "vpcReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
-        "remoteVpcReference": Fixed(good=SECOND),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
+        "remoteVpcReference": ImmutableValues(good=SECOND),
     },
     edits={"tags": TAGS},
     spelled={},

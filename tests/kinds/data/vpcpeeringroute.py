@@ -1,4 +1,14 @@
-from tests.kinds.data import ELSEWHERE, IN_PROJECT, OTHER_TENANT, SECOND, SHOP, TAGS, Fixed, KindData, by_rule
+from tests.kinds.data import (
+    ELSEWHERE,
+    IN_PROJECT,
+    OTHER_TENANT,
+    SECOND,
+    SHOP,
+    TAGS,
+    ImmutableValues,
+    KindData,
+    rejected_by_rule,
+)
 from tests.support.manifests import ref
 
 DATA = KindData(
@@ -14,12 +24,14 @@ DATA = KindData(
     },
     own={"remoteSubnetReference": {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"}},
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchPeering")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "vpcReference": Fixed(by_rule(ELSEWHERE, "VPCMustMatchPeering")),
-        "peeringReference": Fixed(good=SECOND),
-        "billingPeriod": Fixed(good="Month"),
-        **dict.fromkeys(("localSubnetReference", "remoteSubnetReference", "localCIDR", "remoteCIDR"), Fixed()),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchPeering")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchPeering")),
+        "peeringReference": ImmutableValues(good=SECOND),
+        "billingPeriod": ImmutableValues(good="Month"),
+        **dict.fromkeys(
+            ("localSubnetReference", "remoteSubnetReference", "localCIDR", "remoteCIDR"), ImmutableValues()
+        ),
     },
     edits={"tags": TAGS},
     spelled={"properties": {"billingPlan": {"billingPeriod": "hourly"}}},

@@ -5,9 +5,9 @@ from tests.kinds.data import (
     OTHER_TENANT,
     SHOP,
     TAGS,
-    Fixed,
+    ImmutableValues,
     KindData,
-    by_rule,
+    rejected_by_rule,
 )
 
 DATA = KindData(
@@ -20,11 +20,11 @@ DATA = KindData(
         "remoteCIDR": "192.168.129.0/24",
     },
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchTunnel")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "tunnelReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchTunnel")),
-        "remoteCIDR": Fixed(by_rule("192.168.129.1/24", "RangesMustBeValid"), "192.168.130.0/24"),
-        **dict.fromkeys(("subnetReference", "localCIDR"), Fixed()),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchTunnel")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "tunnelReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchTunnel")),
+        "remoteCIDR": ImmutableValues(rejected_by_rule("192.168.129.1/24", "RangesMustBeValid"), "192.168.130.0/24"),
+        **dict.fromkeys(("subnetReference", "localCIDR"), ImmutableValues()),
     },
     edits={"tags": TAGS},
     spelled={"properties": {"cloudSubnet": "192.168.1.0/24"}, **LOWER_CASE_REGION},

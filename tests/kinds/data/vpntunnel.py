@@ -7,9 +7,9 @@ from tests.kinds.data import (
     SECOND,
     SHOP,
     TAGS,
-    Fixed,
+    ImmutableValues,
     KindData,
-    by_rule,
+    rejected_by_rule,
 )
 from tests.support.manifests import ref
 from tests.support.types import Object
@@ -44,12 +44,12 @@ DATA = KindData(
     spec=SPEC,
     own={"elasticIPReference": {}},
     fixed={
-        "region": Fixed(by_rule("ITBG-Other", "RegionMustMatchVPC")),
-        "projectReference": Fixed(OTHER_TENANT),
-        "vpcReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
-        "elasticIPReference": Fixed(by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
-        "cidr": Fixed(by_rule("8.8.8.0/24", "CidrMustBeValid"), "10.98.0.0/24"),
-        "billingPeriod": Fixed(good="Month"),
+        "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
+        "projectReference": ImmutableValues(OTHER_TENANT),
+        "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchVPC"), SECOND),
+        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), SECOND),
+        "cidr": ImmutableValues(rejected_by_rule("8.8.8.0/24", "CidrMustBeValid"), "10.98.0.0/24"),
+        "billingPeriod": ImmutableValues(good="Month"),
     },
     edits={
         "tags": TAGS,

@@ -1,4 +1,4 @@
-"""Field cases that concern the chart (cases 61, 107, 108, 111, 112, 113). Case 109 is in test_settings.py."""
+"""Field cases that concern the chart. Case 109 is in test_settings.py."""
 
 from __future__ import annotations
 
@@ -18,7 +18,8 @@ from tools.charts import CHART, REPO_ROOT, load_chart, merge_values
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_case_61_and_107_uninstalling_runs_no_hooks(mode):
+@pytest.mark.field_case(61, 107)
+def test_uninstalling_runs_no_hooks(mode):
     """A Helm hook that deletes objects, or an object with a finalizer, could reach the cloud or block."""
     for item in objects(MODES[mode]):
         annotations = item["metadata"].get("annotations", {})
@@ -28,21 +29,24 @@ def test_case_61_and_107_uninstalling_runs_no_hooks(mode):
         assert item.get("apiVersion") != "arubacloud.com/v1alpha1"
 
 
-def test_case_61_the_notes_explain_how_to_uninstall():
+@pytest.mark.field_case(61)
+def test_the_notes_explain_how_to_uninstall():
     said = " ".join(notes(BASE).split())
     assert "`helm uninstall` keeps the CRDs and the objects, and deletes nothing in the cloud" in said
     assert "their finalizer blocks the deletion" in said
     assert "delete the objects first, while it still runs" in said
 
 
-def test_case_107_the_crds_stay_after_an_uninstallation():
+@pytest.mark.field_case(107)
+def test_the_crds_stay_after_an_uninstallation():
     found = of("CustomResourceDefinition", objects(BASE))
-    assert len(found) == len(kinds.ALWAYS)
+    assert len(found) == len(kinds.CORE_KINDS)
     for item in found:
         assert item["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
 
 
-def test_case_107_no_value_removes_the_resource_policy():
+@pytest.mark.field_case(107)
+def test_no_value_removes_the_resource_policy():
     assert [
         value for value in (CHART / "values.yaml").read_text().splitlines() if "keep" in value.partition(":")[0]
     ] == []
@@ -62,7 +66,8 @@ FILLED = {
 
 
 @pytest.mark.parametrize("way", FILLED)
-def test_case_108_no_object_refers_to_a_secret_without_a_name(way):
+@pytest.mark.field_case(108)
+def test_no_object_refers_to_a_secret_without_a_name(way):
     found = objects(FILLED[way])
     for volume in only("Deployment", found)["spec"]["template"]["spec"]["volumes"]:
         for source in volume.get("projected", {}).get("sources", []):
@@ -71,7 +76,8 @@ def test_case_108_no_object_refers_to_a_secret_without_a_name(way):
 
 
 @pytest.mark.parametrize("way", ["multi direct", "multi with empty references"])
-def test_case_108_an_empty_reference_leaves_the_value_in_force(way):
+@pytest.mark.field_case(108)
+def test_an_empty_reference_leaves_the_value_in_force(way):
     assert only("Secret", objects(FILLED[way]))["stringData"] == {"role-id": "r", "role-secret": "s"}
 
 
@@ -79,23 +85,27 @@ def test_case_108_an_empty_reference_leaves_the_value_in_force(way):
     ("ref", "missing"), [({"name": "s", "key": ""}, "key missing"), ({"name": "", "key": "k"}, "name missing")]
 )
 @pytest.mark.parametrize("name", ["roleIdFrom", "roleSecretFrom"])
-def test_case_108_an_incomplete_secret_reference_is_rejected(name, ref, missing):
+@pytest.mark.field_case(108)
+def test_an_incomplete_secret_reference_is_rejected(name, ref, missing):
     said = refusal(vault(roleId="r", roleSecret="s", **{name: {"secretKeyRef": ref}}))
     assert f"config.auth.multi.vault.{name}.secretKeyRef: {missing}: set both name and key" in said
 
 
-def test_case_108_a_reference_replaces_the_value():
+@pytest.mark.field_case(108)
+def test_a_reference_replaces_the_value():
     found = objects(vault(roleId="r", roleSecret="s", roleIdFrom={"secretKeyRef": {"name": "n", "key": "k"}}))
     assert only("Secret", found)["stringData"] == {"role-secret": "s"}
 
 
-def test_case_111_the_documentation_of_the_values_is_current():
+@pytest.mark.field_case(111)
+def test_the_documentation_of_the_values_is_current():
     files = chart_files(discover())
     assert [path for path, text in files.items() if (REPO_ROOT / path).read_text() != text] == []
     assert [d for d in find_outdated(REPO_ROOT, files) if d.path.startswith(FOLDER)] == []
 
 
-def test_case_111_defaults_are_those_of_the_settings():
+@pytest.mark.field_case(111)
+def test_defaults_are_those_of_the_settings():
     said, ours = load_chart().values, Settings()
     auth = said["config"]["auth"]
     assert (said["config"]["gateway"], auth["idp"], auth["realm"]) == (
@@ -115,7 +125,8 @@ def test_case_111_defaults_are_those_of_the_settings():
     }
 
 
-def test_case_111_the_pages_have_the_charts_defaults():
+@pytest.mark.field_case(111)
+def test_the_pages_have_the_charts_defaults():
     said = load_chart().values["config"]
     settings = (REPO_ROOT / "docs" / "reference" / "settings.md").read_text()
     for key, value in (
@@ -131,7 +142,8 @@ def test_case_111_the_pages_have_the_charts_defaults():
     assert said["auth"]["idp"] in (CHART / "README.md").read_text()
 
 
-def test_case_111_the_image_is_never_latest():
+@pytest.mark.field_case(111)
+def test_the_image_is_never_latest():
     for mode in MODES:
         image = only("Deployment", objects(MODES[mode]))["spec"]["template"]["spec"]["containers"][0]["image"]
         assert not image.endswith(":latest")
@@ -139,7 +151,8 @@ def test_case_111_the_image_is_never_latest():
 
 
 @pytest.mark.parametrize("mode", ["token", "all trust", "on"])
-def test_case_112_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
+@pytest.mark.field_case(112)
+def test_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
     for item in of("CompositeController", objects(MODES[mode])):
         assert item["spec"]["generateSelector"] is True
         hooks = item["spec"]["hooks"]
@@ -149,7 +162,8 @@ def test_case_112_all_controllers_use_hook_version_2_and_the_right_timeout(mode)
         assert item["spec"]["resyncPeriodSeconds"] < 1800
 
 
-def test_case_112_the_notes_name_metacontrollers_version_and_flags():
+@pytest.mark.field_case(112)
+def test_the_notes_name_metacontrollers_version_and_flags():
     said = " ".join(notes(BASE).split())
     assert "4.17.2 or later" in said
     assert "default of 5 requests a second" in said
@@ -157,10 +171,11 @@ def test_case_112_the_notes_name_metacontrollers_version_and_flags():
     assert "4.17.2 or later" in (CHART / "README.md").read_text()
 
 
-def test_case_113_an_upgrade_includes_the_crds():
+@pytest.mark.field_case(113)
+def test_an_upgrade_includes_the_crds():
     """Helm installs the folder crds/ only once and never upgrades it. New fields would then be dropped silently."""
     assert [crd for crd in load_chart().crds if "arubacloud.com" in crd["data"]] == []
-    assert len(of("CustomResourceDefinition", objects(BASE))) == len(kinds.ALWAYS)
+    assert len(of("CustomResourceDefinition", objects(BASE))) == len(kinds.CORE_KINDS)
     assert of("CustomResourceDefinition", objects(merge_values(BASE, at("crds.enabled", False)))) == []
 
 

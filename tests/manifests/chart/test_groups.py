@@ -19,7 +19,7 @@ from hooks.manifests import metacontroller_rbac, webhooks_rbac
 from tests.manifests.chart.charted import BASE, NAME, objects, of, only, refusal
 from tests.manifests.commands import run
 from tests.manifests.test_kustomize import KUBECTL
-from tests.support.releases import released
+from tests.support.releases import extract_release
 from tools.charts import CHART, REPO_ROOT
 from tools.overlays import OVERLAYS
 
@@ -47,7 +47,7 @@ def setting(found):
 @pytest.mark.sweep
 def test_without_groups_the_chart_has_the_objects_and_rights_of_the_release(tmp_path):
     folder = f"helm/{CHART.name}"
-    before, now = objects(BASE, chart=released("166ccbf", tmp_path, folder) / folder), objects(BASE)
+    before, now = objects(BASE, chart=extract_release("166ccbf", tmp_path, folder) / folder), objects(BASE)
     for kind in ("CustomResourceDefinition", "CompositeController", "ClusterRole", "ClusterRoleBinding"):
         assert names(kind, now) == names(kind, before)
     assert permissions_in(of("ClusterRole", now)) == permissions_in(of("ClusterRole", before))

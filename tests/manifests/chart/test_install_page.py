@@ -76,7 +76,8 @@ def test_the_commands_of_page_and_notes_exist(command, capsys):
     assert ended.value.code == 0
 
 
-def test_case_107_the_migration_protects_the_crds_first():
+@pytest.mark.field_case(107)
+def test_the_migration_protects_the_crds_first():
     """Helm keeps an annotated CRD when an upgrade drops it. The release may be uninstalled only after that."""
     page = (REPO_ROOT / "docs" / "cloud" / "from-go-operator.md").read_text()
     order = ["helm.sh/resource-policy=keep\n", "--set crds.enabled=false\n", "$ helm uninstall arubacloud-operator"]

@@ -55,7 +55,7 @@ def test_the_validation_finds_a_misspelt_field():
 @pytest.mark.parametrize("version", VERSIONS)
 def test_kubernetes_accepts_the_crds(version):
     found = of("CustomResourceDefinition", objects(BASE))
-    assert len(found) == len(kinds.ALWAYS)
+    assert len(found) == len(kinds.CORE_KINDS)
     for item in found:
         kubernetes_validate.validate(item, version, strict=True)
 

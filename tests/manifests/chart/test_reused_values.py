@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from tests.manifests.chart.charted import BASE, IMAGE, TOKEN, at, objects, only
-from tests.support.releases import released
+from tests.support.releases import extract_release
 from tools.charts import CHART, COMPONENT, merge_values
 
 UNSET = at("options.httpSources", None)
@@ -24,7 +24,7 @@ TOKEN_HOST = at("config.auth.idp", "https://mylogin.aruba.it/auth")
 def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, values):
     file = f"helm/{chart.name}/values.yaml"
     reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
-    shutil.copy(released(commit, tmp_path, file) / file, reused)
+    shutil.copy(extract_release(commit, tmp_path, file) / file, reused)
     values = merge_values(values, TOKEN_HOST) if chart == CHART else values
     assert objects(values, chart=reused) == objects(values if chart == CHART else values | UNSET, chart=chart)
 

@@ -1,4 +1,4 @@
-"""Every value has an effect, and the operator understands all settings that the chart writes (cases 109)."""
+"""Every value has an effect, and the operator understands all settings that the chart writes."""
 
 from __future__ import annotations
 
@@ -192,7 +192,8 @@ def applied(values) -> dict[str, str] | None:
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("path", CHANGED)
-def test_case_109_every_value_has_an_effect(path):
+@pytest.mark.field_case(109)
+def test_every_value_has_an_effect(path):
     values, other = CHANGED[path]
     changed = applied(merge_values(values, at(path, other)))
     assert changed is not None
@@ -225,7 +226,8 @@ EXISTING = dict.fromkeys(("client-id", "client-secret", "role-id", "role-secret"
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_case_109_the_operator_accepts_the_charts_settings(mode):
+@pytest.mark.field_case(109)
+def test_the_operator_accepts_the_charts_settings(mode):
     found = objects(MODES[mode])
     loaded = Settings.load(*given(found))
     assert loaded.faults == ()

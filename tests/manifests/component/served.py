@@ -10,7 +10,7 @@ from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient, Response
 from hooks.component.manifests import crds
 from hooks.fakes.kubernetes import KubernetesApi
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
 from tests.support.time import LoopClock
 
 CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"

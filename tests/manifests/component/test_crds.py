@@ -43,13 +43,15 @@ def test_every_field_is_described(kind):
     ] == []
 
 
-async def test_cs_4_a_new_component_has_observed_nothing():
+@pytest.mark.component_scenario(4)
+async def test_a_new_component_has_observed_nothing():
     async with serving() as client:
         answer = await create(client, component())
         assert answer.json()["status"] == {"observedGeneration": -1}
 
 
-async def test_cs_6_columns():
+@pytest.mark.component_scenario(6)
+async def test_columns():
     async with serving() as client:
         await create(client, component())
         ready = {"type": "Ready", "status": "Unknown", "reason": "Restarting"}

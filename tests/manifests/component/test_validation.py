@@ -21,7 +21,8 @@ async def refusals(*things: dict[str, Any]) -> list[str]:
     return [answer.json().get("message", "") for answer in answers]
 
 
-async def test_cs_1_one_source_is_accepted():
+@pytest.mark.component_scenario(1)
+async def test_one_source_is_accepted():
     content = {source: {"name": "shop"} for source in SOURCES} | {
         "httpRepository": {"url": "https://example.com/a.tgz"}
     }
@@ -30,7 +31,8 @@ async def test_cs_1_one_source_is_accepted():
     )
 
 
-async def test_cs_1_no_source_or_several_are_refused():
+@pytest.mark.component_scenario(1)
+async def test_no_source_or_several_are_refused():
     """A Component has exactly one source (O#82)."""
     several = ((), ("blueprint", "fluxBucket"), SOURCES[2:])
     things = [component(sourceRef={source: {"name": "shop"} for source in sources}) for sources in several]
@@ -39,7 +41,8 @@ async def test_cs_1_no_source_or_several_are_refused():
 
 
 @pytest.mark.parametrize("field", ["requeueInterval", "retryInterval", "timeout"])
-async def test_cs_2_durations(field):
+@pytest.mark.component_scenario(2)
+async def test_durations(field):
     right, wrong = ("10m", "1h30m", "0.5h", "100ms", "5µs"), ("10", "10 m", "-1m", "", "1d")
     assert await refusals(*(component(**{field: text}) for text in right)) == [""] * len(right)
     for message in await refusals(*(component(**{field: text}) for text in wrong)):
@@ -55,7 +58,8 @@ async def test_cs_2_durations(field):
         ("missingNamespacesPolicy", ("DoNotCreate", "Create"), ("Ignore",)),
     ],
 )
-async def test_cs_3_policies(field, right, wrong):
+@pytest.mark.component_scenario(3)
+async def test_policies(field, right, wrong):
     assert await refusals(*(component(**{field: word}) for word in right)) == [""] * len(right)
     for message in await refusals(*(component(**{field: word}) for word in wrong)):
         assert f"spec.{field}: Unsupported value" in message

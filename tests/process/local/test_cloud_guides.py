@@ -18,7 +18,7 @@ from tests.process.local.component_reader import ComponentReader
 from tests.process.local.conftest import Newcomer
 from tests.support.foreign_project import ForeignProject, make_foreign_project
 from tests.support.pages import TOP, Step, steps
-from tests.support.plausible import plausible_quirks
+from tests.support.plausible_quirks import plausible_quirks
 
 pytestmark = pytest.mark.real_time
 

@@ -11,7 +11,7 @@ from tests.process.local.conftest import Newcomer
 from tests.process.local.test_cloud_guides import in_cloud, resources
 from tests.support import kinds
 from tests.support.foreign_project import ForeignProject
-from tests.support.samples import FOLDER, all_samples, their_secrets
+from tests.support.samples import FOLDER, all_samples, sample_secrets
 
 pytestmark = pytest.mark.real_time
 
@@ -31,7 +31,7 @@ def writes(cloud: str) -> list[str]:
 
 def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(reader: Newcomer, checkout: Path) -> None:
     cloud = reader.cloud
-    (checkout / "secrets.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": their_secrets()}))
+    (checkout / "secrets.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": sample_secrets()}))
     reader.run(f"kubectl apply -f secrets.json -f {FOLDER}")
     reader.run(f"kubectl wait --for=condition=Ready --timeout=110s -f {FOLDER}")
     project = reader.run("kubectl get project shop-prod -o jsonpath='{.status.resourceID}'")

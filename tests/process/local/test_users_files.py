@@ -11,7 +11,7 @@ import pytest
 
 from hooks.__main__ import main
 from tests.process.local.command import Local
-from tests.support.offline import write
+from tests.support.offline import write_files
 from tests.support.pages import TOP
 
 INPUTS = TOP / "tests/inputs/saved-files"
@@ -72,7 +72,7 @@ def test_each_file_gives_its_result_or_the_cause(run, words, code, said):
 
 def test_a_lost_separator_is_named(run, tmp_path):
     text = (INPUTS / "lost-separator.yaml").read_text()
-    write(tmp_path, {"inner.yaml": text.replace("      ---\n", ""), "outer.yaml": text.replace("\n---\n", "\n")})
+    write_files(tmp_path, {"inner.yaml": text.replace("      ---\n", ""), "outer.yaml": text.replace("\n---\n", "\n")})
     assert "disks.yaml, document 1, near line 5: the key apiVersion is" in run(f"render -f {tmp_path}/inner.yaml", 1)
     assert "the key apiVersion is repeated" in run(f"plan -f {tmp_path}/outer.yaml", 1)
 
@@ -95,20 +95,20 @@ def test_an_impossible_value_gets_a_warning(local):
 
 def test_nothing_in_a_folder_is_left_out_in_silence(run, tmp_path, monkeypatch):
     files = {"one.yaml": "aaaa", "TWO.YAML": "bbbb", "inner/deep/three.yml": "cccc"}
-    monkeypatch.chdir(write(tmp_path, {path: PROJECT.format(name, "12:30") for path, name in files.items()}))
+    monkeypatch.chdir(write_files(tmp_path, {path: PROJECT.format(name, "12:30") for path, name in files.items()}))
     said = run("plan -f .")
     assert re.search(r"12:30 .*left out: inner. Pass them with -f, or add -R.*left out: TWO.YAML.* 1 to add", said)
     assert "2 to add" in run("plan -R -f .")
     assert "folders are left out: inner/deep" in run("plan -f inner", 1)
     assert "unable to find one of 'kustomization.yaml'" in run("plan -k inner", 1)
     assert "with -f or -k" in run("plan", 1)
-    write(tmp_path, {"a.yaml": "a:\n\tb: 1", "b.json": "{"})
+    write_files(tmp_path, {"a.yaml": "a:\n\tb: 1", "b.json": "{"})
     assert re.search(r"a.yaml.* line 2: .* a tab.*b.json", run("plan -f .", 1))
 
 
 @pytest.mark.usefixtures("run")
 def test_accents_work_in_an_ascii_locale(tmp_path):
-    write(tmp_path, {"città/a.yaml": PROJECT.format("accent", "caffè"), "città/però/a.yaml": ""})
+    write_files(tmp_path, {"città/a.yaml": PROJECT.format("accent", "caffè"), "città/però/a.yaml": ""})
     ascii_only = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0", "PYTHONIOENCODING": "ascii"}
     words = [sys.executable, "-m", "hooks", "plan", "-f", str(tmp_path / "città")]
     said = subprocess.run(words, env=os.environ | ascii_only, capture_output=True, check=True).stdout.decode()

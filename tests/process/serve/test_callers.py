@@ -15,7 +15,8 @@ ONE, TWO = "first-token-of-the-test", "second-token-of-the-test"
 
 
 @pytest.mark.quick
-def test_case_19_the_bearer_token_rotates_without_a_restart(tmp_path, started):
+@pytest.mark.field_case(19)
+def test_the_bearer_token_rotates_without_a_restart(tmp_path, started):
     """Calls without a valid token get a 401. During a rotation, two tokens are valid."""
     serve = Serve(tmp_path, secret={"hook-token": ONE, "client-id": "i", "client-secret": "s"})
     started.append(serve)
@@ -59,7 +60,8 @@ def test_tls_certificates_rotate_without_a_restart(tmp_path, started):
 
 
 @pytest.mark.parametrize("newest", [ssl.TLSVersion.TLSv1_2, ssl.TLSVersion.TLSv1_3])
-def test_case_19_client_certificates_are_required(tmp_path, started, newest):
+@pytest.mark.field_case(19)
+def test_client_certificates_are_required(tmp_path, started, newest):
     """Only certificates of the configured CA are accepted. A changed CA file applies at once."""
     servers, callers, others = trustme.CA(), trustme.CA(), trustme.CA()
     ca = tmp_path / "callers.pem"

@@ -1,4 +1,4 @@
-"""Wrong settings of a running `serve` are reported, and it waits for files that may still change (cases 103)."""
+"""Wrong settings of a running `serve` are reported, and it waits for files that may still change."""
 
 from __future__ import annotations
 
@@ -9,10 +9,13 @@ import sys
 import urllib.error
 import urllib.request
 
+import pytest
+
 from tests.process.serve.process import PAIR, PATIENCE, Serve
 
 
-def test_case_103_serve_waits_until_wrong_settings_are_corrected(tmp_path, started):
+@pytest.mark.field_case(103)
+def test_serve_waits_until_wrong_settings_are_corrected(tmp_path, started):
     """The log and `/readyz` name every wrong setting. After the correction `serve` starts to work without a restart."""
     wrong = {"phase-timeout": "banana", "listing-age": "-5s", "api-gateway": "no-scheme", "mode": "watch"}
     serve = Serve(tmp_path, config=wrong, secret={"client-id": "only-half"})

@@ -1,4 +1,4 @@
-"""Vault with TLS: only the CA in `vault-ca-file` is accepted (cases 71)."""
+"""Vault with TLS: only the CA in `vault-ca-file` is accepted."""
 
 from __future__ import annotations
 

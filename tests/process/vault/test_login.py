@@ -1,4 +1,4 @@
-"""Login and reads with every mount, path and login method (cases 71)."""
+"""Login and reads with every mount, path and login method."""
 
 from __future__ import annotations
 
@@ -35,7 +35,8 @@ def vaulted(access: VaultConfig, clock: AdjustableClock | None = None) -> VaultR
 @pytest.mark.parametrize("path", ["approle", "auth/custom"])
 @pytest.mark.parametrize("namespace", ["", "ns"])
 @pytest.mark.parametrize("prefix", ["", "aruba/prod"])
-def test_case_71_every_mount_path_and_namespace(
+@pytest.mark.field_case(71)
+def test_every_mount_path_and_namespace(
     bao: Bao, numbers: Iterator[int], mount: str, path: str, namespace: str, prefix: str
 ) -> None:
     number = next(numbers)
@@ -57,7 +58,8 @@ def test_case_71_every_mount_path_and_namespace(
         assert "secret-100" not in missing.text
 
 
-def test_case_71_a_wrong_role_path_is_reported(place: Place) -> None:
+@pytest.mark.field_case(71)
+def test_a_wrong_role_path_is_reported(place: Place) -> None:
     look = vaulted(replace(place.access(), auth_path="elsewhere")).look_up("t-100")
     assert look.outcome is LookupOutcome.REFUSED
     assert "the login at auth/elsewhere is refused" in look.text

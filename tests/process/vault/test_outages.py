@@ -1,4 +1,4 @@
-"""Vault is sealed, down, slow, or a proxy answers in its place (cases 75, 93)."""
+"""Vault is sealed, down, slow, or a proxy answers in its place."""
 
 from __future__ import annotations
 
@@ -45,7 +45,8 @@ def furnished(bao: Bao) -> Place:
     return place
 
 
-def test_case_75_sealed_and_unsealed_again(own: Bao) -> None:
+@pytest.mark.field_case(75)
+def test_sealed_and_unsealed_again(own: Bao) -> None:
     way = furnished(own).access()
     clock = AdjustableClock()
     own.seal()
@@ -62,7 +63,8 @@ def test_case_75_sealed_and_unsealed_again(own: Bao) -> None:
     assert held.look_up("t-100").credential == PAIR
 
 
-def test_case_75_vault_returns_with_an_empty_storage(own: Bao, tmp_path: Path) -> None:
+@pytest.mark.field_case(75)
+def test_vault_returns_with_an_empty_storage(own: Bao, tmp_path: Path) -> None:
     """The old token, role and secrets are unknown after the restart. The operator logs in again."""
     way = furnished(own).access()
     clock = AdjustableClock()
@@ -108,9 +110,8 @@ def test_redirects_are_not_followed(place: Place, proxy: Proxy) -> None:
     assert proxy.paths("elsewhere") == []
 
 
-def test_case_93_many_calls_share_one_timeout_of_vault(
-    place: Place, proxy: Proxy, monkeypatch: pytest.MonkeyPatch
-) -> None:
+@pytest.mark.field_case(93)
+def test_many_calls_share_one_timeout_of_vault(place: Place, proxy: Proxy, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 2.5)
     monkeypatch.setattr(vault_reader, "DOWN_BACKOFF", 2.0)  # shorter than the timeout itself
     way = place.access(proxy.url)
@@ -123,7 +124,8 @@ def test_case_93_many_calls_share_one_timeout_of_vault(
     assert proxy.logins == 1
 
 
-def test_case_93_a_token_renewal_without_an_answer_blocks_only_one_call(
+@pytest.mark.field_case(93)
+def test_a_token_renewal_without_an_answer_blocks_only_one_call(
     place: Place, proxy: Proxy, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 3.0)
@@ -140,7 +142,8 @@ def test_case_93_a_token_renewal_without_an_answer_blocks_only_one_call(
 
 
 @pytest.mark.real_time
-async def test_case_75_cached_credentials_are_used_for_a_limited_time(own: Bao) -> None:
+@pytest.mark.field_case(75)
+async def test_cached_credentials_are_used_for_a_limited_time(own: Bao) -> None:
     way = furnished(own).access()
     clock, told = AdjustableClock(), []
     looks = VaultReader(vault, lambda: way, clock).look_up
@@ -164,7 +167,8 @@ async def test_case_75_cached_credentials_are_used_for_a_limited_time(own: Bao) 
 
 
 @pytest.mark.real_time
-async def test_case_75_a_slow_secret_blocks_only_its_tenant(place: Place, proxy: Proxy, monkeypatch: Any) -> None:
+@pytest.mark.field_case(75)
+async def test_a_slow_secret_blocks_only_its_tenant(place: Place, proxy: Proxy, monkeypatch: Any) -> None:
     monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 3.0)
     way = place.access(proxy.url)
     clock = AdjustableClock()

@@ -1,4 +1,4 @@
-"""The operator's secret_id is rotated, revoked or used up (cases 73)."""
+"""The operator's secret_id is rotated, revoked or used up."""
 
 from __future__ import annotations
 
@@ -37,9 +37,8 @@ def current(watched: SettingsWatcher):
 
 
 @pytest.mark.parametrize("key", ["role-secret", "secret-id"])
-async def test_case_73_the_secret_id_rotates_without_a_restart(
-    place: Place, proxy: Proxy, tmp_path: Path, key: str
-) -> None:
+@pytest.mark.field_case(73)
+async def test_the_secret_id_rotates_without_a_restart(place: Place, proxy: Proxy, tmp_path: Path, key: str) -> None:
     clock, told, one = AdjustableClock(), [], place.secret_id()
     watched = mounted(tmp_path, place, proxy.url, one, key)
     source = credential_source(lambda: current(watched), clock, on_lookup=lambda *how: told.append(how[0]))
@@ -52,7 +51,8 @@ async def test_case_73_the_secret_id_rotates_without_a_restart(
     assert proxy.logins == 2
 
 
-def test_case_73_a_new_secret_id_is_used_at_once(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(73)
+def test_a_new_secret_id_is_used_at_once(place: Place, proxy: Proxy) -> None:
     """The old token is still valid. A wrong new secret_id shows at once, while the old one still exists."""
     ways = [place.access(proxy.url), place.access(proxy.url), place.access(proxy.url, "mistyped")]
     held = VaultReader(vault, lambda: ways[0], AdjustableClock())
@@ -64,7 +64,8 @@ def test_case_73_a_new_secret_id_is_used_at_once(place: Place, proxy: Proxy) -> 
     assert held.look_up("t-100").outcome is LookupOutcome.REFUSED
 
 
-async def test_case_73_a_revoked_secret_id_is_reported(place: Place, proxy: Proxy, tmp_path: Path) -> None:
+@pytest.mark.field_case(73)
+async def test_a_revoked_secret_id_is_reported(place: Place, proxy: Proxy, tmp_path: Path) -> None:
     clock, told, one = AdjustableClock(), [], place.secret_id()
     place.revoke(one)
     watched = mounted(tmp_path, place, proxy.url, one)
@@ -82,7 +83,8 @@ async def test_case_73_a_revoked_secret_id_is_reported(place: Place, proxy: Prox
     assert await source.get_credential("t-100") == PAIR
 
 
-def test_case_73_rejected_logins_are_repeated_at_growing_intervals(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(73)
+def test_rejected_logins_are_repeated_at_growing_intervals(place: Place, proxy: Proxy) -> None:
     clock, one = AdjustableClock(), place.secret_id()
     place.revoke(one)
     way = place.access(proxy.url, one)
@@ -95,7 +97,8 @@ def test_case_73_rejected_logins_are_repeated_at_growing_intervals(place: Place,
     assert least < most
 
 
-async def test_case_73_cached_credentials_are_used_while_the_login_is_rejected(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(73)
+async def test_cached_credentials_are_used_while_the_login_is_rejected(place: Place, proxy: Proxy) -> None:
     clock, one = AdjustableClock(), place.secret_id()
     way = place.access(proxy.url, one)
     tenants = TenantCredentialCache(
@@ -112,7 +115,8 @@ async def test_case_73_cached_credentials_are_used_while_the_login_is_rejected(p
     assert "the login at" in ended.text
 
 
-def test_case_73_a_secret_id_for_a_single_login(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(73)
+def test_a_secret_id_for_a_single_login(place: Place, proxy: Proxy) -> None:
     one = place.secret_id(num_uses=1)
     way = place.access(proxy.url, one)
     held = VaultReader(vault, lambda: way, AdjustableClock())

@@ -1,4 +1,4 @@
-"""A problem with one tenant's secret is reported and does not affect other tenants (cases 3, 75, 80)."""
+"""A problem with one tenant's secret is reported and does not affect other tenants."""
 
 from __future__ import annotations
 
@@ -27,7 +27,8 @@ def other_tenant_works(held: VaultReader) -> bool:
     return held.look_up("t-200").credential == Credential("id-200", "secret-200")
 
 
-def test_case_75_no_permission_for_one_tenant(place: Place) -> None:
+@pytest.mark.field_case(75)
+def test_no_permission_for_one_tenant(place: Place) -> None:
     place.allow("t-200")
     held = vaulted(place)
     look = held.look_up("t-100")
@@ -80,7 +81,8 @@ def test_a_missing_secret(place: Place) -> None:
         ({"client-id": "id", "client-secret": ["canary"]}, "client-secret"),
     ],
 )
-def test_case_80_missing_and_empty_keys_are_named(place: Place, values: dict[str, Any], lacking: str) -> None:
+@pytest.mark.field_case(80)
+def test_missing_and_empty_keys_are_named(place: Place, values: dict[str, Any], lacking: str) -> None:
     place.write("t-100", values)
     held = vaulted(place)
     look = held.look_up("t-100")
@@ -144,7 +146,8 @@ def test_a_kv_engine_of_version_1(place: Place) -> None:
     ],
 )
 @pytest.mark.real_time
-async def test_case_3_an_invalid_tenant_is_not_sent_to_vault(place: Place, proxy: Proxy, tenant: str) -> None:
+@pytest.mark.field_case(3)
+async def test_an_invalid_tenant_is_not_sent_to_vault(place: Place, proxy: Proxy, tenant: str) -> None:
     asked: list[str] = []
     held = vaulted(place, address=proxy.url)
 
@@ -162,7 +165,8 @@ async def test_case_3_an_invalid_tenant_is_not_sent_to_vault(place: Place, proxy
 
 
 @pytest.mark.real_time
-async def test_case_75_cached_credentials_of_a_deleted_secret_are_dropped(place: Place) -> None:
+@pytest.mark.field_case(75)
+async def test_cached_credentials_of_a_deleted_secret_are_dropped(place: Place) -> None:
     """This differs from an outage: Vault itself says that the secret is gone."""
     clock = AdjustableClock()
     way = place.access()

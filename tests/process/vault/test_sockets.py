@@ -1,4 +1,4 @@
-"""The operator with real sockets, in real time and with a real server for secrets (cases 4, 93)."""
+"""The operator with real sockets, in real time and with a real server for secrets."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy
-from tests.support.manifests import make, project, ref
+from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import API, PLURALS
 from tests.support.types import Object
 
@@ -66,7 +66,9 @@ async def test_local_mode_with_two_tenants_in_vault(place: Place, tmp_path: Path
         async with AsyncClient(base_url=ends["kubernetes"], timeout=30) as kube:
             for number in (100, 200):
                 inside = {"tenant": f"t-{number}", "projectReference": ref(f"prj-{number}")}
-                await apply(kube, project(f"prj-{number}", tenant=f"t-{number}"), make("VPC", f"net-{number}", inside))
+                await apply(
+                    kube, project(f"prj-{number}", tenant=f"t-{number}"), cloud_object("VPC", f"net-{number}", inside)
+                )
             await apply(kube, project("prj-300", tenant="t-300"))
             for number in (100, 200):
                 await until(kube, "VPC", f"net-{number}", "Available")
@@ -83,7 +85,8 @@ async def test_local_mode_with_two_tenants_in_vault(place: Place, tmp_path: Path
         assert 'aruba_credentials_total{outcome="missing",tenant_mode="vault"}' in page
 
 
-async def test_case_93_a_missing_answer_of_vault_blocks_only_one_tenant(
+@pytest.mark.field_case(93)
+async def test_a_missing_answer_of_vault_blocks_only_one_tenant(
     place: Place, proxy: Proxy, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Fifty objects wait for a secret that Vault never returns. `/healthz` and other tenants still work."""

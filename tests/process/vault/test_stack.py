@@ -5,15 +5,16 @@ from __future__ import annotations
 from contextlib import AbstractAsyncContextManager
 from typing import Any
 
+import pytest
+
 from hooks.aruba.credentials import vault
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import token_path
 from tests.process.vault.bao import Bao
 from tests.process.vault.place import Place
 from tests.process.vault.proxy import Proxy, Spoilt
-from tests.support.manifests import make, project, ref, vpc
-from tests.support.running_system import running_system
-from tests.support.system import HOOKS, System
+from tests.support.manifests import cloud_object, project, ref, vpc
+from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 
 CLIENTS = {"id-100": "secret-100", "id-200": "secret-200"}
@@ -30,7 +31,7 @@ async def known(system: System, **clients: str) -> None:
 
 
 def net(name: str, of: str, tenant: str, **annotations: str) -> Object:
-    return make("VPC", name, {"tenant": tenant, "projectReference": ref(of)}, **annotations)
+    return cloud_object("VPC", name, {"tenant": tenant, "projectReference": ref(of)}, **annotations)
 
 
 async def ready(system: System, kind: str, name: str) -> tuple[str, str, str]:
@@ -74,7 +75,8 @@ async def test_each_tenant_uses_its_own_credentials(place: Place) -> None:
         assert (await peers(system))[1]["vault"]["state"] == "ok"
 
 
-async def test_case_75_vault_is_sealed_at_startup(own: Bao) -> None:
+@pytest.mark.field_case(75)
+async def test_vault_is_sealed_at_startup(own: Bao) -> None:
     """The pod is ready, so that its objects can show the reason. It recovers when Vault is unsealed."""
     place = Place(own, "kv", "approle").furnish()
     place.put("t-100", "id-100", "secret-100")
@@ -100,7 +102,8 @@ async def is_(system: System, kind: str, name: str, word: str) -> bool:
     return await reason(system, kind, name) == word
 
 
-async def test_case_75_cached_credentials_last_for_a_limited_outage(own: Bao) -> None:
+@pytest.mark.field_case(75)
+async def test_cached_credentials_last_for_a_limited_outage(own: Bao) -> None:
     place = Place(own, "kv", "approle").furnish()
     for number in (1, 2):
         place.put(f"t-{number}00", f"id-{number}00", f"secret-{number}00")
@@ -124,7 +127,8 @@ async def test_case_75_cached_credentials_last_for_a_limited_outage(own: Bao) ->
         assert len(await system.calls()) > len(earlier)
 
 
-async def test_case_75_a_tenant_without_permission_does_not_delay_others(place: Place) -> None:
+@pytest.mark.field_case(75)
+async def test_a_tenant_without_permission_does_not_delay_others(place: Place) -> None:
     place.allow("t-200")
     async with system_of(place) as system:
         await known(system)
@@ -139,12 +143,13 @@ async def test_case_75_a_tenant_without_permission_does_not_delay_others(place: 
         await system.until(system.all_active, within=300, every=1)
 
 
-async def test_case_79_rotated_credentials_are_read_once(place: Place) -> None:
+@pytest.mark.field_case(79)
+async def test_rotated_credentials_are_read_once(place: Place) -> None:
     """The old secret stops working when the new one is written. No object shows an error."""
     async with system_of(place) as system:
         await known(system)
         mine = await system.admin("POST", "resources", {"kind": "Project", "name": "prj-a"})  # both keys have access
-        owned = make("Project", "prj-a", {"tenant": "t-100"}, resource_id=mine["id"])
+        owned = cloud_object("Project", "prj-a", {"tenant": "t-100"}, resource_id=mine["id"])
         await system.apply(owned, net("net-a", "prj-a", "t-100"))
         await system.until(system.all_active)
         await system.clock.sleep(30)
@@ -172,7 +177,8 @@ async def test_case_79_rotated_credentials_are_read_once(place: Place) -> None:
         assert not [message for message in events if "refuses the API key" in message]
 
 
-async def test_case_10_deletions_wait_for_missing_credentials(place: Place) -> None:
+@pytest.mark.field_case(10)
+async def test_deletions_wait_for_missing_credentials(place: Place) -> None:
     async with system_of(place, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
         await known(system)
         await system.apply(project(tenant="t-100"), net("net-a", "prj-a", "t-100"))
@@ -197,7 +203,8 @@ async def test_case_10_deletions_wait_for_missing_credentials(place: Place) -> N
         assert await system.resources() == []
 
 
-async def test_case_10_orphan_releases_an_object_without_any_call(place: Place) -> None:
+@pytest.mark.field_case(10)
+async def test_orphan_releases_an_object_without_any_call(place: Place) -> None:
     """The annotation is `arubacloud.com/delete-policy: orphan`."""
     async with system_of(place, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
         await known(system)
@@ -222,7 +229,8 @@ async def gone(system: System, kind: str, name: str) -> bool:
     return await system.get(kind, name) is None
 
 
-async def test_case_80_an_empty_client_secret_is_reported(place: Place) -> None:
+@pytest.mark.field_case(80)
+async def test_an_empty_client_secret_is_reported(place: Place) -> None:
     place.put("t-100", "id-100", "")
     async with system_of(place) as system:
         await system.apply(project(tenant="t-100"))

@@ -1,4 +1,4 @@
-"""The operator's Vault token is renewed, replaced in time, and requested only once (cases 72)."""
+"""The operator's Vault token is renewed, replaced in time, and requested only once."""
 
 from __future__ import annotations
 
@@ -33,7 +33,8 @@ async def looks(held: VaultReader, seconds: float, every: float = 0.1) -> set[Lo
     return found
 
 
-async def test_case_72_a_token_is_replaced_at_the_end_of_its_life(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(72)
+async def test_a_token_is_replaced_at_the_end_of_its_life(place: Place, proxy: Proxy) -> None:
     """Tokens are valid for 2 s and can be renewed up to 3 s. The test lasts longer than that."""
     place.role(token_ttl="2s", token_max_ttl="3s")
     assert await looks(vaulted(place, proxy), 5) == {LookupOutcome.OK}
@@ -42,7 +43,8 @@ async def test_case_72_a_token_is_replaced_at_the_end_of_its_life(place: Place, 
     assert len(proxy.paths("renew-self")) <= 5
 
 
-async def test_case_72_a_token_is_renewed(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(72)
+async def test_a_token_is_renewed(place: Place, proxy: Proxy) -> None:
     place.role(token_ttl="2s", token_max_ttl="1h")
     assert await looks(vaulted(place, proxy), 3.2) == {LookupOutcome.OK}
     assert proxy.logins == 1
@@ -50,7 +52,8 @@ async def test_case_72_a_token_is_renewed(place: Place, proxy: Proxy) -> None:
     assert proxy.statuses(403) == 0
 
 
-async def test_case_72_a_token_that_cannot_be_renewed_is_replaced(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(72)
+async def test_a_token_that_cannot_be_renewed_is_replaced(place: Place, proxy: Proxy) -> None:
     """Vault counts the life of a batch token in whole seconds, so it can be one second shorter. Four are enough."""
     place.role(token_type="batch", token_ttl="4s")
     assert await looks(vaulted(place, proxy), 3.5) == {LookupOutcome.OK}
@@ -59,7 +62,8 @@ async def test_case_72_a_token_that_cannot_be_renewed_is_replaced(place: Place, 
     assert proxy.paths("renew-self") == []
 
 
-def test_case_72_a_token_with_limited_uses(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(72)
+def test_a_token_with_limited_uses(place: Place, proxy: Proxy) -> None:
     place.role(token_num_uses=4)
     held = vaulted(place, proxy)
     assert {held.look_up("t-100").outcome for _ in range(12)} == {LookupOutcome.OK}
@@ -67,7 +71,8 @@ def test_case_72_a_token_with_limited_uses(place: Place, proxy: Proxy) -> None:
     assert proxy.statuses(403) <= 2 * proxy.logins
 
 
-def test_case_72_parallel_reads_share_one_login(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(72)
+def test_parallel_reads_share_one_login(place: Place, proxy: Proxy) -> None:
     held = vaulted(place, proxy)
     with ThreadPoolExecutor(16) as pool:
         found = list(pool.map(held.look_up, ["t-100", "t-200"] * 16))
@@ -75,7 +80,8 @@ def test_case_72_parallel_reads_share_one_login(place: Place, proxy: Proxy) -> N
     assert proxy.logins == 1
 
 
-def test_case_72_parallel_reads_with_a_revoked_token_share_one_login(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(72)
+def test_parallel_reads_with_a_revoked_token_share_one_login(place: Place, proxy: Proxy) -> None:
     held = vaulted(place, proxy)
     held.look_up("t-100")
     place.call("POST", "auth/token/revoke", {"token": proxy.seen[-1].token})
@@ -85,7 +91,8 @@ def test_case_72_parallel_reads_with_a_revoked_token_share_one_login(place: Plac
     assert proxy.logins == 2
 
 
-async def test_case_72_parallel_calls_read_each_secret_once(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(72)
+async def test_parallel_calls_read_each_secret_once(place: Place, proxy: Proxy) -> None:
     clock = AdjustableClock()
     tenants = TenantCredentialCache(vaulted(place, proxy, clock).look_up, CacheAges, clock, ThreadedRunner())
     pairs = await asyncio.gather(*(tenants.get_credential(f"t-{number % 2 + 1}00") for number in range(50)))
@@ -93,7 +100,8 @@ async def test_case_72_parallel_calls_read_each_secret_once(place: Place, proxy:
     assert (proxy.logins, len(proxy.paths("/data/"))) == (1, 2)
 
 
-async def test_case_72_a_new_policy_of_the_role_applies_after_some_minutes(place: Place, proxy: Proxy) -> None:
+@pytest.mark.field_case(72)
+async def test_a_new_policy_of_the_role_applies_after_some_minutes(place: Place, proxy: Proxy) -> None:
     """A token keeps the policies of its login. A token without permission is replaced when it is a few minutes old."""
     clock = AdjustableClock()
     held = vaulted(place, proxy, clock)

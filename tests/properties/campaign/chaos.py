@@ -126,7 +126,7 @@ class Chaos:
         self._note("calm")
         self._delivery.longest = 0.0
         await self._system.admin("DELETE", "faults")
-        await self._system.quirks(listLag=0.0, readLag=0.0, thinCreate=None, errorShape=None, secondDelete=None)
+        await self._system.set_quirks(listLag=0.0, readLag=0.0, thinCreate=None, errorShape=None, secondDelete=None)
         self._system.net.hosts[CLOUD] = self._system.simulator.app
         self._system.net.hosts[KUBE] = self._system.kubernetes.app
         self._replicas.ensure()
@@ -144,13 +144,13 @@ class Chaos:
         }
         self._lag = max(quirks["listLag"], quirks["readLag"])
         self._note(f"quirks {quirks}")
-        await self._system.quirks(**quirks)
+        await self._system.set_quirks(**quirks)
 
     async def _fault(self, then: Object, times: int = 1, method: str | None = None, path: str = "") -> None:
         match: Object = {"path": path} | ({"method": method} if method else {})
         fault = {"match": match, "times": times, "then": then}
         self._note(f"fault {fault}")
-        await self._system.faults(fault)
+        await self._system.inject_faults(fault)
 
     def _place(self) -> str:
         """Returns a pattern for the collection of the target, or for any."""

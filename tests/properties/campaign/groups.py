@@ -26,12 +26,12 @@ from tests.properties.campaign.traffic import MOMENTS, Traffic
 from tests.properties.campaign.trial import ENVIRON, judge_writes, played, restored_elsewhere, together, within
 from tests.properties.campaign.user import User
 from tests.support import kinds
-from tests.support.adoption import key, properties_of
-from tests.support.checks import condition, twins
-from tests.support.databases import allow_adoption, set_password, word
+from tests.support.adoption import kind_and_name, properties_of
+from tests.support.checks import condition, find_duplicates
+from tests.support.databases import allow_any_adoption, set_password, valid_password
 from tests.support.manifests import name_of
 from tests.support.second_cluster import apply_backup, second_cluster
-from tests.support.system import CLOUD, NEEDED, System
+from tests.support.system import CLOUD, DEFAULT_KINDS, System
 from tests.support.types import Object
 
 JOB = "ScheduledJob"
@@ -117,7 +117,7 @@ class Keeper(User):
                 target = kinds.KINDS[item["kind"]].overwrites
                 await self._system.patch(target.to.kind, item["spec"][target.name]["name"], {"metadata": consent})
             elif reason in ("ConsentMissing", "MayHaveRun") and "deletionTimestamp" not in item["metadata"]:
-                self.wanted[:] = [entry for entry in self.wanted if key(entry) != key(item)]
+                self.wanted[:] = [entry for entry in self.wanted if kind_and_name(entry) != kind_and_name(item)]
                 await self._delete(item)
 
     async def _create(self, item: Object) -> None:
@@ -145,7 +145,7 @@ class Keeper(User):
 
 async def trial(seed: int, plan: Plan | None = None) -> Result:
     plan = plan or plan_of(seed)
-    NEEDED.set(plan.objects.split("+"))  # also for a second cluster
+    DEFAULT_KINDS.set(plan.objects.split("+"))  # also for a second cluster
     environ = ENVIRON | {"ARUBA_LOG_LEVEL": "debug" if seed % 4 == 0 else "info"}
     return await played(seed, plan, _live, environ=environ)
 
@@ -159,9 +159,9 @@ async def _live(
     chance, subjects = seeded_random(result.seed), plan.objects.split("+")
     quirks = shape_of(result.seed) | {name: chance.choice(SHAPES[name]) for name in SHAPES if chance.random() < 0.3}
     note(f"lasting quirks {quirks}")
-    await system.quirks(**quirks)
-    await allow_adoption(system)
-    await set_password(system, word())
+    await system.set_quirks(**quirks)
+    await allow_any_adoption(system)
+    await set_password(system, valid_password())
     items = _manifests(subjects, "no_consent" not in plan.extras)
     cold = "cold" in plan.extras and "DBaaS" not in plan.objects  # `managed` disturbs the creation of databases
     ready = [] if cold else [item for item in items if item["kind"] not in SUBJECTS]
@@ -187,7 +187,7 @@ async def _live(
         if result.seed % 3 == 0:
             await asyncio.sleep(10)  # a real KMS takes minutes, so the lag of reads is over before its deletion
             note("a KMS needs two DELETEs")
-            await system.quirks(kmsIgnoresDeletes=1)
+            await system.set_quirks(kmsIgnoresDeletes=1)
         await scene.down()
         result.problems += [f"a resource of the person was deleted: {copy}" for copy in await chaos.missing_copies()]
         await within(system, keeper.all_gone, result, "not all gone")
@@ -201,7 +201,11 @@ async def _live(
 def _manifests(subjects: list[str], with_consent: bool) -> list[Object]:
     """Returns the subjects and what they need. Without the consent, the targets allow only another restore."""
     ordered = sorted(subjects, key=RESTORES.__contains__)  # the manifest with the consent replaces the one without
-    items = list({key(item): item for kind in ordered for item in (*kinds.needs(kind), _subject(kind))}.values())
+    items = list(
+        {
+            kind_and_name(item): item for kind in ordered for item in (*kinds.prerequisites(kind), _subject(kind))
+        }.values()
+    )
     for item in items:
         if ALLOW_RESTORE in item["metadata"].get("annotations", ()) and not with_consent:
             item["metadata"]["annotations"][ALLOW_RESTORE] = "another"
@@ -266,7 +270,7 @@ async def _from_elsewhere(scene: Scene, manifests: list[Object], result: Result)
         kind = restore["kind"]
         await apply_backup([restore | {"metadata": restore["metadata"] | {"name": "again"}}], system)
         await system.delete(kind, name_of(restore))
-        await within(system, lambda: kinds.absent(system, kind), result, "not all gone")
+        await within(system, lambda: kinds.is_subject_gone(system, kind), result, "not all gone")
         if result.problems:
             return
         await system.apply(kinds.subject(kind))
@@ -284,7 +288,7 @@ async def _in_second_cluster(system: System, items: list[Object], result: Result
 
     async with second_cluster(system, ARUBA_ADOPTION_POLICY="always") as second:
         second.net.hosts[CLOUD] = cloud
-        await allow_adoption(second)
+        await allow_any_adoption(second)
         await apply_backup([item for item in items if "deletionTimestamp" not in item["metadata"]], second)
         await asyncio.sleep(80)
 
@@ -304,5 +308,7 @@ async def _made_again(system: System, keeper: Keeper, others: set[str]) -> list[
         if len(sent := await restores(system, kind)) > 1:
             problems.append(f"a {kind} was sent {len(sent)} times: {[call['status'] for call in sent]}")
     cron = {row["id"]: system.simulator.world.store.find(row["id"]).properties.get("cron") for row in ever}
-    doubled = [(a, b) for a, b in twins(ever) if cron[a["id"]] == cron[b["id"]]]  # an edited job replaces its twin
+    doubled = [
+        (a, b) for a, b in find_duplicates(ever) if cron[a["id"]] == cron[b["id"]]
+    ]  # an edited job replaces its twin
     return problems + [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in doubled]

@@ -28,8 +28,17 @@ from tests.properties.campaign.traffic import MOMENTS, Traffic
 from tests.properties.campaign.trial import ENVIRON, played, together, within
 from tests.properties.campaign.user import User
 from tests.support import kinds
-from tests.support.checks import condition, settled, twins
-from tests.support.databases import FLAT, allow_adoption, database, grant, password_in_cloud, set_password, user, word
+from tests.support.checks import condition, find_duplicates, is_settled
+from tests.support.databases import (
+    DBAAS_CHILD_KINDS,
+    allow_any_adoption,
+    database,
+    dbaas_user,
+    grant,
+    password_in_cloud,
+    set_password,
+    valid_password,
+)
 from tests.support.manifests import name_of
 from tests.support.system import System
 from tests.support.types import Object
@@ -63,7 +72,7 @@ class Person:
 
     def __init__(self, system: System, chance: Random, note: Callable[[str], None]) -> None:
         self.made: set[str] = set()
-        self.password = word()
+        self.password = valid_password()
         self.passwords = [self.password]
         self._numbers = count(2)
         self._system = system
@@ -86,7 +95,7 @@ class Person:
             self.made.add((await self._system.admin("POST", "resources", new))["id"])
 
     async def rotate(self) -> None:
-        self.passwords.append(word(next(self._numbers)))
+        self.passwords.append(valid_password(next(self._numbers)))
         with suppress(HTTPError):
             await set_password(self._system, self.passwords[-1])
             self.password = self.passwords[-1]
@@ -101,7 +110,7 @@ class Owner(User):
     """Leaves the contested name to the person, and confirms what else the operator cannot tell apart."""
 
     async def _decide(self, item: Object) -> None:
-        if item["kind"] not in FLAT:
+        if item["kind"] not in DBAAS_CHILD_KINDS:
             await super()._decide(item)
         elif name_of(item) == CONTESTED:
             self.wanted[:] = [entry for entry in self.wanted if name_of(entry) != CONTESTED]
@@ -154,7 +163,9 @@ class Scene(NamedTuple):
 async def trial(seed: int, plan: Plan | None = None) -> Result:
     plan = plan or plan_of(seed)
     environ = ENVIRON | {"ARUBA_LOG_LEVEL": "debug" if seed % 4 == 0 else "info"}
-    return await played(seed, plan, _live, environ=environ, kinds=("KaaS",) if plan.objects == "cluster" else FLAT)
+    return await played(
+        seed, plan, _live, environ=environ, kinds=("KaaS",) if plan.objects == "cluster" else DBAAS_CHILD_KINDS
+    )
 
 
 async def _live(
@@ -166,11 +177,11 @@ async def _live(
     chance = seeded_random(result.seed)
     quirks = shape_of(result.seed) | {name: chance.choice(SHAPES[name]) for name in SHAPES if chance.random() < 0.25}
     note(f"lasting quirks {quirks}")
-    await system.quirks(**quirks)
-    await allow_adoption(system)
+    await system.set_quirks(**quirks)
+    await allow_any_adoption(system)
     chaos = Chaos(system, replicas, delivery, chance, plan=plan, traffic=traffic, prey=frozenset(), note=note)
     kind, spec, life = ("KaaS", OUT, _cluster) if plan.objects == "cluster" else ("DBaaS", {}, _databases)
-    services = [*kinds.needs(kind), kinds.subject(kind, **spec)]
+    services = [*kinds.prerequisites(kind), kinds.subject(kind, **spec)]
     if "cold" not in plan.extras:
         await system.apply(*services)
         await system.until(system.all_active, within=600, every=2.0)
@@ -208,10 +219,10 @@ async def _cluster(scene: Scene, result: Result) -> None:
 
 async def _databases(scene: Scene, result: Result) -> None:
     system, owner = scene.system, scene.owner
-    await set_password(system, word())
+    await set_password(system, valid_password())
     contested = database(CONTESTED)
     contested["spec"]["name"] = CONTESTED
-    owner.wanted += [database(), user(), grant(**OUT), contested]
+    owner.wanted += [database(), dbaas_user(), grant(**OUT), contested]
     person = Person(system, scene.chance, scene.note)
     await scene.up(lambda seconds: person.act(seconds, scene.traffic, scene.extras))
     await within(system, lambda: _whole(system, owner, person), result, "not all Active with the last password")
@@ -230,7 +241,7 @@ async def _databases(scene: Scene, result: Result) -> None:
 
 
 async def _whole(system: System, owner: User, person: Person) -> bool:
-    if not await owner.complete() or not all(map(settled, await system.objects())):
+    if not await owner.complete() or not all(map(is_settled, await system.objects())):
         return False
     if "the operator does not know: change the value" in (await system.status("DBaaSGrant", "shop")).get("message", ""):
         await person.rotate()
@@ -263,9 +274,11 @@ async def _asks_or_is_gone(system: System, owner: User, replaced: bool) -> bool:
 async def _made_again(system: System) -> list[str]:
     """Nobody deletes a service, a database or a user before the end, so each can have existed only once."""
     ever = await system.resources(everything=True)
-    times = Counter((row["kind"], row["name"]) for row in ever if row["kind"] in (*FLAT[:2], "DBaaS", "KaaS"))
+    times = Counter(
+        (row["kind"], row["name"]) for row in ever if row["kind"] in (*DBAAS_CHILD_KINDS[:2], "DBaaS", "KaaS")
+    )
     again = [f"{kind} {name} was made {number} times" for (kind, name), number in times.items() if number > 1]
-    return again + [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in twins(ever)]
+    return again + [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in find_duplicates(ever)]
 
 
 async def shown(system: System, person: Person) -> list[str]:

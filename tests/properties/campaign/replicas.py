@@ -11,8 +11,8 @@ from collections.abc import Awaitable, Callable, MutableMapping
 from typing import Any, Protocol
 
 from hooks.common.clock import Random
+from hooks.fakes.loopback import Loopback
 from hooks.server.assembly import OperatorApp
-from tests.support.loopback import Loopback
 from tests.support.system import HOOKS
 from tests.support.time import LoopClock
 

@@ -19,9 +19,9 @@ from tests.properties.campaign.traffic import MOMENTS, Traffic
 from tests.properties.campaign.trial import ENVIRON, judge_writes, played, together, within
 from tests.properties.campaign.user import User
 from tests.support.checks import condition
-from tests.support.console import call, row
-from tests.support.manifests import make, ref
-from tests.support.resizing import ATTACHED, OLD, SERVER, data, servers, stack
+from tests.support.console import call, stored_resource
+from tests.support.manifests import cloud_object, ref
+from tests.support.resizing import ATTACHED, OLD, SERVER, data_resource_ids, servers, stack
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -75,26 +75,26 @@ async def _live(
         result.story.append(f"{system.clock.monotonic():8.2f} {text}")
 
     chance = seeded_random(result.seed)
-    wanted = [make("ScheduledJob", "shop", JOB), *stack(resizePolicy="Replace")]
+    wanted = [cloud_object("ScheduledJob", "shop", JOB), *stack(resizePolicy="Replace")]
     quirks, state = (
         shape_of(result.seed) | {"trialAccount": chance.random() < 0.2},
         chance.choice(("Active", "Stopped")),
     )
     note(f"lasting quirks {quirks}, the server is {state}")
-    await system.quirks(**quirks)
+    await system.set_quirks(**quirks)
     chaos = Chaos(system, replicas, delivery, chance, plan=plan, traffic=traffic, prey=frozenset(), note=note)
     user = Resizer(system, wanted, frozenset(), chaos.copies, chance, note)
     await system.apply(*wanted)
     await within(system, user.complete, result, "not all Active before the resize")
     if state == "Stopped":
-        await call(system, "POST", f"{(await row(system, *SERVER))['uri']}/poweroff", {})
-    kept, length = await data(system), chance.choice((8.0, 20.0, 45.0))
+        await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", {})
+    kept, length = await data_resource_ids(system), chance.choice((8.0, 20.0, 45.0))
     await together(chaos.storm(length, chance.randint(2, 8)), user.resize(length, chance, traffic, plan))
     if "delete" not in plan.extras or chance.random() < 0.6:  # otherwise the deletion may meet the resize
         await chaos.calm()
         await within(system, user.complete, result, "not all Active")
         result.problems += [] if result.problems else await _wrong_server(system, wanted[-1], state)
-    result.problems += [f"lost {resource}" for resource in kept - await data(system)]
+    result.problems += [f"lost {resource}" for resource in kept - await data_resource_ids(system)]
     result.problems += await _wrong_history(system, user.edits)
     if not result.problems:
         await together(chaos.storm(15.0, 3), user.delete_all(chance.uniform(0.0, 2.0)))

@@ -16,9 +16,9 @@ from hooks.common.clock import seeded_random
 from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.result import Result
-from tests.support.daily import annotate
-from tests.support.kubernetes_faults import FaultyKubernetes, done_and_lost, lost, straight
-from tests.support.schedules import KINDS, RESYNC, SCHEDULE, schedule, skip_to, start
+from tests.support.cloud_commands import annotate
+from tests.support.faults import FaultyKubernetes, drop_connection, lose_response, pass_through
+from tests.support.schedules import KINDS, RESYNC, SCHEDULE, create_schedule, schedule, skip_to
 from tests.support.system import CLOUD, System, running_system
 
 ROME = ZoneInfo("Europe/Rome")
@@ -56,7 +56,7 @@ class Trial:
 
     async def run(self) -> None:
         skip_to(self.system, scheduled_time(self.days[0]) - timedelta(hours=9))
-        await start(self.system, self.manifest)
+        await create_schedule(self.system, self.manifest)
         self.replicas.add()
         faults: list[str] = []
         for day in self.days:
@@ -104,9 +104,11 @@ class Trial:
 
         async def lose_replies(app, scope, receive, send):
             loses = scope["method"] != "GET" and self.chance.random() < 0.4
-            await (done_and_lost if loses else straight)(app, scope, receive, send)
+            await (lose_response if loses else pass_through)(app, scope, receive, send)
 
-        self.kube.trouble = lost if "kube_down" in faults else lose_replies if "lost_replies" in faults else None
+        self.kube.trouble = (
+            drop_connection if "kube_down" in faults else lose_replies if "lost_replies" in faults else None
+        )
         self.replicas.kill(at_once=True) if "operator_down" in faults else self.replicas.ensure()
         system.net.hosts[CLOUD] = system.simulator.app
         if "cloud_down" in faults:
@@ -114,8 +116,8 @@ class Trial:
         await system.admin("DELETE", "faults")
         if "refused" in faults:
             status = self.chance.choice((400, 403, 500))
-            await system.faults({"match": {"method": "POST", "path": "/backups$"}, "then": {"status": status}})
-        await system.quirks(copyFails="failed" in faults)
+            await system.inject_faults({"match": {"method": "POST", "path": "/backups$"}, "then": {"status": status}})
+        await system.set_quirks(copyFails="failed" in faults)
 
     async def _expire(self) -> None:
         """Deletes the backups whose retention has ended, as the cloud does."""

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from hooks.common.http import Request, Response
 from hooks.fakes.aruba_cloud import token_path
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
 from tests.support.system import CLOUD
 
 MOMENTS = ("sending", "answering", "marking")

@@ -19,8 +19,8 @@ from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
 from tests.properties.campaign.user import SWAPPED, USED, User
-from tests.support.checks import owner_tags, twins
-from tests.support.edits import spares
+from tests.support.checks import find_duplicates, owner_tags
+from tests.support.edits import spare_objects
 from tests.support.second_cluster import restore_database, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
@@ -68,9 +68,9 @@ async def _live(
     chance = seeded_random(result.seed)
     wanted = [_renewable(item) for item in stack_of(plan.objects)]
     if "edit_server" in plan.extras and wanted[-1]["kind"] == "CloudServer":
-        wanted[-1:-1] = map(_renewable, spares("CloudServer", *SWAPPED))
+        wanted[-1:-1] = map(_renewable, spare_objects("CloudServer", *SWAPPED))
     note(f"lasting quirks {shape_of(result.seed)}")
-    await system.quirks(**shape_of(result.seed))
+    await system.set_quirks(**shape_of(result.seed))
     leaves = _leaves(wanted)
     chaos = Chaos(system, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
     user = User(system, wanted, leaves, chaos.copies, chance, note)
@@ -233,7 +233,7 @@ def _wrong_networks(system: System, user: User, copies: set[str]) -> list[str]:
 async def _judge(result: Result, system: System, chaos: Chaos, copies: set[str]) -> None:
     """Adds problems that the cloud's own records show. An edited rule exists beside its predecessor for a moment."""
     made = [row for row in await system.resources(everything=True) if row["id"] not in copies]
-    doubled = ((a, b) for a, b in twins(made) if _port(system, a) == _port(system, b))
+    doubled = ((a, b) for a, b in find_duplicates(made) if _port(system, a) == _port(system, b))
     result.problems += [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in doubled]
     unknown = (row for row in made if not owner_tags(row) and row["id"] not in chaos.untagged)
     result.problems += [f"untagged {row['kind']} {row['id']}" for row in unknown]

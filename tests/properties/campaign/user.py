@@ -13,7 +13,7 @@ from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, RECONCILE_A
 from hooks.common.clock import Random
 from hooks.common.http import HTTPError
 from tests.properties.campaign.traffic import MOMENTS, Traffic
-from tests.support.checks import condition, settled
+from tests.support.checks import condition, is_settled
 from tests.support.manifests import name_of
 from tests.support.system import System
 from tests.support.types import Object
@@ -97,7 +97,7 @@ class User:
             live = found.get((item["kind"], name_of(item)))
             if live is None:
                 await self._create(item)
-            whole = whole and live is not None and settled(live) and "deletionTimestamp" not in live["metadata"]
+            whole = whole and live is not None and is_settled(live) and "deletionTimestamp" not in live["metadata"]
         return whole
 
     async def all_gone(self) -> bool:

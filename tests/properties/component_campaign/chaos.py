@@ -29,8 +29,8 @@ from tests.properties.component_campaign.observer import Observer
 from tests.properties.component_campaign.order import Order, OrderedReplicas
 from tests.properties.component_campaign.setup import FAR, Setup
 from tests.properties.component_campaign.sources import OPTIONAL_API
-from tests.support.component.running import BEHIND, RunningCluster
-from tests.support.rights import WRITE
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
+from tests.support.rbac import WRITE
 
 SLOW = 2.5
 """Seconds that a write takes at most."""
@@ -48,7 +48,7 @@ class Chaos:
 
     def __init__(
         self,
-        cluster: RunningCluster,
+        cluster: ComponentSystem,
         setup: Setup,
         order: Order,
         delivery: Lagging,
@@ -71,7 +71,7 @@ class Chaos:
         self._ambushed = asyncio.Event()
         self._stormy = False
         self._api_down = False
-        cluster.net.hosts[BEHIND] = partial(self._serve, cluster.api.app, setup.here)
+        cluster.net.hosts[KUBE_FOR_HOOKS] = partial(self._serve, cluster.api.app, setup.here)
         cluster.net.hosts[FAR] = self._far = partial(self._serve, setup.far.app, setup.there)
         self._kinds: tuple[Callable[[], Awaitable[None]], ...] = (
             self._kill_hooks_in_a_call,

@@ -16,7 +16,7 @@ from tests.properties.component_campaign.observer import KEEP, owner_of
 from tests.properties.component_campaign.setup import Setup
 from tests.properties.component_campaign.sources import DAMAGES, Source
 from tests.properties.component_campaign.user import User
-from tests.support.component.running import RunningCluster
+from tests.support.component.running import ComponentSystem
 from tests.support.component.user import blueprint, component, secret
 from tests.support.types import Object
 
@@ -33,7 +33,7 @@ class Keeper(User):
 
     def __init__(
         self,
-        cluster: RunningCluster,
+        cluster: ComponentSystem,
         setup: Setup,
         chance: Random,
         note: Callable[[str], None],
@@ -133,7 +133,7 @@ class Keeper(User):
             await self._kubectl.apply(blueprint(name) | {"spec": spec})
         await self._apply_spec(name)
         live, edit = await self._kubectl.live("Blueprint", name), [{"op": "replace", "path": "/spec", "value": spec}]
-        assert isinstance(await self._cluster.objects.patch(BLUEPRINT, live, edit, self._cluster.soon()), dict)
+        assert isinstance(await self._cluster.objects.patch(BLUEPRINT, live, edit, self._cluster.deadline()), dict)
 
     async def _apply_spec(self, name: str) -> None:
         await self._kubectl.apply(component(name, **self._setup.access[name], **self._specs[name]))

@@ -10,7 +10,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.component_campaign.losses import Losses
-from tests.support.component.running import RunningCluster
+from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
 Components = dict[str, Object]
@@ -21,7 +21,7 @@ _BEGAN = ContextVar[int]("began")
 class Order:
     """A pass reads one Component after the other, so it may rely on every state since its start."""
 
-    def __init__(self, cluster: RunningCluster) -> None:
+    def __init__(self, cluster: ComponentSystem) -> None:
         self.history: list[Components] = [{}]
         self.problems: list[str] = []
         self._unneeded: set[str] = set()
@@ -62,7 +62,7 @@ class Order:
 class OrderedReplicas(Replicas):
     """Tells `Order` and `Losses` when each pass begins."""
 
-    def __init__(self, cluster: RunningCluster, chance: Random, order: Order, losses: list[Losses]) -> None:
+    def __init__(self, cluster: ComponentSystem, chance: Random, order: Order, losses: list[Losses]) -> None:
         super().__init__(cluster, chance)
         self._order = order
         self._losses = losses

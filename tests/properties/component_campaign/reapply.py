@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from hooks.component.model.names import RECONCILE_AT
-from tests.support.component.running import RunningCluster
+from tests.support.component.running import ComponentSystem
 
 COMPONENTS = "components.core.cs.sap.com"
 PATIENCE = 900.0
 """An injected fault may show as an error until the next attempt, which follows within 300 seconds."""
 
 
-async def check_reapply(cluster: RunningCluster, namespace: str, name: str) -> list[str]:
+async def check_reapply(cluster: ComponentSystem, namespace: str, name: str) -> list[str]:
     """Asks a Ready Component for a reapply. Returns a problem unless all objects have had it and are Ready again."""
     request = f"invariant at {cluster.clock.monotonic()}"
     await cluster.user().patch("Component", name, {"metadata": {"annotations": {RECONCILE_AT: request}}}, namespace)

@@ -6,9 +6,9 @@ from hooks.common.clock import Random, seeded_random
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.properties.component_campaign.losses import Losses
 from tests.properties.component_campaign.observer import Observer
-from tests.support.component.running import RunningCluster
+from tests.support.component.running import ComponentSystem
 from tests.support.component.user import secret
-from tests.support.rights import WRITE, binding, role, rule, username
+from tests.support.rbac import WRITE, binding, role, rule, username
 from tests.support.types import Object
 
 FAR = "far.test"
@@ -19,7 +19,7 @@ _ACCESS: tuple[Object, ...] = ({}, {"serviceAccountName": ACCOUNT}, {"kubeConfig
 class Setup:
     """`access` has a part of each Component's spec. A `plain` trial has one cluster and no dependencies."""
 
-    def __init__(self, cluster: RunningCluster, chance: Random, keeper: bool, upgrader: bool) -> None:
+    def __init__(self, cluster: ComponentSystem, chance: Random, keeper: bool, upgrader: bool) -> None:
         self.keeper, self.upgrader = keeper, upgrader
         self.plain = keeper or upgrader or chance.random() < 0.25
         names = ("one", "two") if self.plain else ("one", "two", "three")

@@ -19,7 +19,7 @@ from tests.properties.component_campaign.setup import Setup
 from tests.properties.component_campaign.transitions import trial as transitions
 from tests.properties.component_campaign.upgrader import Upgrader
 from tests.properties.component_campaign.user import User
-from tests.support.component.running import RunningCluster
+from tests.support.component.running import ComponentSystem
 
 PATIENCE = 900.0
 """Seconds without faults after which all Components must be settled. After an error, a pass follows within 300."""
@@ -56,7 +56,7 @@ async def trial(seed: int) -> Result:
     if has_transitions(seed):
         return await transitions.trial(seed)
     result, chance, delivery = Result(seed), seeded_random(seed), Lagging(seeded_random(seed + 1))
-    cluster = RunningCluster(delivery)
+    cluster = ComponentSystem(delivery)
     await cluster.prepare()
 
     def note(event: str) -> None:
@@ -93,7 +93,7 @@ async def trial(seed: int) -> Result:
 
 
 async def _live(
-    cluster: RunningCluster, chaos: Chaos, user: User, order: Order, result: Result, chance: Random
+    cluster: ComponentSystem, chaos: Chaos, user: User, order: Order, result: Result, chance: Random
 ) -> None:
     for work, settled in ((user.edit, user.all_ready), (user.delete, user.all_gone)):
         length = chance.choice((5.0, 10.0, 20.0))

@@ -8,7 +8,7 @@ from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.properties.component_campaign.losses import generation_in_use
 from tests.properties.component_campaign.manifests import SHARED, draw, key_of, text
 from tests.properties.component_campaign.user import User
-from tests.support.component.app import advised, asked_confirmation
+from tests.support.component.app import advised_commands, advised_confirmation
 from tests.support.component.user import component
 from tests.support.types import Object
 
@@ -40,7 +40,7 @@ class Upgrader(User):
         for name in self._wanted:
             live = await self._kubectl.live("Component", name)
             status = live["status"]
-            if CANCEL_ROLLBACK.name in advised(status):  # it had just left the history
+            if CANCEL_ROLLBACK.name in advised_commands(status):  # it had just left the history
                 await self._request(name, None)
             if status["conditions"][0]["reason"] not in ("Ready", "RolledBack"):
                 return False
@@ -55,7 +55,7 @@ class Upgrader(User):
         """Namespaces and CRDs need consent if a rollback prunes them, or has brought them back."""
         is_rolled_back = "rollback" in status.get("operation", ())
         has_returned = any(item.get("rolledBack") for item in status.get("inventory", ()))
-        if (is_rolled_back or has_returned) and (value := asked_confirmation(status)):
+        if (is_rolled_back or has_returned) and (value := advised_confirmation(status)):
             await self._kubectl.patch("Component", name, {"metadata": {"annotations": {CONFIRM: value}}})
 
     def _draw(self, name: str, final: bool) -> list[Object]:

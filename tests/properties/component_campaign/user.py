@@ -9,7 +9,7 @@ from hooks.component.model.resources import COMPONENT
 from tests.properties.component_campaign.manifests import SHARED, draw, is_purged, key_of, text
 from tests.properties.component_campaign.observer import owner_of
 from tests.properties.component_campaign.setup import Setup
-from tests.support.component.running import RunningCluster
+from tests.support.component.running import ComponentSystem
 from tests.support.component.user import component
 from tests.support.types import Object
 
@@ -19,7 +19,7 @@ class User:
 
     def __init__(
         self,
-        cluster: RunningCluster,
+        cluster: ComponentSystem,
         setup: Setup,
         chance: Random,
         note: Callable[[str], None],

@@ -18,7 +18,7 @@ from tests.properties.campaign.result import Result
 from tests.properties.campaign.traffic import Traffic
 from tests.properties.campaign.trial import hooks_were_well
 from tests.properties.data_campaign.repository import PREFIX, Change, identity
-from tests.support.system import BEHIND, CLOUD, System, running_system
+from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
 from tests.support.types import Object
 
 USERS_API = "behind.kube.test"
@@ -131,7 +131,7 @@ async def running_cluster(
     delivery = Lagging(seeded_random(seed + 1))
     async with running_system(seed=seed, delivery=delivery, **options) as system:
         system.simulator = cloud
-        system.net.hosts |= {CLOUD: cloud.app, BEHIND: cloud.app}
+        system.net.hosts |= {CLOUD: cloud.app, DIRECT_CLOUD: cloud.app}
         cluster = Cluster(system, delivery, plan, note)
         try:
             yield cluster

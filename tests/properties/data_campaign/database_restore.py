@@ -9,7 +9,7 @@ from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.repository import Change, identity
 from tests.properties.data_campaign.scene import Scene
 from tests.support.checks import condition
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.types import Object
 
 KIND, NAME = "DBaaSRestore", "undo"
@@ -48,7 +48,7 @@ async def _applied(scene: Scene) -> AsyncIterator[None]:
 def _manifest(scene: Scene) -> Object:
     roles = {"backupReference": "dump", "databaseReference": "database"}
     spec = {field: ref(scene.git.entries[role].name, scene.git.namespace) for field, role in roles.items()}
-    return make(KIND, NAME, spec, scene.git.namespace)
+    return cloud_object(KIND, NAME, spec, scene.git.namespace)
 
 
 async def _until_reason(scene: Scene, reasons: tuple[str, ...]) -> None:

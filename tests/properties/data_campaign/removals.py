@@ -17,7 +17,7 @@ from tests.properties.data_campaign.repository import (
 from tests.properties.data_campaign.scene import Scene
 from tests.properties.data_campaign.situations import CONTAINERS, ORPHAN
 from tests.support.checks import condition
-from tests.support.databases import word
+from tests.support.databases import valid_password
 
 
 async def remove(scene: Scene) -> None:
@@ -72,7 +72,7 @@ async def _await_result(scene: Scene, removal: Removal) -> None:
         await scene.linger()
     await scene.until(missing)
     await scene.linger(6.0)
-    if "user" in git.entries and scene.password_in_cloud() != word():
+    if "user" in git.entries and scene.password_in_cloud() != valid_password():
         raise ViolationError("the password of the application has changed")
 
 

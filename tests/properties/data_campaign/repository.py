@@ -7,7 +7,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from tests.support.manifests import make, ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.types import Object
 
 PREFIX = "arubacloud.com/"
@@ -91,7 +91,7 @@ class Repository:
         targets = {name: self.entries[role] for name, role in entry.references.items()}
         references = {name: ref(target.former_name or target.name, self.namespace) for name, target in targets.items()}
         namespace = entry.other_namespace or self.namespace
-        return make(entry.kind, entry.name, deepcopy(entry.spec) | references, namespace, **entry.annotations)
+        return cloud_object(entry.kind, entry.name, deepcopy(entry.spec) | references, namespace, **entry.annotations)
 
     def manifests(self) -> list[Object]:
         return [self.manifest(entry) for entry in self.managed()]

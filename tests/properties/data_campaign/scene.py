@@ -17,8 +17,8 @@ from tests.properties.data_campaign.cluster import Cluster, running_cluster
 from tests.properties.data_campaign.observer import Observer, ViolationError
 from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, identity
 from tests.properties.data_campaign.stacks import repository_of
-from tests.support.checks import condition, settled
-from tests.support.databases import set_password, word
+from tests.support.checks import condition, is_settled
+from tests.support.databases import set_password, valid_password
 from tests.support.time import LoopClock
 from tests.support.types import Object
 
@@ -78,10 +78,10 @@ class Scene:
         return kinds
 
     async def create_namespace(self) -> None:
-        await self.cluster.system.namespace(self.git.namespace)
+        await self.cluster.system.ensure_namespace(self.git.namespace)
         await self.cluster.annotate_namespace(self.git.namespace, self.git.namespace_annotations)
         if "user" in self.git.entries:
-            await set_password(self.cluster.system, word(), self.git.namespace)
+            await set_password(self.cluster.system, valid_password(), self.git.namespace)
 
     def keeps(self, _entry: Entry) -> bool:
         """Whether the deployment tool leaves the object in the cluster when its manifest is removed."""
@@ -138,7 +138,7 @@ class Scene:
             live = objects.pop(identity(self.git.manifest(entry)), None)
             if live is None or "deletionTimestamp" in live["metadata"]:
                 return f"not Ready: the object of {entry} was deleted"
-            if not settled(live):
+            if not is_settled(live):
                 return f"not Ready: {entry} shows {condition(live, 'Ready').get('reason')}"
             if entry.kind not in NAMED_IN_SPEC and live["status"]["resourceID"] != self.observer.resource(entry).id:
                 return f"not Ready: {entry} shows another resource, {live['status']['resourceID']}"
@@ -154,7 +154,7 @@ class Scene:
             data = await self.cluster.secret_data(self.git.namespace, entry.spec["connectionSecret"]["name"])
             if not data or not SECRET_KEYS.get(entry.kind, set()) <= data.keys():
                 return f"the connection Secret of {entry} has only {sorted(data)}"
-            if entry.kind == "DBaaSGrant" and not data["password"] == self.password_in_cloud() == word():
+            if entry.kind == "DBaaSGrant" and not data["password"] == self.password_in_cloud() == valid_password():
                 return f"the connection Secret of {entry}, the password's Secret and the cloud differ in the password"
         return None
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.repository import ACCESS, CONTENTS, DATA, OTHER_TENANT, TENANT, Entry
 from tests.properties.data_campaign.scene import ONE_COMMIT, Scene
-from tests.support.checks import settled
+from tests.support.checks import is_settled
 
 CONTAINERS = ("DBaaS", "KMS")
 PROTECT, ORPHAN, SUSPEND = {"deletion-protection": "true"}, {"delete-policy": "orphan"}, {"suspend": "true"}
@@ -150,14 +150,14 @@ async def _let_another_team_copy(scene: Scene) -> None:
     entry.annotations, entry.adopted, entry.former_name = {}, False, None
     scene.git.entries[name] = entry
     scene.observer.expect_creation(entry)
-    await scene.cluster.system.namespace(entry.other_namespace)
+    await scene.cluster.system.ensure_namespace(entry.other_namespace)
     await scene.cluster.annotate_namespace(entry.other_namespace, {"tenants": TENANT})
     await scene.send(scene.git.changes_since(before))
 
     async def missing() -> str | None:
         """The other objects may be suspended by now."""
         copy = await scene.cluster.system.get(entry.kind, name, entry.other_namespace)
-        return None if settled(copy) else f"not Ready: {entry}"
+        return None if is_settled(copy) else f"not Ready: {entry}"
 
     await scene.until(missing)
 

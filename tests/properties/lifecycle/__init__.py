@@ -11,7 +11,7 @@ from typing import Any
 
 from hooks.common.http import ConnectError, Request, Response
 from hooks.fakes.aruba_cloud import FAST
-from tests.support.manifests import make, name_of, ref
+from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.system import HOOKS, System
 from tests.support.types import Object
 
@@ -151,7 +151,7 @@ def stranger(name: str) -> str:
 
 def manifest(name: str) -> Object:
     kind, spec = SPECS[name]
-    return json.loads(json.dumps(make(kind, name, spec)))
+    return json.loads(json.dumps(cloud_object(kind, name, spec)))
 
 
 def system() -> Object:

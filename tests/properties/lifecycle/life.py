@@ -14,7 +14,7 @@ from tests.properties import lifecycle
 from tests.properties.lifecycle import ANSWERS, PLACES, QUIRKS, SPECS, SPOKEN
 from tests.properties.lifecycle import truth as lifecycle_truth
 from tests.properties.lifecycle.stage import NAMES, Stage
-from tests.support.checks import condition, twins
+from tests.support.checks import condition, find_duplicates
 from tests.support.types import Object
 
 STEPS = 14
@@ -93,12 +93,12 @@ class Life(Stage):
         if answer in SPOKEN and method in ("GET", None):
             method = "POST"
         match = {"path": f"/{place}" if place else ""} | ({"method": method} if method else {})
-        self._run(self.system.faults({"match": match, "times": times, "then": ANSWERS[answer]}))
+        self._run(self.system.inject_faults({"match": match, "times": times, "then": ANSWERS[answer]}))
 
     @rule(name=st.sampled_from(sorted(QUIRKS)), data=st.data())
     def quirk(self, name: str, data: st.DataObject) -> None:
         value = data.draw(st.sampled_from(QUIRKS[name]))
-        self._run(self.system.quirks(**{name: value}))
+        self._run(self.system.set_quirks(**{name: value}))
 
     @rule()
     def revoke_tokens(self) -> None:
@@ -119,7 +119,7 @@ class Life(Stage):
 
     @invariant()
     def never_two(self) -> None:
-        assert not twins(self._run(self.system.resources(everything=True)))
+        assert not find_duplicates(self._run(self.system.resources(everything=True)))
 
     # the checks after the faults
 
@@ -151,7 +151,7 @@ class Life(Stage):
     async def _calm(self) -> None:
         print(f"calm at {self.system.clock.monotonic():.1f}")  # noqa: T201 - pytest shows it with the failure
         await self.system.admin("DELETE", "faults")
-        await self.system.quirks(**lifecycle.HARMLESS)
+        await self.system.set_quirks(**lifecycle.HARMLESS)
         await asyncio.sleep(5.0)
 
     async def _until_true(self) -> list[str]:

@@ -13,7 +13,7 @@ from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.lifecycle import strange
 from tests.properties.lifecycle.case import Case, leaving
 from tests.properties.lifecycle.messages import TRUTHS
-from tests.support.checks import condition, twins
+from tests.support.checks import condition, find_duplicates
 from tests.support.system import System
 
 
@@ -34,7 +34,7 @@ async def faults(system: System, foreign: set[str]) -> list[str]:
     recorded = {item.get("status", {}).get("resourceID") for item in items}
     found += list(_left(living, foreign, recorded))
     rows = await system.resources(everything=True)
-    return found + [f"two with one tag: {a['kind']} {a['id']} {b['id']}" for a, b in twins(rows)]
+    return found + [f"two with one tag: {a['kind']} {a['id']} {b['id']}" for a, b in find_duplicates(rows)]
 
 
 async def _refused(system: System) -> set[str]:

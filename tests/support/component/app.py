@@ -10,7 +10,7 @@ import yaml
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import CONFIRM
-from tests.support.component.user import User, blueprint, component, marks
+from tests.support.component.user import User, blueprint, component, operator_annotations
 from tests.support.types import Object
 
 GROUP = "things.example"
@@ -28,19 +28,23 @@ class AppUser(User):
     """The Component and its Blueprint have the name `app`."""
 
     def __init__(
-        self, client: AsyncClient, clock: Clock, told: Callable[[], str], restart_hooks: Callable[..., Awaitable[None]]
+        self,
+        client: AsyncClient,
+        clock: Clock,
+        read_log: Callable[[], str],
+        restart_hooks: Callable[..., Awaitable[None]],
     ) -> None:
-        super().__init__(client, clock, told)
+        super().__init__(client, clock, read_log)
         self.restart_hooks = restart_hooks
         """Kills the process of the webhooks in the middle of its work, and starts it again with the given settings."""
 
-    async def provide(self, *manifests: str) -> None:
+    async def set_manifests(self, *manifests: str) -> None:
         """Writes the manifests into the Blueprint."""
         await self.apply(blueprint("app", *manifests))
 
     async def deploy(self, *manifests: str, **spec: Any) -> None:
         """Creates the Component with these manifests."""
-        await self.provide(*manifests)
+        await self.set_manifests(*manifests)
         await self.apply(component("app", **spec))
 
     async def deploy_files(self, files: Object, **spec: Any) -> None:
@@ -55,11 +59,11 @@ class AppUser(User):
         """Returns the message of the condition Ready."""
         return next((str(condition["message"]) for condition in (await self.status()).get("conditions", ())), "")
 
-    async def item(self, name: str) -> Object:
+    async def inventory_entry(self, name: str) -> Object:
         """Returns the record of a dependent."""
         return next(item for item in (await self.status()).get("inventory", ()) if item["name"] == name)
 
-    async def until_shown(self, state: str, text: str = "", within: float = 60.0) -> str:
+    async def until_status(self, state: str, text: str = "", within: float = 60.0) -> str:
         """Waits until the Component shows this state, or `State/Reason`, and a text in its message."""
         return await self.until_state(state, "app", text, within)
 
@@ -73,15 +77,15 @@ class AppUser(User):
         await self.until(ready, within)
 
     async def until_live(
-        self, kind: str, name: str, holds: Callable[[Object], Any] = bool, within: float = 60.0
+        self, kind: str, name: str, predicate: Callable[[Object], Any] = bool, within: float = 60.0
     ) -> None:
-        """Waits until an object exists for which `holds` is true."""
+        """Waits until an object exists for which `predicate` is true."""
 
-        async def held() -> Any:
+        async def matches() -> Any:
             found = await self.get(kind, name)
-            return found is not None and holds(found)
+            return found is not None and predicate(found)
 
-        await self.until(held, within)
+        await self.until(matches, within)
 
     async def set_status(self, kind: str, name: str, **status: Any) -> None:
         """Writes fields of the status, as a controller does."""
@@ -97,7 +101,7 @@ class AppUser(User):
         conditions = [{"type": name, "status": "True", "reason": reason} for name, reason in reasons.items()]
         await self.set_status("Deployment", name, observedGeneration=generation, **counts, conditions=conditions)
 
-    async def install(self, definition: str) -> None:
+    async def install_crd(self, definition: str) -> None:
         """Creates a CustomResourceDefinition outside the Component, and waits until its kind is served."""
         spec = (await self.apply(definition))["spec"]
         path = f"/apis/{spec['group']}/v1/{spec['names']['plural']}"
@@ -107,7 +111,7 @@ class AppUser(User):
 
         await self.until(served)
 
-    async def open(self, gate: str) -> None:
+    async def open_gate(self, gate: str) -> None:
         """Makes a Gate ready."""
         await self.set_status("Gate", gate, conditions=[{"type": "Ready", "status": "True"}])
 
@@ -124,7 +128,7 @@ def manifest(kind: str, name: str, api_version: str = "v1", spec: Object | None 
     `ready_after` says when local mode reports that a workload is ready.
     """
     delay = annotations.pop("ready_after", None)
-    found = {**marks(annotations), **({"simulated/ready-after": delay} if delay else {})}
+    found = {**operator_annotations(annotations), **({"simulated/ready-after": delay} if delay else {})}
     body = {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "annotations": found}}
     return yaml.safe_dump({**body, **({"spec": spec} if spec else {})})
 
@@ -152,14 +156,14 @@ def widget(name: str, size: int = 1, **annotations: Any) -> str:
     return manifest("Widget", name, f"{GROUP}/v1", {"size": size}, **annotations)
 
 
-def advised(status: Object) -> dict[str, list[str]]:
+def advised_commands(status: Object) -> dict[str, list[str]]:
     """Returns the command of each advice in a status, by the name of the advice."""
     return {advice["name"]: advice.get("command", []) for advice in status.get("details", {}).get("advice", ())}
 
 
-def asked_confirmation(status: Object) -> str:
+def advised_confirmation(status: Object) -> str:
     """Returns the value of the annotation `confirm` that a status advises, or an empty text."""
-    words = (word for command in advised(status).values() for word in command)
+    words = (word for command in advised_commands(status).values() for word in command)
     return next((word.partition("=")[2] for word in words if word.startswith(f"{CONFIRM}=")), "")
 
 

@@ -12,7 +12,7 @@ import yaml
 
 from hooks.component.model.names import DELETE_POLICY, RECONCILE_AT, ROLLBACK
 from tests.support.component.app import AppUser
-from tests.support.component.running import BEHIND, RunningCluster, running_components
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
 from tests.support.component.user import blueprint, component
 from tests.support.system import System, running_system
 
@@ -21,7 +21,7 @@ KEEP = {DELETE_POLICY: "orphan"}
 PROTECTED = {"arubacloud.com/deletion-protection": "true"}
 
 
-def cloud(kind: str, name: str = "shop", annotations: dict[str, str] | None = None, /, **spec: Any) -> str:
+def cloud_manifest(kind: str, name: str = "shop", annotations: dict[str, str] | None = None, /, **spec: Any) -> str:
     """Returns a manifest. A text for a reference is the name of its target."""
     spec = {field: {"name": value} if field.endswith("Reference") else value for field, value in spec.items()}
     metadata = {"name": name, "annotations": annotations or {}}
@@ -29,23 +29,23 @@ def cloud(kind: str, name: str = "shop", annotations: dict[str, str] | None = No
 
 
 def disk(name: str = "data", annotations: dict[str, str] | None = None, **spec: Any) -> str:
-    return cloud("BlockStorage", name, annotations, **{"projectReference": "shop", "sizeGB": 20, **spec})
+    return cloud_manifest("BlockStorage", name, annotations, **{"projectReference": "shop", "sizeGB": 20, **spec})
 
 
 def rule(port: int = 3306) -> str:
     target = {"type": "Ip", "value": "10.20.1.0/24"}
-    return cloud(
+    return cloud_manifest(
         "SecurityRule", securityGroupReference="shop", direction="Ingress", protocol="TCP", port=port, target=target
     )
 
 
 def dbaas(annotations: dict[str, str] | None = None) -> str:
     network = dict.fromkeys(("vpcReference", "subnetReference", "securityGroupReference"), "shop")
-    return cloud("DBaaS", "shop", annotations, engine="mysql-8.0", flavorName="DBO1A2", sizeGB=20, **network)
+    return cloud_manifest("DBaaS", "shop", annotations, engine="mysql-8.0", flavorName="DBO1A2", sizeGB=20, **network)
 
 
 def database(annotations: dict[str, str] | None = None) -> str:
-    return cloud("DBaaSDatabase", "shop", annotations, dbaasReference="shop", name="shop")
+    return cloud_manifest("DBaaSDatabase", "shop", annotations, dbaasReference="shop", name="shop")
 
 
 def password(value: str) -> tuple[str, ...]:
@@ -57,35 +57,35 @@ def password(value: str) -> tuple[str, ...]:
     return (
         yaml.safe_dump(own),
         yaml.safe_dump(copy),
-        cloud("DBaaSUser", dbaasReference="shop", username="shop", passwordFrom=source),
+        cloud_manifest("DBaaSUser", dbaasReference="shop", username="shop", passwordFrom=source),
     )
 
 
 def schedule(keep: int = 1) -> str:
     template = {"kind": "Backup", "spec": {"volumeReference": {"name": "data"}}}
-    return cloud("BackupSchedule", "nightly", schedule="0 3 * * *", keep=keep, template=template)
+    return cloud_manifest("BackupSchedule", "nightly", schedule="0 3 * * *", keep=keep, template=template)
 
 
 def server(name: str = "shop", **spec: Any) -> str:
     network = {"subnetReferences": [{"name": "shop"}], "securityGroupReferences": [{"name": "shop"}]}
     fields = {"vpcReference": "shop", "bootVolumeReference": "boot", "flavorName": "CSO2A4", **network}
-    return cloud("CloudServer", name, **fields | spec)
+    return cloud_manifest("CloudServer", name, **fields | spec)
 
 
-PROJECT = cloud("Project")
+PROJECT = cloud_manifest("Project")
 NETWORK = (
     PROJECT,
-    cloud("VPC", projectReference="shop"),
-    cloud("Subnet", vpcReference="shop", cidr="10.20.1.0/24"),
-    cloud("SecurityGroup", vpcReference="shop"),
+    cloud_manifest("VPC", projectReference="shop"),
+    cloud_manifest("Subnet", vpcReference="shop", cidr="10.20.1.0/24"),
+    cloud_manifest("SecurityGroup", vpcReference="shop"),
 )
 BOOT = disk("boot", bootable=True, image="LU22-001")
 
 
-class Platform:
+class PlatformTeam:
     """What a platform team does with Components that have cloud objects."""
 
-    def __init__(self, user: AppUser, system: System, cluster: RunningCluster) -> None:
+    def __init__(self, user: AppUser, system: System, cluster: ComponentSystem) -> None:
         self.user, self.system, self._cluster = user, system, cluster
         self._versions = count(1)
 
@@ -101,15 +101,15 @@ class Platform:
     def restricted_operator(self) -> Iterator[None]:
         """Takes all permissions for cloud objects from the Component operator's own identity."""
         hosts = self._cluster.net.hosts
-        app = hosts[BEHIND]
+        app = hosts[KUBE_FOR_HOOKS]
 
         async def authorizing(scope: Any, receive: Any, send: Any) -> None:
             nobody = {b"impersonate-user": b"nobody"} if "/arubacloud.com/v1alpha1/" in scope["path"] else {}
             await app(scope | {"headers": list((nobody | dict(scope["headers"])).items())}, receive, send)
 
-        hosts[BEHIND] = authorizing
+        hosts[KUBE_FOR_HOOKS] = authorizing
         yield
-        hosts[BEHIND] = app
+        hosts[KUBE_FOR_HOOKS] = app
 
     async def annotate(self, kind: str, name: str, annotations: dict[str, str | None]) -> None:
         await self.user.patch(kind, name, {"metadata": {"annotations": annotations}})
@@ -155,10 +155,10 @@ class Platform:
 
 
 @asynccontextmanager
-async def running_both(**options: Any) -> AsyncIterator[Platform]:
+async def running_both(**options: Any) -> AsyncIterator[PlatformTeam]:
     environ = {"ARUBA_KIND_GROUPS": "databases,keys,operations", **options.pop("environ", {})}
     async with (
         running_components() as cluster,
         running_system(kubernetes=cluster.api, environ=environ, **{"kinds": KINDS, **options}) as system,
     ):
-        yield Platform(cluster.user(), system, cluster)
+        yield PlatformTeam(cluster.user(), system, cluster)

@@ -17,15 +17,15 @@ from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import FetchedSource
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.lean_client import LeanClient
+from hooks.fakes.loopback import Loopback
 from hooks.kube.dynamic import DynamicClient
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 from tests.support.types import Object
 
 KUBE = "kube.test"
 
 
-class Cluster:
+class FakeCluster:
     """Call `prepare` first. A test acts as the user, and in `run_component` as the controller of a Component."""
 
     def __init__(self, api: KubernetesApi | None = None) -> None:
@@ -36,20 +36,20 @@ class Cluster:
         self.objects = DynamicClient(self.client, self.clock, SAP_OPERATOR_NAME)
         self.sources = SourceResolver(self.objects, AsyncClient(transport=self.net), self.clock, lambda: True)
 
-    async def prepare(self) -> Cluster:
+    async def prepare(self) -> FakeCluster:
         for crd in _crds():
             answer = await self.client.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
             assert answer.status_code == 201, answer.text
         await self.clock.sleep(1)
         return self
 
-    def soon(self) -> Deadline:
+    def deadline(self) -> Deadline:
         return Deadline(self.clock.monotonic() + 10)
 
     async def create(self, resource: ApiResource, name: str, spec: Object, namespace: str = "default") -> Object:
         metadata = {"name": name, "namespace": namespace}
         manifest = {"apiVersion": API_VERSION, "kind": resource.kind, "metadata": metadata, "spec": spec}
-        return _written(await self.objects.create(resource, manifest, self.soon()))
+        return _written(await self.objects.create(resource, manifest, self.deadline()))
 
     async def blueprint(self, name: str, **files: str) -> Object:
         """Creates a Blueprint with the files `<key>.yaml`, or replaces its files."""
@@ -58,7 +58,7 @@ class Cluster:
         if live is None:
             return await self.create(BLUEPRINT, name, spec)
         edit = [{"op": "replace", "path": "/spec", "value": spec}]
-        return _written(await self.objects.patch(BLUEPRINT, live, edit, self.soon()))
+        return _written(await self.objects.patch(BLUEPRINT, live, edit, self.deadline()))
 
     async def component(self, name: str, blueprint: str, **spec: Any) -> Object:
         return await self.create(COMPONENT, name, {"sourceRef": {"blueprint": {"name": blueprint}}, **spec})
@@ -71,7 +71,7 @@ class Cluster:
 
     async def resolve(self, component: Object) -> FetchedSource:
         spec = ComponentSpec.model_validate(component["spec"])
-        source = await self.sources.resolve(component["metadata"]["namespace"], spec, self.soon())
+        source = await self.sources.resolve(component["metadata"]["namespace"], spec, self.deadline())
         assert isinstance(source, FetchedSource), source
         return source
 
@@ -82,12 +82,12 @@ class Cluster:
         assert answer.status_code == 200, answer.text
 
     async def get(self, resource: ApiResource, name: str, namespace: str = "default") -> Object | None:
-        found = await self.objects.get(resource, namespace, name, self.soon())
+        found = await self.objects.get(resource, namespace, name, self.deadline())
         assert found is None or isinstance(found, dict), found
         return found
 
     async def list(self, resource: ApiResource) -> list[Object]:
-        found = await self.objects.list(resource, self.soon())
+        found = await self.objects.list(resource, self.deadline())
         assert isinstance(found, list), found
         return found
 

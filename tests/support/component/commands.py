@@ -13,8 +13,8 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import Response
+from tests.support.cloud_commands import BeforeWrite, entry_point
 from tests.support.component.user import User
-from tests.support.daily import Before, entry_point
 
 
 class Commands:
@@ -25,14 +25,14 @@ class Commands:
         self.forbidden: tuple[str, ...] = ()
         self.requests: list[str] = []
         """The paths that the last command has asked for."""
-        self.before_write: Before | None = None
+        self.before_write: BeforeWrite | None = None
         """Sees the method and the arguments of each write."""
 
     async def __call__(self, line: str, code: int = 0) -> str:
         """Runs a line such as `component why app`, and returns all that it prints."""
         outer = self
 
-        class Watched(ApiClient):
+        class InterceptingClient(ApiClient):
             async def request(self, method: str, path: str, **options: Any) -> Any:
                 outer.requests.append(path)
                 if any(text in path for text in outer.forbidden):
@@ -47,11 +47,15 @@ class Commands:
         parser.set_defaults(program=f"kubectl {plugin}")
         args, self.requests = parser.parse_args(words), []
         await self._user.clock.sleep(0.01)
-        objects = ObjectClient(Watched(self._user.client, self._user.clock), discover(), getattr(args, "timeout", 0.0))
-        with redirect_stdout(io.StringIO()) as said, redirect_stderr(said):
-            ended = await entry_point(name)(objects, "" if args.all_namespaces else args.namespace or "default", args)
-        assert ended == code, said.getvalue()
-        return said.getvalue()
+        objects = ObjectClient(
+            InterceptingClient(self._user.client, self._user.clock), discover(), getattr(args, "timeout", 0.0)
+        )
+        with redirect_stdout(io.StringIO()) as output, redirect_stderr(output):
+            exit_code = await entry_point(name)(
+                objects, "" if args.all_namespaces else args.namespace or "default", args
+            )
+        assert exit_code == code, output.getvalue()
+        return output.getvalue()
 
     async def root_causes(self, line: str) -> dict[str, Any]:
         """Returns what `why -o json` says about each root cause, by `Kind/name`."""

@@ -12,7 +12,7 @@ from hooks.cli.deploy.values import merge_values
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.usage import usage_of
 from tests.support.component.user import User
-from tests.support.rendering import InProcess
+from tests.support.rendering import InProcessWorker
 
 
 def manifests(*texts: str) -> PackedFiles:
@@ -24,7 +24,7 @@ async def deploy(user: User, packed: PackedFiles, *words: str) -> int:
     found = find_secrets(packed.files, True)
     build = partial(build_bundle, "app", packed, merge_values([], args.set, [], []), command._spec_fields(args))
     inputs = command.DeployInputs(build(found if args.secret_files else ()), found, partial(build, found))
-    return await command.deploy_inputs(inputs, args, ApiClient(user.client, user.clock), InProcess)
+    return await command.deploy_inputs(inputs, args, ApiClient(user.client, user.clock), InProcessWorker)
 
 
 async def deploy_git(user: User, url: str, *words: str) -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import yaml
 
 from tests.support.component.app import AppUser
-from tests.support.component.user import User, definition
+from tests.support.component.user import User, crd_manifest
 from tests.support.types import Object
 
 GROUPS = {"Kustomization": "kustomize.toolkit.fluxcd.io", "HelmRelease": "helm.toolkit.fluxcd.io"}
@@ -34,7 +34,7 @@ async def installed_by_flux(
         meta = (await controller.apply(obj))["metadata"]
         parts = meta.get("namespace", ""), meta["name"].replace(":", "__"), obj["apiVersion"].rpartition("/")[0]
         entries.append({"id": "_".join((*parts, obj["kind"])), "v": "v1"})
-    await user.install(definition(group, kind))
+    await user.install_crd(crd_manifest(group, kind))
     await user.apply(flux_object(kind, name, namespace, **{"suspend": True} | spec))
     path = f"/apis/{group}/v1/namespaces/{namespace}/{kind.lower()}s/{name}/status"
     status = {"inventory": {"entries": entries}} if entries else {"history": [{"version": 1}]}

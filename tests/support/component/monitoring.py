@@ -11,17 +11,17 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from tests.support.component.running import HOOKS, RunningCluster
+from tests.support.component.running import HOOKS, ComponentSystem
 from tests.support.component.user import User
 from tests.support.types import Object
 
 ADDRESS = "http://flux.test/events/"
 
 
-class Receiver:
+class EventReceiver:
     """Notes POSTs to paths with `/events`, and answers with `status` after `delay`. All else goes to the host's app."""
 
-    def __init__(self, cluster: RunningCluster, host: str, status: int, delay: float = 0, only: str = "") -> None:
+    def __init__(self, cluster: ComponentSystem, host: str, status: int, delay: float = 0, only: str = "") -> None:
         self.status, self.delay = status, delay
         self.bodies: list[Object] = []
         self.requests: list[Request] = []
@@ -39,10 +39,12 @@ class Receiver:
         await Response(status_code=self.status)(scope, receive, send)
 
 
-def flux(cluster: RunningCluster, status: int = 202, delay: float = 0, told: str = "all") -> Receiver:
+def enable_notifications(
+    cluster: ComponentSystem, status: int = 202, delay: float = 0, event_level: str = "all"
+) -> EventReceiver:
     """Starts the hooks again with an address for notifications, and returns what listens there."""
-    cluster.operator = cluster.start_hooks(events_address=ADDRESS, events=told)
-    return Receiver(cluster, "flux.test", status, delay)
+    cluster.operator = cluster.start_hooks(events_address=ADDRESS, events=event_level)
+    return EventReceiver(cluster, "flux.test", status, delay)
 
 
 async def events(user: User, kind: str) -> list[Object]:
@@ -54,18 +56,18 @@ async def events(user: User, kind: str) -> list[Object]:
         for item in items
         if item["involvedObject"]["kind"] == kind and item["source"]["component"] == SAP_OPERATOR_NAME
     ]
-    return sorted(found, key=lambda one: int(one["metadata"]["resourceVersion"]))
+    return sorted(found, key=lambda event: int(event["metadata"]["resourceVersion"]))
 
 
 async def reasons(user: User, kind: str) -> list[str]:
     return [event["reason"] for event in await events(user, kind)]
 
 
-async def scrape(cluster: RunningCluster, host: str = HOOKS) -> list[Metric]:
+async def scrape(cluster: ComponentSystem, host: str = HOOKS) -> list[Metric]:
     return list(text_string_to_metric_families((await cluster.client.get(f"http://{host}/metrics")).text))
 
 
-def values(page: list[Metric], ending: str, /, **labels: str) -> list[float]:
+def metric_values(page: list[Metric], ending: str, /, **labels: str) -> list[float]:
     """Returns the values of the series with this end of the name, and with these labels."""
     samples = (sample for family in page for sample in family.samples if sample.name.endswith(ending))
     return [sample.value for sample in samples if labels.items() <= sample.labels.items()]

@@ -22,10 +22,10 @@ from hooks.component.planning.changes import ObjectChange
 from hooks.component.planning.planner import ComponentPlanner
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
+from hooks.fakes.loopback import Loopback
 from tests.support.component.app import AppUser, manifest
-from tests.support.component.user import blueprint, component, config_map, definition, instance
-from tests.support.loopback import Loopback
-from tests.support.rendering import InProcess
+from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
+from tests.support.rendering import InProcessWorker
 from tests.support.types import Object
 
 GROUP, NAMESPACE = "plans.example", "planned"
@@ -36,7 +36,7 @@ _LISTS = (
 )
 
 
-class Shown(NamedTuple):
+class PlanOutput(NamedTuple):
     code: int
     text: str
     changes: list[ObjectChange]
@@ -52,26 +52,26 @@ class Shown(NamedTuple):
         return wanted in " ".join(printed.split())
 
 
-async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = None, **settings: Any) -> Shown:
+async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = None, **settings: Any) -> PlanOutput:
     net = net or Loopback({})
     planner = ComponentPlanner(
         Settings(**settings),
         user.client,
         AsyncClient(transport=net),
         lambda access: AsyncClient(transport=net, base_url=access.server),
-        WorkerPool([InProcess()]),
+        WorkerPool([InProcessWorker()]),
         user.clock,
     )
     manifests: list[Any] = [read_manifest(deepcopy(obj), 0) for obj in objects]
     async with aclosing(planner):
         plans = await planner.plan(manifests, "default", files)
     edits = await find_planned_edits(ApiClient(user.client, user.clock), plans)
-    made = build_report(plans, planner.notes, planner.redactor, edits)
-    lines = as_text(made).splitlines()
+    report = build_report(plans, planner.notes, planner.redactor, edits)
+    lines = as_text(report).splitlines()
     assert all(len(line) <= 120 or line.lstrip().startswith("kubectl ") for line in lines)
     changes = [change for item in plans for change in item.changes]
-    assert made.has_changes == bool(changes or any(edit.is_drift for found in edits.values() for edit in found.edits))
-    return Shown(exit_code([made], detailed=False), "\n".join(lines), changes, as_json({"component": made}))
+    assert report.has_changes == bool(changes or any(edit.is_drift for found in edits.values() for edit in found.edits))
+    return PlanOutput(exit_code([report], detailed=False), "\n".join(lines), changes, as_json({"component": report}))
 
 
 async def _snapshot(user: AppUser) -> dict[Key, Object]:
@@ -91,65 +91,67 @@ async def _inventory(user: AppUser) -> set[str]:
     return {item["name"] for item in status.get("inventory", ())}
 
 
-def _happened(old: Object | None, new: Object | None, left: bool) -> str:
+def _actual_verb(old: Object | None, new: Object | None, released: bool) -> str:
     if old is None or new is None:
         return "delete" if old else "create"
     if old["metadata"]["uid"] != new["metadata"]["uid"]:
         return "re-create"
     if len({item["metadata"].get("labels", {}).get(OWNER_ID) for item in (old, new)}) > 1:
         return "adopt"
-    return "orphan" if left else "change" if comparable_content(old) != comparable_content(new) else ""
+    return "orphan" if released else "change" if comparable_content(old) != comparable_content(new) else ""
 
 
-async def predicts(user: AppUser, manifests: list[str], revision: int, fails: str = "") -> Shown:
+async def assert_plan_matches_apply(user: AppUser, manifests: list[str], revision: int, fails: str = "") -> PlanOutput:
     """Plans a revision, applies it, and checks that the same objects changed in the same way."""
     objects = blueprint("app", *manifests), component("app")
     before, listed = await _snapshot(user), await _inventory(user)
-    shown = await plan(user, *objects)
+    output = await plan(user, *objects)
     assert await _snapshot(user) == before
     await user.apply(*objects)
     if fails:
-        await user.until_shown("Error", fails)
+        await user.until_status("Error", fails)
         status = (await user.get("Component", "app"))["status"]
         message = read_message(status, status["conditions"][0]["message"])
-        assert shown.says(f"Would stop in the state Error: {message.cause}")
-        assert all(shown.says(advice.action) for advice in message.advice)
+        assert output.says(f"Would stop in the state Error: {message.cause}")
+        assert all(output.says(advice.action) for advice in message.advice)
     else:
         await user.until_ready(revision)
-    assert shown.code == bool(fails)
-    after, left = await _snapshot(user), listed - await _inventory(user)
-    happened = {key.name: _happened(before.get(key), after.get(key), key.name in left) for key in before | after}
-    assert shown.verbs == {name: verb for name, verb in happened.items() if verb}
-    for change in shown.changes:
+    assert output.code == bool(fails)
+    after, released = await _snapshot(user), listed - await _inventory(user)
+    happened = {key.name: _actual_verb(before.get(key), after.get(key), key.name in released) for key in before | after}
+    assert output.verbs == {name: verb for name, verb in happened.items() if verb}
+    for change in output.changes:
         if change.before and change.after:
             assert comparable_content(change.after) == comparable_content(after[change.key])
-    return shown
+    return output
 
 
 def _service(*ports: int) -> str:
     return manifest("Service", "p-web", spec={"ports": [{"name": f"n{port}", "port": port} for port in ports]})
 
 
-def _frozen(name: str, text: str, **annotations: Any) -> str:
+def _immutable_config_map(name: str, text: str, **annotations: Any) -> str:
     return config_map(name, text=text, **annotations) + "immutable: true\n"
 
 
-async def a_life_is_predicted(user: AppUser, real: bool = False) -> None:
+async def check_plans_of_a_lifecycle(user: AppUser, real: bool = False) -> None:
     """A first rollout, an update with all kinds of changes, a refused one, and the removal of everything."""
     by_hand = await user.client.post(
         "/api/v1/namespaces/default/services?fieldManager=kubectl-create", json=yaml.safe_load(_service(80, 81))
     )
     assert by_hand.is_success, by_hand.text
     same = [
-        definition(GROUP, "Gadget", apply_order=-1),
-        instance(GROUP, "p-gadget", "Gadget"),
+        crd_manifest(GROUP, "Gadget", apply_order=-1),
+        custom_object(GROUP, "p-gadget", "Gadget"),
         config_map("p-far", NAMESPACE),
     ]
     first = [config_map("p-old"), config_map("p-kept", delete_policy="orphan", delete_order=2), config_map("p-text")]
     first += [config_map("p-put", update_policy="replace"), config_map("p-once", reconcile_policy="once")]
-    shown = await predicts(user, [*same, *first, _frozen("p-frozen", "a", update_policy="recreate")], 1)
-    assert shown.says("Gadget default/p-gadget (not checked: its kind does not exist yet)")
-    assert shown.says("ConfigMap planned/p-far (not checked: Namespace planned does not exist yet)")
+    output = await assert_plan_matches_apply(
+        user, [*same, *first, _immutable_config_map("p-frozen", "a", update_policy="recreate")], 1
+    )
+    assert output.says("Gadget default/p-gadget (not checked: its kind does not exist yet)")
+    assert output.says("ConfigMap planned/p-far (not checked: Namespace planned does not exist yet)")
     assert (await plan(user, component("app"))).says("no changes; 1 of 1 Components would be Ready")
 
     same += [config_map("p-text", text="bye"), _service(80), config_map("p-new", apply_order=5)]
@@ -157,13 +159,17 @@ async def a_life_is_predicted(user: AppUser, real: bool = False) -> None:
         config_map("p-put", text="b", update_policy="replace"),
         config_map("p-once", text="b", reconcile_policy="once"),
     ]
-    shown = await predicts(user, [*same, _frozen("p-frozen", "b", update_policy="recreate")], 2)
-    assert set(shown.verbs.values()) == {"create", "change", "re-create", "adopt", "delete", "orphan"}
-    assert shown.says("- spec.ports[n81].port: 81")
-    assert shown.says("Wave 5 create ConfigMap default/p-new Delete wave 0 delete ConfigMap default/p-old")
+    output = await assert_plan_matches_apply(
+        user, [*same, _immutable_config_map("p-frozen", "b", update_policy="recreate")], 2
+    )
+    assert set(output.verbs.values()) == {"create", "change", "re-create", "adopt", "delete", "orphan"}
+    assert output.says("- spec.ports[n81].port: 81")
+    assert output.says("Wave 5 create ConfigMap default/p-new Delete wave 0 delete ConfigMap default/p-old")
 
     around = [config_map("p-early", apply_order=-1), config_map("p-late", apply_order=1)]
-    refused = _frozen("p-frozen" if real else "p-Invalid", "c")  # the small API has no immutable ConfigMaps
-    shown = await predicts(user, [*same, *around, refused], 3, fails="immutable" if real else "422")
-    assert shown.verbs == {"p-early": "create"}
-    await predicts(user, [config_map("p-new")], 4)
+    refused = _immutable_config_map(
+        "p-frozen" if real else "p-Invalid", "c"
+    )  # the small API has no immutable ConfigMaps
+    output = await assert_plan_matches_apply(user, [*same, *around, refused], 3, fails="immutable" if real else "422")
+    assert output.verbs == {"p-early": "create"}
+    await assert_plan_matches_apply(user, [config_map("p-new")], 4)

@@ -17,16 +17,16 @@ def waiting(reason: str, message: str = "") -> Object:
     return {"waiting": {"reason": reason, **({"message": message} if message else {})}}
 
 
-def ended(code: int, reason: str = "Error") -> Object:
+def terminated(code: int, reason: str = "Error") -> Object:
     return {"terminated": {"exitCode": code, "reason": reason}}
 
 
 def crashing(code: int, reason: str = "Error", name: str = "main") -> Object:
     state = waiting("CrashLoopBackOff", f"back-off 1m20s restarting failed container={name} pod=app_default(1)")
-    return container(state, name, lastState=ended(code, reason), restartCount=4)
+    return container(state, name, lastState=terminated(code, reason), restartCount=4)
 
 
-def placed(phase: str, *containers: Object, init: tuple[Object, ...] = ()) -> Object:
+def scheduled_pod(phase: str, *containers: Object, init: tuple[Object, ...] = ()) -> Object:
     unready = {"status": "False", "reason": "ContainersNotReady", "message": "containers with unready status: [main]"}
     conditions = [{"type": "PodScheduled", "status": "True"}, {"type": "Ready", **unready}]
     states = {"containerStatuses": list(containers), "initContainerStatuses": list(init)}
@@ -39,7 +39,7 @@ def unschedulable(why: str) -> Object:
     return {"phase": "Pending", "conditions": [condition]}
 
 
-BAD_IMAGE = placed("Pending", container(waiting("ImagePullBackOff", f'Back-off pulling image "{IMAGE}"')))
-NO_SECRET = placed("Pending", container(waiting("CreateContainerConfigError", 'secret "absent" not found')))
-CREATING = placed("Pending", container(waiting("ContainerCreating")))
+BAD_IMAGE = scheduled_pod("Pending", container(waiting("ImagePullBackOff", f'Back-off pulling image "{IMAGE}"')))
+NO_SECRET = scheduled_pod("Pending", container(waiting("CreateContainerConfigError", 'secret "absent" not found')))
+CREATING = scheduled_pod("Pending", container(waiting("ContainerCreating")))
 UNBOUND = unschedulable("pod has unbound immediate PersistentVolumeClaims")

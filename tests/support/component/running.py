@@ -26,13 +26,13 @@ from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import OperatorNames, all_controllers
 from hooks.server import assembly
 from tests.support.component.app import AppUser
-from tests.support.component.cluster import KUBE, Cluster
-from tests.support.rendering import InProcess
+from tests.support.component.cluster import KUBE, FakeCluster
+from tests.support.rendering import InProcessWorker
 from tests.support.types import Object
 from tests.support.waiting import Waiting
 
 HOOKS = "hooks.test"
-BEHIND = "behind.kube.test"
+KUBE_FOR_HOOKS = "behind.kube.test"
 """The host name of the Kubernetes API for the hooks, so that a test can disturb only their requests."""
 
 
@@ -41,7 +41,7 @@ def with_flux(names: OperatorNames) -> list[Object]:
     return all_controllers(operator_names(names.base_url, tuple(kind.plural for kind in flux.KINDS)))
 
 
-class RunningCluster(Cluster, Waiting):
+class ComponentSystem(FakeCluster, Waiting):
     """A test acts as the user, and the operator does the rest."""
 
     timeout = 60.0
@@ -58,7 +58,7 @@ class RunningCluster(Cluster, Waiting):
         self.log = io.StringIO()
         self.requests: list[tuple[str, str]] = []
         """Method and path of each request of the webhooks to the Kubernetes API."""
-        self.net.hosts[BEHIND] = self.api.app
+        self.net.hosts[KUBE_FOR_HOOKS] = self.api.app
         self._delivery = delivery
         self.names = operator_names(f"http://{HOOKS}")
         self._controllers = controllers
@@ -78,12 +78,12 @@ class RunningCluster(Cluster, Waiting):
         """Starts a new replica of the webhooks under a host name."""
         operator = assemble(
             Settings(**settings),
-            kube=self._client(BEHIND, self._note),
+            kube=self._client(KUBE_FOR_HOOKS, self._note),
             http=AsyncClient(transport=self.net),
             clock=self.clock,
             rng=seeded_random(1),
             telemetry=Telemetry(create_logger(self.log, "info", self.clock.now), Metrics("component")),
-            workers=WorkerPool([InProcess()]),
+            workers=WorkerPool([InProcessWorker()]),
             connect=lambda access: LeanClient(transport=self.net, base_url=access.server),
         )
         self.net.hosts[host] = operator.app
@@ -110,13 +110,13 @@ class RunningCluster(Cluster, Waiting):
     async def until_state(self, state: str, name: str = "app", within: float = 60.0) -> Object:
         """Waits until the Component shows this state for its present generation. Returns its status."""
 
-        async def shown() -> bool:
+        async def has_state() -> bool:
             live = await self.get(COMPONENT, name) or {}
             status = live.get("status", {})
             current = status.get("observedGeneration") == live.get("metadata", {}).get("generation")
             return current and status.get("state") == state
 
-        await self.until(shown, within)
+        await self.until(has_state, within)
         return await self.status(name)
 
     async def until_gone(self, name: str = "app", within: float = 60.0) -> float:
@@ -132,9 +132,9 @@ class RunningCluster(Cluster, Waiting):
 
 
 @asynccontextmanager
-async def running_components(**settings: Any) -> AsyncIterator[RunningCluster]:
+async def running_components(**settings: Any) -> AsyncIterator[ComponentSystem]:
     """Starts the operator and all that it needs, and stops it in order at the end."""
-    cluster = RunningCluster(**settings)
+    cluster = ComponentSystem(**settings)
     await cluster.prepare()
     running = asyncio.ensure_future(cluster.metacontroller.run())
     try:

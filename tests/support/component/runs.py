@@ -11,14 +11,14 @@ import yaml
 
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.support.component.app import AppUser, job
-from tests.support.component.running import RunningCluster, running_components
+from tests.support.component.running import ComponentSystem, running_components
 from tests.support.types import Object
 
 
-class Runs:
+class RunRecorder:
     """`started` has the name of each created Job or Pod, and `overlaps` those that began while another one ran."""
 
-    def __init__(self, cluster: RunningCluster) -> None:
+    def __init__(self, cluster: ComponentSystem) -> None:
         self.cluster = cluster
         self.started: list[str] = []
         self.overlaps: list[str] = []
@@ -27,7 +27,7 @@ class Runs:
         self._timers: set[asyncio.Task[None]] = set()
         cluster.api._store.observers.insert(0, self._observe)
 
-    def taken(self) -> list[str]:
+    def take_started(self) -> list[str]:
         """Returns the runs since the last call."""
         started, self.started = self.started, []
         return started
@@ -63,24 +63,24 @@ class Runs:
 
 
 @asynccontextmanager
-async def counted() -> AsyncIterator[tuple[AppUser, Runs]]:
+async def running_with_recorder() -> AsyncIterator[tuple[AppUser, RunRecorder]]:
     async with running_components() as cluster:
-        runs = Runs(cluster)
+        runs = RunRecorder(cluster)
         try:
             yield cluster.user(), runs
         finally:
             runs.close()
 
 
-def helm(text: str, **annotations: Any) -> str:
+def with_helm_annotations(text: str, **annotations: Any) -> str:
     """Adds Helm's annotations to a manifest."""
     item = yaml.safe_load(text)
-    given = {f"helm.sh/{key.replace('_', '-')}": str(one) for key, one in annotations.items()}
+    given = {f"helm.sh/{key.replace('_', '-')}": str(value) for key, value in annotations.items()}
     item["metadata"]["annotations"] = item["metadata"].get("annotations", {}) | given
     return yaml.safe_dump(item)
 
 
-def expiring(text: str, seconds: int | None) -> str:
+def with_ttl(text: str, seconds: int | None) -> str:
     item = yaml.safe_load(text)
     item["spec"] |= {} if seconds is None else {"ttlSecondsAfterFinished": seconds}
     return yaml.safe_dump(item)
@@ -89,8 +89,8 @@ def expiring(text: str, seconds: int | None) -> str:
 def hook_job(name: str, events: str, policy: str = "", ttl: int | None = None, takes: str = "2s", **more: Any) -> str:
     """`takes` can also be `failed`, `never`, or a template."""
     more |= {"hook_delete_policy": policy} if policy else {}
-    return helm(expiring(job(name, ready_after=takes), ttl), hook=events, **more)
+    return with_helm_annotations(with_ttl(job(name, ready_after=takes), ttl), hook=events, **more)
 
 
-async def annotate(user: AppUser, text: str = "now") -> None:
+async def touch_component(user: AppUser, text: str = "now") -> None:
     await user.patch("Component", "app", {"metadata": {"annotations": {"again": text}}})

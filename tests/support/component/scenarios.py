@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Iterator
 
 from hooks.component.model.names import DIGEST, OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.component.app import GATES, GROUP, AppUser, gate, manifest, widget
-from tests.support.component.user import User, config_map, definition
+from tests.support.component.user import User, config_map, crd_manifest
 from tests.support.types import Object
 
 DEFINITION, GATE_DEFINITION = f"widgets.{GROUP}", f"gates.{GATES}"
@@ -34,15 +34,15 @@ async def _uninstall(user: AppUser, *definitions: str) -> None:
 
 
 async def one_config_map(user: AppUser) -> None:
-    """CS 5: the marks of a dependent, and the status of a Component that is Ready."""
+    """The marks of a dependent, and the status of a Component that is Ready."""
     await user.deploy(config_map("hello"))
     await user.until_ready()
     live, cluster = await user.live("ConfigMap", "hello"), await user.live("Namespace", "kube-system")
-    label, marks = live["metadata"]["labels"][OWNER_ID], live["metadata"]["annotations"]
+    label, annotations = live["metadata"]["labels"][OWNER_ID], live["metadata"]["annotations"]
     assert len(label) == 52
     assert set(label) <= set("abcdefghijklmnopqrstuvwxyz234567")
-    assert marks[OWNER_ID] == f"{cluster['metadata']['uid']}/default/app"
-    assert len(bytes.fromhex(marks[DIGEST])) == 32
+    assert annotations[OWNER_ID] == f"{cluster['metadata']['uid']}/default/app"
+    assert len(bytes.fromhex(annotations[DIGEST])) == 32
     assert list(managers(live)) == [(SAP_OPERATOR_NAME, "Apply")]
 
     component = await user.live("Component", "app")
@@ -57,14 +57,14 @@ async def one_config_map(user: AppUser) -> None:
 
 
 async def killed_between_record_and_object(user: AppUser) -> None:
-    """CS 7: the hooks die when an object is recorded, but not yet created. The next process continues."""
-    await user.install(definition(GATES, "Gate"))
+    """The hooks die when an object is recorded, but not yet created. The next process continues."""
+    await user.install_crd(crd_manifest(GATES, "Gate"))
     await user.deploy(gate("gate"), config_map("later", apply_order=1))
     await user.until_live("Gate", "gate")
-    assert (await user.item("later"))["phase"] == "ScheduledForApplication"
+    assert (await user.inventory_entry("later"))["phase"] == "ScheduledForApplication"
     assert await user.get("ConfigMap", "later") is None
     await user.restart_hooks()
-    await user.open("gate")
+    await user.open_gate("gate")
     await user.until_ready()
     assert {item["name"] for item in (await user.status())["inventory"]} == {"gate", "later"}
     await user.remove()
@@ -73,9 +73,9 @@ async def killed_between_record_and_object(user: AppUser) -> None:
 
 
 async def definition_and_instance(user: AppUser) -> None:
-    """CS 46: an instance is created after its CustomResourceDefinition and the other objects of the wave are ready."""
-    await user.install(definition(GATES, "Gate"))
-    await user.deploy(widget("one"), definition(GROUP), gate("gate"))
+    """An instance is created after its CustomResourceDefinition and the other objects of the wave are ready."""
+    await user.install_crd(crd_manifest(GATES, "Gate"))
+    await user.deploy(widget("one"), crd_manifest(GROUP), gate("gate"))
     await user.until_live("Gate", "gate")
 
     def established(live: Object) -> bool:
@@ -83,9 +83,9 @@ async def definition_and_instance(user: AppUser) -> None:
         return any(each["type"] == "Established" and each["status"] == "True" for each in conditions)
 
     await user.until_live("CustomResourceDefinition", DEFINITION, established)
-    await user.until_shown("Processing/Processing", "Gate default/gate is not ready")
+    await user.until_status("Processing/Processing", "Gate default/gate is not ready")
     assert await user.get("Widget", "one") is None
-    await user.open("gate")
+    await user.open_gate("gate")
     await user.until_ready()
     assert (await user.live("Widget", "one"))["metadata"]["labels"][OWNER_ID]
     await user.remove()
@@ -94,22 +94,22 @@ async def definition_and_instance(user: AppUser) -> None:
 
 
 async def api_service_and_instance(user: AppUser) -> None:
-    """CS 47: an APIService is applied after the regular objects of the wave are ready, and its instances after it.
+    """An APIService is applied after the regular objects of the wave are ready, and its instances after it.
 
     A CustomResourceDefinition outside the Component serves the group. For it, a real API server has the same APIService
     already, without owner.
     """
-    await user.install(definition(GATES, "Gate"))
-    await user.install(definition(GROUP))
+    await user.install_crd(crd_manifest(GATES, "Gate"))
+    await user.install_crd(crd_manifest(GROUP))
     spec = {"group": GROUP, "version": "v1", "groupPriorityMinimum": 1000, "versionPriority": 100}
     service = manifest("APIService", API_SERVICE, "apiregistration.k8s.io/v1", spec)
     await user.deploy(widget("one"), service, gate("gate"))
     await user.until_live("Gate", "gate")
-    await user.until_shown("Processing/Processing", "Gate default/gate is not ready")
+    await user.until_status("Processing/Processing", "Gate default/gate is not ready")
     existing = await user.get("APIService", API_SERVICE)
     assert existing is None or OWNER_ID not in existing["metadata"].get("labels", {})
     assert await user.get("Widget", "one") is None
-    await user.open("gate")
+    await user.open_gate("gate")
     await user.until_ready()
     applied = {item["kind"]: item["lastAppliedAt"] for item in (await user.status())["inventory"]}
     assert applied["Gate"] < applied["APIService"] <= applied["Widget"]
@@ -117,13 +117,13 @@ async def api_service_and_instance(user: AppUser) -> None:
     await _uninstall(user, DEFINITION, GATE_DEFINITION)
 
 
-SOON = {"requeueInterval": "1s", "reapplyInterval": "3s"}
+FAST_REAPPLY = {"requeueInterval": "1s", "reapplyInterval": "3s"}
 """Settings of a Component that reverts changes within seconds."""
 
 
 async def drift_is_reverted(user: AppUser) -> None:
-    """CS 53: what kubectl changed or added is reverted. Fields of other controllers stay."""
-    await user.deploy(config_map("hello", text="hello"), **SOON)
+    """What kubectl changed or added is reverted. Fields of other controllers stay."""
+    await user.deploy(config_map("hello", text="hello"), **FAST_REAPPLY)
     await user.until_ready()
     await _controller(user).patch("ConfigMap", "hello", {"data": {"other": "controller"}})
     await user.patch("ConfigMap", "hello", {"metadata": {"labels": {"by": "hand"}}, "data": {"text": "bye"}})
@@ -135,8 +135,8 @@ async def drift_is_reverted(user: AppUser) -> None:
 
 
 async def merge_keeps_fields_of_kubectl(user: AppUser) -> None:
-    """CS 54: with ssa-merge, a field that kubectl added stays, and one that it changed is reverted."""
-    await user.deploy(config_map("hello", text="hello", update_policy="ssa-merge"), **SOON)
+    """With ssa-merge, a field that kubectl added stays, and one that it changed is reverted."""
+    await user.deploy(config_map("hello", text="hello", update_policy="ssa-merge"), **FAST_REAPPLY)
     await user.until_ready()
     await user.patch("ConfigMap", "hello", {"data": {"text": "bye", "added": "by hand"}})
     await user.until_live("ConfigMap", "hello", lambda live: live["data"]["text"] == "hello")
@@ -145,12 +145,12 @@ async def merge_keeps_fields_of_kubectl(user: AppUser) -> None:
 
 
 async def replace_removes_foreign_fields(user: AppUser) -> None:
-    """CS 55: with replace, the next update removes the fields of all others, but not their finalizers."""
+    """With replace, the next update removes the fields of all others, but not their finalizers."""
     await user.deploy(config_map("hello", text="1", update_policy="replace"))
     await user.until_ready()
     change = {"metadata": {"finalizers": ["example.org/keep"]}, "data": {"other": "controller"}}
     await _controller(user).patch("ConfigMap", "hello", change)
-    await user.provide(config_map("hello", text="2", update_policy="replace"))
+    await user.set_manifests(config_map("hello", text="2", update_policy="replace"))
     await user.until_ready(revision=2)
     live = await user.live("ConfigMap", "hello")
     assert live["data"] == {"text": "2"}
@@ -160,11 +160,11 @@ async def replace_removes_foreign_fields(user: AppUser) -> None:
 
 
 async def recreate_makes_a_new_object(user: AppUser) -> None:
-    """CS 56: with recreate, a new manifest leads to a new object."""
+    """With recreate, a new manifest leads to a new object."""
     await user.deploy(config_map("hello", text="1", update_policy="recreate"))
     await user.until_ready()
     before = await user.live("ConfigMap", "hello")
-    await user.provide(config_map("hello", text="2", update_policy="recreate"))
+    await user.set_manifests(config_map("hello", text="2", update_policy="recreate"))
     await user.until_ready(revision=2)
     after = await user.live("ConfigMap", "hello")
     assert after["data"] == {"text": "2"}

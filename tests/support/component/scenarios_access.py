@@ -8,12 +8,12 @@ from typing import NamedTuple
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.scenarios_rendering import until_text
-from tests.support.component.user import User, config_map, definition, instance, secret
-from tests.support.rendering import chart, showing
-from tests.support.rights import binding, role, rule, username
+from tests.support.component.user import User, config_map, crd_manifest, custom_object, secret
+from tests.support.rbac import binding, role, rule, username
+from tests.support.rendering import chart, config_map_template
 
 REMOTE = {"secretRef": {"name": "remote"}}
-BOOKKEEPING = {
+OWN_WRITES = {
     ("patch", "components", "default"),
     ("patch", "blueprintversions", "default"),
     ("delete", "blueprintversions", "default"),
@@ -33,7 +33,7 @@ OWN_READS = {
 }
 
 
-class Audited(NamedTuple):
+class AuditEntry(NamedTuple):
     """A request of the webhooks for a resource. `impersonated` is empty if they made it in their own name."""
 
     impersonated: str
@@ -54,9 +54,9 @@ class Audited(NamedTuple):
         return f"{self.resource} {self.name}" if self.resource in ("namespaces", "secrets") else self.resource
 
 
-class Scene(NamedTuple):
+class AuditedUser(NamedTuple):
     user: AppUser
-    audit: Callable[[], list[Audited]]
+    audit: Callable[[], list[AuditEntry]]
     """Returns the requests to the Component's own cluster since the start of the scenario."""
 
 
@@ -80,18 +80,18 @@ def _refusal(account: str, what: str = "") -> str:
     return f'is forbidden: User "{username(account)}" cannot {what}'
 
 
-async def rights_come_and_go(scene: Scene) -> None:
-    """CS 85. A deletion needs the rights too."""
-    user = scene.user
+async def permissions_are_granted_and_revoked(audited: AuditedUser) -> None:
+    """A deletion needs the rights too."""
+    user = audited.user
     await user.deploy(config_map("cs85"), serviceAccountName="cs85")
-    await user.until_shown("Error/Error", _refusal("cs85"))
+    await user.until_status("Error/Error", _refusal("cs85"))
     assert await user.get("ConfigMap", "cs85") is None
     await _allow_config_maps(user, "cs85")
     await user.until_ready()
 
     await _revoke(user, "cs85")
     await user.delete("Component", "app")
-    await user.until_shown("Error/Error", _refusal("cs85"))
+    await user.until_status("Error/Error", _refusal("cs85"))
     await user.live("ConfigMap", "cs85")
     await _allow_config_maps(user, "cs85")
     await user.until_gone("Component", "app")
@@ -99,17 +99,19 @@ async def rights_come_and_go(scene: Scene) -> None:
     await _revoke(user, "cs85")
 
 
-async def only_config_maps(scene: Scene) -> None:
-    """CS 85. Later the account may read everything, so that the operator gets as far as its writes."""
-    user, own = scene.user, showing("len uuidv4")
+async def only_config_maps(audited: AuditedUser) -> None:
+    """Later the account may read everything, so that the operator gets as far as its writes."""
+    user, own = audited.user, config_map_template("len uuidv4")
     await _allow_config_maps(user, "narrow")
     await user.deploy(own, serviceAccountName="narrow")
     await user.until_ready()
     for function in ("lookup", "localLookup"):
-        await user.provide(showing(f'{function} "v1" "Secret" "default" "{function.lower()}"'))
-        await user.until_shown("Error", f'secrets "{function.lower()}" {_refusal("narrow", "get")}')
-    await user.deploy_files(chart(a=showing('lookup "v1" "Secret" "default" "helm"')), serviceAccountName="narrow")
-    await user.until_shown("Error", f'secrets "helm" {_refusal("narrow", "get")}')
+        await user.set_manifests(config_map_template(f'{function} "v1" "Secret" "default" "{function.lower()}"'))
+        await user.until_status("Error", f'secrets "{function.lower()}" {_refusal("narrow", "get")}')
+    await user.deploy_files(
+        chart(a=config_map_template('lookup "v1" "Secret" "default" "helm"')), serviceAccountName="narrow"
+    )
+    await user.until_status("Error", f'secrets "helm" {_refusal("narrow", "get")}')
 
     await user.apply(role("narrow", "", rule("*", "get list", "*")), binding("narrow", "", "narrow"))
     for more, refused in (
@@ -117,22 +119,22 @@ async def only_config_maps(scene: Scene) -> None:
         (config_map("narrow", "kube-system"), 'patch resource "configmaps"'),
         (config_map("narrow", "narrow"), 'create resource "namespaces"'),
         (manifest("Namespace", "narrow"), 'patch resource "namespaces"'),
-        (definition("narrow.example"), 'patch resource "customresourcedefinitions"'),
+        (crd_manifest("narrow.example"), 'patch resource "customresourcedefinitions"'),
     ):
-        await user.provide(own, more)
-        await user.until_shown("Error", _refusal("narrow", refused))
-    await user.provide(showing('"changed"'))
+        await user.set_manifests(own, more)
+        await user.until_status("Error", _refusal("narrow", refused))
+    await user.set_manifests(config_map_template('"changed"'))
     await until_text(user, "changed")
     await user.remove()
     assert await user.get("Namespace", "narrow") is None
 
-    _check_audit(scene.audit())
+    _check_audit(audited.audit())
     await user.delete("ClusterRoleBinding", "narrow")
     await user.delete("ClusterRole", "narrow")
     await _revoke(user, "narrow")
 
 
-def _check_audit(requests: list[Audited]) -> None:
+def _check_audit(requests: list[AuditEntry]) -> None:
     assert {request.impersonated for request in requests} == {"", username("narrow")}
     done = {request[1:5] for request in requests if request.impersonated and request.writes and request.status < 300}
     assert done == {(verb, "configmaps", "default", "shown") for verb in ("patch", "delete")}, done
@@ -141,34 +143,36 @@ def _check_audit(requests: list[Audited]) -> None:
         for request in requests
         if not request.impersonated and request.writes
     }
-    assert written <= BOOKKEEPING, written - BOOKKEEPING
+    assert written <= OWN_WRITES, written - OWN_WRITES
     read = {request.subject for request in requests if not request.impersonated and not request.writes}
     assert read <= OWN_READS, read - OWN_READS
 
 
-async def default_account(scene: Scene) -> None:
-    """CS 86. An empty name does not lead back to the rights of the operator."""
-    user = scene.user
+async def default_account(audited: AuditedUser) -> None:
+    """An empty name does not lead back to the rights of the operator."""
+    user = audited.user
     await user.restart_hooks(default_service_account="nobody")
     await _allow_config_maps(user, "cs86")
     for spec in ({}, {"serviceAccountName": ""}):
         await user.deploy(config_map("cs86"), **spec)
-        await user.until_shown("Error", _refusal("nobody"))
+        await user.until_status("Error", _refusal("nobody"))
     await user.deploy(config_map("cs86"), serviceAccountName="cs86")
-    await user.until_shown("Ready")
+    await user.until_status("Ready")
     await user.remove()
     await _revoke(user, "cs86")
 
 
-async def objects_in_a_remote_cluster(scene: Scene, remote: User, kubeconfig: str) -> None:
-    """CS 86 and 87. Neither account has rights in any cluster, and only the own cluster has the source."""
-    user, group = scene.user, "cs87.example"
+async def objects_in_a_remote_cluster(audited: AuditedUser, remote: User, kubeconfig: str) -> None:
+    """Neither account has rights in any cluster, and only the own cluster has the source."""
+    user, group = audited.user, "cs87.example"
     await user.restart_hooks(default_service_account="nobody")
-    await user.install(definition(group, "Far"))
+    await user.install_crd(crd_manifest(group, "Far"))
     await user.until_served("Far")
-    await user.apply(secret("remote", value=kubeconfig), secret("cs87", values="of: home"), instance(group, "a", "Far"))
+    await user.apply(
+        secret("remote", value=kubeconfig), secret("cs87", values="of: home"), custom_object(group, "a", "Far")
+    )
     await remote.apply(secret("cs87", values="of: remote"))
-    manifests = showing(".of"), config_map("cs87", "cs87"), definition(group, "Far")
+    manifests = config_map_template(".of"), config_map("cs87", "cs87"), crd_manifest(group, "Far")
     await user.deploy(*manifests, kubeConfig=REMOTE, valuesFrom=[{"name": "cs87"}], serviceAccountName="neither")
     await user.until_ready()
     assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "home"}
@@ -176,32 +180,34 @@ async def objects_in_a_remote_cluster(scene: Scene, remote: User, kubeconfig: st
     assert (await user.status())["clusterID"] == (await remote.live("Namespace", "kube-system"))["metadata"]["uid"]
 
     await remote.until_served("Far")
-    await remote.apply(instance(group, "b", "Far"))
+    await remote.apply(custom_object(group, "b", "Far"))
     await user.delete("Component", "app")
-    await user.until_shown("Deleting/DeletionBlocked", "Far default/b does not belong to this Component")
+    await user.until_status("Deleting/DeletionBlocked", "Far default/b does not belong to this Component")
     await remote.delete("Far", "b")
     await user.until_gone("Component", "app")
     assert await remote.get("ConfigMap", "shown") is None
     assert await remote.get("CustomResourceDefinition", f"fars.{group}") is None
-    at_home = {(item.verb, item.subject, item.namespace) for item in scene.audit() if item.writes or item.impersonated}
-    assert at_home <= BOOKKEEPING, at_home - BOOKKEEPING
+    local_requests = {
+        (item.verb, item.subject, item.namespace) for item in audited.audit() if item.writes or item.impersonated
+    }
+    assert local_requests <= OWN_WRITES, local_requests - OWN_WRITES
     for kind, name in (("Secret", "remote"), ("Secret", "cs87"), ("CustomResourceDefinition", f"fars.{group}")):
         await user.delete(kind, name)
         await user.until_gone(kind, name)
 
 
-async def lookups_in_two_clusters(scene: Scene, remote: User, kubeconfig: str) -> None:
-    """CS 38. `localLookup` has the rights of the ServiceAccount."""
-    user, text = scene.user, '({} "v1" "ConfigMap" "default" "cs38").data.text'
+async def lookups_in_two_clusters(audited: AuditedUser, remote: User, kubeconfig: str) -> None:
+    """`localLookup` has the rights of the ServiceAccount."""
+    user, text = audited.user, '({} "v1" "ConfigMap" "default" "cs38").data.text'
     await user.apply(secret("remote", value=kubeconfig), config_map("cs38", text="home"))
     await remote.apply(config_map("cs38", text="remote"))
     spec = {"kubeConfig": REMOTE, "serviceAccountName": "cs38"}
-    await user.deploy(showing(f"cat {text.format('lookup')} {text.format('localLookup')}"), **spec)
-    await user.until_shown("Error", _refusal("cs38", 'get resource "configmaps"'))
+    await user.deploy(config_map_template(f"cat {text.format('lookup')} {text.format('localLookup')}"), **spec)
+    await user.until_status("Error", _refusal("cs38", 'get resource "configmaps"'))
     await _allow_config_maps(user, "cs38")
     await user.until_ready()
     assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "remote home"}
-    await user.deploy_files(chart(a=showing(text.format("lookup"))), **spec)
+    await user.deploy_files(chart(a=config_map_template(text.format("lookup"))), **spec)
     await user.until_ready(2)
     assert (await remote.live("ConfigMap", "shown"))["data"] == {"text": "remote"}
     await user.remove()
@@ -210,4 +216,4 @@ async def lookups_in_two_clusters(scene: Scene, remote: User, kubeconfig: str) -
     await _revoke(user, "cs38")
 
 
-AT_HOME = {"cs_85": rights_come_and_go, "cs_85_audited": only_config_maps, "cs_86": default_account}
+SCENARIOS = {"cs_85": permissions_are_granted_and_revoked, "cs_85_audited": only_config_maps, "cs_86": default_account}

@@ -10,9 +10,9 @@ import yaml
 from hooks.component.model.names import DRIFT, RECONCILE_AT
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.runs import hook_job
-from tests.support.component.scenarios_edits import another, texts, workload
+from tests.support.component.scenarios_edits import another_manager, to_yaml_texts, workload
 from tests.support.component.scenarios_protection import remove
-from tests.support.component.user import blueprint, component, definition, instance
+from tests.support.component.user import blueprint, component, crd_manifest, custom_object
 from tests.support.rendering import chart
 from tests.support.types import Object
 
@@ -64,7 +64,7 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
         hooks = [{"name": f"{item}.{group}", "clientConfig": config, **common} for item in ["b", "a"][:version][::-1]]
         head = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration"}
         web = workload(name, main={"image": f"example.org/app:{version}"}, paused=False)
-        return {"all.yaml": "---\n".join(texts(head | {"metadata": {"name": name}, "webhooks": hooks}, web))}
+        return {"all.yaml": "---\n".join(to_yaml_texts(head | {"metadata": {"name": name}, "webhooks": hooks}, web))}
 
     async def seen() -> tuple[object, ...]:
         web, hooks = await user.live("Deployment", name), await user.live("ValidatingWebhookConfiguration", name)
@@ -79,7 +79,7 @@ async def fields_of_others_stay(user: AppUser, name: str, policy: str) -> None:
     assert await seen() == (0, "1", {"b": ours})
     [hook] = (await user.live("ValidatingWebhookConfiguration", name))["webhooks"]
     hook["clientConfig"]["caBundle"] = theirs
-    await another(user).patch("ValidatingWebhookConfiguration", name, {"webhooks": [hook]})
+    await another_manager(user).patch("ValidatingWebhookConfiguration", name, {"webhooks": [hook]})
     await user.patch("Deployment", name, {"spec": {"replicas": 1}})
     await user.patch("Component", name, {"metadata": {"annotations": {DRIFT: "correct", RECONCILE_AT: "now"}}})
     await deploy_files(user, name, objects(2), **spec)
@@ -99,7 +99,7 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
 
     def objects(version: int) -> Object:
         main = {"image": f"example.org/app:{version}", "env": [{"name": "OURS", "value": str(version)}]}
-        return {"all.yaml": texts(workload(name, main=main, minReadySeconds=version))[0]}
+        return {"all.yaml": to_yaml_texts(workload(name, main=main, minReadySeconds=version))[0]}
 
     async def inject(number: int, force: bool) -> None:
         pod = {"containers": [{"name": "main", "env": [{"name": f"THEIRS{number}", "value": "x"}]}]}
@@ -120,7 +120,7 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
     merge = {"Content-Type": "application/merge-patch+json"}
     scaled = await user.client.patch(f"{path}/scale?fieldManager=hpa", json={"spec": {"replicas": 1}}, headers=merge)
     if scaled.status_code == 501:  # local mode has no such subresource
-        await another(user).patch("Deployment", name, {"spec": {"replicas": 1}})
+        await another_manager(user).patch("Deployment", name, {"spec": {"replicas": 1}})
     await user.apply(blueprint(name) | {"spec": {"files": objects(2)}})
     await user.until_live("Deployment", name, lambda live: "app:2" in str(live["spec"]))
     assert (await user.live("Deployment", name))["spec"]["minReadySeconds"] == 7
@@ -135,7 +135,7 @@ async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
     group = f"{name}.example"
     rule = {"apiVersion": f"{group}/v9", "kind": "Pool", "failed": "status.phase == 'Broken'"}
     rule["current"] = "status.members.filter(one, one.up).size() >= 2"
-    files = {"crd.yaml": definition(group, "Pool"), "pool.yaml": instance(group, name, "Pool")}
+    files = {"crd.yaml": crd_manifest(group, "Pool"), "pool.yaml": custom_object(group, name, "Pool")}
     await deploy_files(user, name, files, healthCheckExprs=[rule])
     await user.until_state("Processing", name, "[0].failed cannot be evaluated: the object has no field phase")
     path, merge = f"/apis/{group}/v1/namespaces/default/pools/{name}/status", "application/merge-patch+json"

@@ -9,12 +9,20 @@ import yaml
 from hooks.component.model.names import UPDATE_POLICY
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.plans import plan
-from tests.support.component.scenarios_protection import KEEP, change, deploy, remove, uid
-from tests.support.component.user import User, blueprint, component, config_map, definition, instance, marks
+from tests.support.component.scenarios_protection import KEEP, change_manifests, deploy, remove, uid
+from tests.support.component.user import (
+    User,
+    blueprint,
+    component,
+    config_map,
+    crd_manifest,
+    custom_object,
+    operator_annotations,
+)
 from tests.support.types import Object
 
 SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {}
-SERVER = "The Kubernetes API answered"
+API_ERROR_PREFIX = "The Kubernetes API answered"
 
 
 def scenario(play):
@@ -36,22 +44,22 @@ def service(name: str, port: Object | None = None, **spec) -> str:
     return manifest("Service", name, spec={"ports": [{"port": 80, **(port or {})}], **spec})
 
 
-def texts(*objects: Object) -> list[str]:
+def to_yaml_texts(*objects: Object) -> list[str]:
     return [yaml.safe_dump(obj) for obj in objects]
 
 
-def another(user: User) -> User:
+def another_manager(user: User) -> User:
     return User(user.client, user.clock, manager="another-tool")
 
 
 @scenario
 async def removed_versions(user: AppUser, name: str) -> None:
     group = f"{name}.example"
-    crd = yaml.safe_load(definition(group, "Relic"))
+    crd = yaml.safe_load(crd_manifest(group, "Relic"))
     (stored,) = crd["spec"]["versions"]
     old = [{**stored, "name": version, "storage": False} for version in ("v1beta1", "v1alpha1")]
-    await user.install(yaml.safe_dump({**crd, "spec": {**crd["spec"], "versions": [stored, *old]}}))
-    relic = instance(group, name, "Relic")
+    await user.install_crd(yaml.safe_dump({**crd, "spec": {**crd["spec"], "versions": [stored, *old]}}))
+    relic = custom_object(group, name, "Relic")
     await deploy(user, name, relic.replace("/v1", "/v1beta1") + "spec: {size: 1, dropped: true}\n")
     for version in ("v1alpha1", "v1"):  # another manager has an entry for each
         answer = await user.client.patch(
@@ -68,7 +76,7 @@ async def removed_versions(user: AppUser, name: str) -> None:
     await user.until(removed)
     edited = relic + "spec: {size: 2}\n"
     assert (await plan(user, blueprint(name, edited))).says("spec.size: 1 → 2")
-    await change(user, name, edited)
+    await change_manifests(user, name, edited)
     live = await user.live("Relic", name)
     assert live["spec"] == {"size": 2, "v1alpha1": True, "v1": True}
     (theirs,) = (entry for entry in live["metadata"]["managedFields"] if entry["manager"] == "another-tool")
@@ -84,23 +92,23 @@ async def defaults_give_way(user: AppUser, name: str) -> None:
         workload(name, "StatefulSet"),
         workload(f"{name}-null"),
     )
-    await deploy(user, name, *texts(*before))
+    await deploy(user, name, *to_yaml_texts(*before))
     first = await uid(user, "Deployment", name)
     volumes = [{"name": "data", "configMap": {"name": name, "defaultMode": 0o400}}]
-    after = texts(
+    after = to_yaml_texts(
         workload(name, pod={"volumes": volumes}, strategy={"type": "Recreate"}),
         workload(name, "StatefulSet", updateStrategy={"type": "OnDelete"}),
         workload(f"{name}-null", strategy={"type": "Recreate", "rollingUpdate": None}),
     )
     assert (await plan(user, blueprint(name, *after))).says("spec.strategy.type: RollingUpdate → Recreate")
-    await change(user, name, *after)
+    await change_manifests(user, name, *after)
     live = await user.live("Deployment", name)
     assert (live["metadata"]["uid"], live["spec"]["strategy"]) == (first, {"type": "Recreate"})
     assert live["spec"]["template"]["spec"]["volumes"] == volumes
     assert (await user.live("StatefulSet", name))["spec"]["updateStrategy"] == {"type": "OnDelete"}
     again = workload(f"{name}-null", strategy={"type": "Recreate", "rollingUpdate": None}, minReadySeconds=1)
-    await change(user, name, *after[:2], *texts(again))
-    await change(user, name, *texts(*before))
+    await change_manifests(user, name, *after[:2], *to_yaml_texts(again))
+    await change_manifests(user, name, *to_yaml_texts(*before))
     assert (await user.live("Deployment", name))["spec"]["strategy"]["type"] == "RollingUpdate"
     await remove(user, name)
 
@@ -115,10 +123,10 @@ async def fields_of_others_give_way(user: AppUser, name: str) -> None:
     variable = {"name": "NODE", "valueFrom": {"fieldRef": {"apiVersion": "v1", "fieldPath": "spec.nodeName"}}}
     old = {"livenessProbe": {"httpGet": {"port": 80}, "periodSeconds": 7}, "env": [{"name": "NODE", "value": "a"}]}
     new = {"livenessProbe": {"tcpSocket": {"port": 80}}, "env": [variable]}
-    await another(user).apply(workload(name, main=old, pod={"volumes": [{"name": "data", "emptyDir": {}}]}))
-    await another(user).apply(budget(minAvailable=1))
+    await another_manager(user).apply(workload(name, main=old, pod={"volumes": [{"name": "data", "emptyDir": {}}]}))
+    await another_manager(user).apply(budget(minAvailable=1))
     edited = workload(name, main=new, pod={"volumes": [{"name": "data", "secret": {"secretName": name}}]})
-    await user.apply(blueprint(name, *texts(edited, budget(maxUnavailable=1))), component(name))
+    await user.apply(blueprint(name, *to_yaml_texts(edited, budget(maxUnavailable=1))), component(name))
     await user.until_live("PodDisruptionBudget", name, lambda live: live["spec"] == {"maxUnavailable": 1})
     await user.until_live("Deployment", name, lambda live: live["metadata"]["generation"] > 1)
     pod = (await user.live("Deployment", name))["spec"]["template"]["spec"]
@@ -132,10 +140,10 @@ async def fields_of_others_give_way(user: AppUser, name: str) -> None:
 async def service_types(user: AppUser, name: str) -> None:
     await deploy(user, name, service(name, type="NodePort", sessionAffinity="ClientIP"))
     for spec in ({"type": "ClusterIP"}, {"type": "ExternalName", "externalName": "example.org"}, {"type": "NodePort"}):
-        await change(user, name, service(name, **spec))
+        await change_manifests(user, name, service(name, **spec))
         assert spec.items() <= (await user.live("Service", name))["spec"].items()
-    message = await change(user, name, service(name, clusterIP="None"), state="Error")
-    assert message.index("a field cannot be changed") < message.index(SERVER)
+    message = await change_manifests(user, name, service(name, clusterIP="None"), state="Error")
+    assert message.index("a field cannot be changed") < message.index(API_ERROR_PREFIX)
     await remove(user, name)
 
 
@@ -143,15 +151,17 @@ async def service_types(user: AppUser, name: str) -> None:
 async def duplicate_entries(user: AppUser, name: str) -> None:
     env = [{"name": "MODE", "value": "a"}, {"name": "MODE", "value": "b"}]
     ports = [{"containerPort": 80, "name": "web"}, {"containerPort": 80, "name": "metrics"}]
-    await deploy(user, name, *texts(workload(name)))
+    await deploy(user, name, *to_yaml_texts(workload(name)))
     for twice in (workload(name, main={"env": env}), workload(f"{name}-new", main={"ports": ports})):
-        message = await change(user, name, *texts(twice), state="Error", text="two entries with the same key")
+        message = await change_manifests(
+            user, name, *to_yaml_texts(twice), state="Error", text="two entries with the same key"
+        )
         assert f"{UPDATE_POLICY}=replace" in message
-        twice["metadata"]["annotations"] = marks({"update_policy": "replace", "drift": "correct"})
-        await change(user, name, *texts(twice))
+        twice["metadata"]["annotations"] = operator_annotations({"update_policy": "replace", "drift": "correct"})
+        await change_manifests(user, name, *to_yaml_texts(twice))
     await user.patch("Deployment", f"{name}-new", {"spec": {"replicas": 1}})
     await user.until_live("Deployment", f"{name}-new", lambda live: live["spec"]["replicas"] == 0)
-    await change(user, name, *texts(workload(f"{name}-new", main={"ports": ports[:1]})))
+    await change_manifests(user, name, *to_yaml_texts(workload(f"{name}-new", main={"ports": ports[:1]})))
     await remove(user, name)
 
 
@@ -165,7 +175,7 @@ async def renamed_services(user: AppUser, name: str) -> None:
     for held, spec in fixed.items():
         await deploy(user, name, service(f"{name}-old", **spec))
         text = f"Service default/{name}-old already uses {held}"
-        message = await change(user, name, service(f"{name}-new", **spec), state="Error", text=text)
+        message = await change_manifests(user, name, service(f"{name}-new", **spec), state="Error", text=text)
         assert f"kubectl delete service/{name}-old" in message
         await user.delete("Service", f"{name}-old")
         await user.until_state("Ready", name)
@@ -182,15 +192,19 @@ async def renamed_services(user: AppUser, name: str) -> None:
 async def refused_updates(user: AppUser, name: str) -> None:
     await user.apply(blueprint(name, job(name)), component(name))
     await user.until_live("Job", name)
-    message = await change(user, name, job(name, "example.org/job:2"), state="Error", text="Cannot update Job")
+    message = await change_manifests(
+        user, name, job(name, "example.org/job:2"), state="Error", text="Cannot update Job"
+    )
     assert f"{UPDATE_POLICY}=recreate" in message
 
-    await change(user, name, *texts(workload(name)))
-    await another(user).apply(workload(name, main={"resources": {"limits": {"cpu": "1"}}}))
+    await change_manifests(user, name, *to_yaml_texts(workload(name)))
+    await another_manager(user).apply(workload(name, main={"resources": {"limits": {"cpu": "1"}}}))
     greedy = workload(name, main={"resources": {"requests": {"cpu": "2"}}})
-    message = await change(user, name, *texts(greedy), state="Error", text="only the live object has")
+    message = await change_manifests(user, name, *to_yaml_texts(greedy), state="Error", text="only the live object has")
     assert f"{UPDATE_POLICY}=replace" in message
-    assert UPDATE_POLICY not in await change(user, name, *texts(workload(name, replicas=-1)), state="Error")
+    assert UPDATE_POLICY not in await change_manifests(
+        user, name, *to_yaml_texts(workload(name, replicas=-1)), state="Error"
+    )
     await remove(user, name)
 
 

@@ -10,7 +10,7 @@ from hooks.component.engine.read.limits import ETCD_MAX_BYTES, RESERVED_BYTES
 from hooks.component.model.names import API_VERSION
 from tests.support.component.app import AppUser
 from tests.support.component.user import blueprint, component, config_map, secret
-from tests.support.rendering import showing
+from tests.support.rendering import config_map_template
 
 COMPONENTS = f"/apis/{API_VERSION}/namespaces/default/components"
 MANY = "{{ range until 200 }}\n---\n" + config_map("N").replace("name: N", "name: map-{{ . }}") + "{{ end }}"
@@ -30,7 +30,7 @@ async def deep_values(user: AppUser, levels: int = 210, padding: int = 0) -> Non
     assert (await user.client.post(COMPONENTS, content=deep_component(levels, padding), headers=headers)).is_success
     await user.until_state("Error", "deep", "spec.values has more than 200 levels")
     await user.delete("Component", "app")
-    await user.until_shown("DeletionPending", "depend on this one: default/deep")
+    await user.until_status("DeletionPending", "depend on this one: default/deep")
     await user.delete("Component", "deep")
     for name in ("deep", "app"):
         await user.until_gone("Component", name)
@@ -40,7 +40,7 @@ async def deep_values(user: AppUser, levels: int = 210, padding: int = 0) -> Non
 
 async def _too_large(user: AppUser, padding: int) -> str:
     await user.deploy(MANY, values={"padding": "x" * padding})
-    message = await user.until_shown("Error/Error", "The list of 200 objects needs")
+    message = await user.until_status("Error/Error", "The list of 200 objects needs")
     assert await user.get("ConfigMap", "map-0") is None
     return message
 
@@ -56,7 +56,7 @@ async def largest_status(user: AppUser) -> None:
     records, rest = map(int, re.findall(r"(\d+) KiB", await _too_large(user, 1_510_000))[:2])
     excess = (records + rest + 2) * 1024 + RESERVED_BYTES - ETCD_MAX_BYTES
     await user.apply(component("app", values={"padding": "x" * (1_510_000 - excess)}))
-    await user.until_shown("Ready", within=120)
+    await user.until_status("Ready", within=120)
     await user.remove()
 
 
@@ -64,11 +64,13 @@ async def names_with_a_slash(user: AppUser) -> None:
     """The API server would read what follows as a subresource, or as another object."""
     await user.apply(secret("values", values="a: 1"))
     await user.deploy(config_map("a"), valuesFrom=[{"name": "other/values"}])
-    await user.until_shown(
+    await user.until_status(
         "Error/Error", 'spec.valuesFrom[0].name is "other/values", but a name cannot contain a slash'
     )
-    await user.apply(blueprint("app", showing('lookup "v1" "Namespace" "" "default/secrets/values"')), component("app"))
-    await user.until_shown("Error/Error", "is not a valid object name")
+    await user.apply(
+        blueprint("app", config_map_template('lookup "v1" "Namespace" "" "default/secrets/values"')), component("app")
+    )
+    await user.until_status("Error/Error", "is not a valid object name")
     await user.remove()
 
 

@@ -8,19 +8,19 @@ from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from typing import Any
 
 from tests.support.component.app import AppUser
-from tests.support.component.user import config_map, definition, instance
-from tests.support.rendering import chart, showing
+from tests.support.component.user import config_map, crd_manifest, custom_object
+from tests.support.rendering import chart, config_map_template
 
 GROUP = "outage.example"
 Outage = Callable[[], AbstractAsyncContextManager[None]]
 """`GROUP` is down inside this context."""
 
 
-def with_stale_group(app: Any, name: str, runs: Callable[[], Awaitable[Any]]) -> Any:
-    """Returns the small Kubernetes API, which cannot list the kinds of a group unless `runs`."""
+def with_stale_group(app: Any, name: str, is_up: Callable[[], Awaitable[Any]]) -> Any:
+    """Returns the small Kubernetes API, which cannot list the kinds of a group unless `is_up`."""
 
     async def discovery(scope: Any, receive: Any, send: Any) -> None:
-        if scope["path"] != "/apis" or await runs():
+        if scope["path"] != "/apis" or await is_up():
             await app(scope, receive, send)
             return
         sent: list[Any] = []
@@ -42,7 +42,7 @@ def with_stale_group(app: Any, name: str, runs: Callable[[], Awaitable[Any]]) ->
 
 @asynccontextmanager
 async def _installed(user: AppUser) -> AsyncIterator[None]:
-    await user.install(definition(GROUP, "Meter"))
+    await user.install_crd(crd_manifest(GROUP, "Meter"))
     await user.until_served("Meter")
     yield
     await user.remove()
@@ -50,15 +50,15 @@ async def _installed(user: AppUser) -> AsyncIterator[None]:
     await user.until_gone("CustomResourceDefinition", f"meters.{GROUP}")
 
 
-async def _stays(user: AppUser, outage: Outage, files: dict[str, str], text: str) -> None:
+async def _assert_kept_during_outage(user: AppUser, outage: Outage, files: dict[str, str], text: str) -> None:
     """Deploys the ConfigMap `optional`, and checks that it outlasts an outage, which the status names."""
     await user.deploy_files(files, requeueInterval="1s")
     await user.until_ready()
     before = await user.live("ConfigMap", "optional")
     async with outage():
-        assert GROUP in await user.until_shown("Error", text)
+        assert GROUP in await user.until_status("Error", text)
         await user.clock.sleep(2)
-    await user.until_shown("Ready")
+    await user.until_status("Ready")
     assert await user.live("ConfigMap", "optional") == before
 
 
@@ -69,25 +69,25 @@ def _only_if(condition: str) -> str:
 async def capabilities(user: AppUser, outage: Outage) -> None:
     async with _installed(user):
         files = chart(a=_only_if(f'.Capabilities.APIVersions.Has "{GROUP}/v1/Meter"'))
-        await _stays(user, outage, files, "is down, so the answer is unknown")
+        await _assert_kept_during_outage(user, outage, files, "is down, so the answer is unknown")
 
 
 async def whole_list(user: AppUser, outage: Outage) -> None:
     async with _installed(user):
         files = {"a.yaml": _only_if(f'contains "{GROUP}" (toJson apiResources)')}
-        await _stays(user, outage, files, "would remove or change ConfigMap default/optional")
+        await _assert_kept_during_outage(user, outage, files, "would remove or change ConfigMap default/optional")
 
 
 async def lookup(user: AppUser, outage: Outage) -> None:
     async with _installed(user):
-        await user.apply(instance(GROUP, "one", "Meter"))
+        await user.apply(custom_object(GROUP, "one", "Meter"))
         files = chart(a=_only_if(f'lookup "{GROUP}/v1" "Meter" "default" "one"'))
-        await _stays(user, outage, files, "is down, so the answer is unknown")
+        await _assert_kept_during_outage(user, outage, files, "is down, so the answer is unknown")
 
 
 async def unrelated(user: AppUser, outage: Outage) -> None:
     """A chart that asks about other groups is installed, changed and pruned."""
-    shown = showing('.Capabilities.APIVersions.Has "apps/v1"')
+    shown = config_map_template('.Capabilities.APIVersions.Has "apps/v1"')
     async with _installed(user), outage():
         await user.deploy_files(chart(a=shown, b=config_map("old")))
         await user.until_ready()
@@ -99,10 +99,10 @@ async def unrelated(user: AppUser, outage: Outage) -> None:
 async def own_object(user: AppUser, outage: Outage) -> None:
     """An object that cannot be read is not taken for gone: its record stays, and it is pruned after the outage."""
     async with _installed(user):
-        await user.deploy(config_map("other"), instance(GROUP, "one", "Meter"), requeueInterval="1s")
+        await user.deploy(config_map("other"), custom_object(GROUP, "one", "Meter"), requeueInterval="1s")
         await user.until_ready()
         async with outage():
-            await user.provide(config_map("other"))
+            await user.set_manifests(config_map("other"))
             await user.clock.sleep(8)
             assert len((await user.status())["inventory"]) == 2
         await user.until_ready(2)

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable
 
 from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.component.app import confirm
-from tests.support.component.user import User, blueprint, component, config_map, definition, instance
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 
 Scenario = Callable[[User], Awaitable[None]]
 
@@ -24,7 +24,7 @@ async def _remove(user: User, *names: str) -> None:
         await user.until_gone("Blueprint", name)
 
 
-async def cs_64_missing_namespace(user: User) -> None:
+async def missing_namespace(user: User) -> None:
     """The operator creates a missing Namespace, which then belongs to nobody. `DoNotCreate` is an error instead."""
     await user.apply(blueprint("cs-64", config_map("hello", "cs-64-new")), component("cs-64"))
     await user.until_state("Ready", "cs-64")
@@ -48,7 +48,7 @@ async def cs_64_missing_namespace(user: User) -> None:
     await user.delete("Namespace", "cs-64-none")
 
 
-async def cs_65_scopes(user: User) -> None:
+async def scopes(user: User) -> None:
     """A cluster-scoped object loses its Namespace, and a namespaced one without Namespace gets that of the spec."""
     role = """
         apiVersion: rbac.authorization.k8s.io/v1
@@ -67,7 +67,7 @@ async def cs_65_scopes(user: User) -> None:
     await user.delete("Namespace", "cs-65-apps")
 
 
-async def cs_66_existing_object(user: User) -> None:
+async def existing_object(user: User) -> None:
     """An object without owner is taken over, unless the policy is `Never`: then nothing is applied."""
     await user.apply(config_map("cs-66", text="by hand"))
     await user.apply(blueprint("cs-66", config_map("cs-66"), config_map("cs-66-new")))
@@ -88,7 +88,7 @@ async def cs_66_existing_object(user: User) -> None:
     assert await user.get("ConfigMap", "cs-66") is None
 
 
-async def cs_67_object_of_another_component(user: User) -> None:
+async def object_of_another_component(user: User) -> None:
     """Only `Always` takes an object away from another Component, which later forgets the object."""
     await user.apply(blueprint("cs-67-old", config_map("cs-67", text="old")), component("cs-67-old"))
     await user.until_state("Ready", "cs-67-old")
@@ -112,7 +112,7 @@ async def cs_67_object_of_another_component(user: User) -> None:
     assert await user.get("ConfigMap", "cs-67") is None
 
 
-async def cs_61_secret_as_text(user: User) -> None:
+async def secret_as_text(user: User) -> None:
     """`stringData` becomes `data`, and the next pass finds no difference."""
     secret = """
         apiVersion: v1
@@ -137,14 +137,14 @@ async def cs_61_secret_as_text(user: User) -> None:
     await _remove(user, "cs-61")
 
 
-async def cs_71_foreign_instance(user: User) -> None:
+async def foreign_instance(user: User) -> None:
     """An object of somebody else keeps its CustomResourceDefinition, and with it the whole Component."""
     group, kind = "cs-71.example.com", "Cs71Widget"
     crd = f"cs71widgets.{group}"
-    own = (definition(group, kind), instance(group, "own", kind), config_map("cs-71"))
+    own = (crd_manifest(group, kind), custom_object(group, "own", kind), config_map("cs-71"))
     await user.apply(blueprint("cs-71", *own), component("cs-71"))
     await user.until_state("Ready", "cs-71")
-    await user.apply(instance(group, "foreign", kind))
+    await user.apply(custom_object(group, "foreign", kind))
     await user.delete("Component", "cs-71")
     await user.until_state("Deleting/DeletionBlocked", "cs-71", f"{kind} default/foreign")
     for what, name in (("ConfigMap", "cs-71"), (kind, "own"), ("CustomResourceDefinition", crd)):
@@ -156,11 +156,11 @@ async def cs_71_foreign_instance(user: User) -> None:
     await user.delete("Blueprint", "cs-71")
 
 
-async def cs_74_finalizer_of_a_definition(user: User) -> None:
+async def finalizer_of_a_crd(user: User) -> None:
     """A CustomResourceDefinition has the operator's finalizer until the Component lets it go."""
     group, kind = "cs-74.example.com", "Cs74Widget"
     crd = f"cs74widgets.{group}"
-    await user.apply(blueprint("cs-74", definition(group, kind)), component("cs-74"))
+    await user.apply(blueprint("cs-74", crd_manifest(group, kind)), component("cs-74"))
     await user.until_state("Ready", "cs-74")
     assert SAP_OPERATOR_NAME in (await user.live("CustomResourceDefinition", crd))["metadata"]["finalizers"]
     await user.delete("CustomResourceDefinition", crd)
@@ -180,12 +180,12 @@ async def cs_74_finalizer_of_a_definition(user: User) -> None:
 
 
 SCENARIOS: dict[str, Scenario] = {
-    "CS 61": cs_61_secret_as_text,
-    "CS 64": cs_64_missing_namespace,
-    "CS 65": cs_65_scopes,
-    "CS 66": cs_66_existing_object,
-    "CS 67": cs_67_object_of_another_component,
-    "CS 71": cs_71_foreign_instance,
-    "CS 74": cs_74_finalizer_of_a_definition,
+    "CS 61": secret_as_text,
+    "CS 64": missing_namespace,
+    "CS 65": scopes,
+    "CS 66": existing_object,
+    "CS 67": object_of_another_component,
+    "CS 71": foreign_instance,
+    "CS 74": finalizer_of_a_crd,
 }
 """By number, for the test of each backend."""

@@ -8,7 +8,15 @@ import yaml
 
 from hooks.component.model.names import API_VERSION, CONFIRM, DELETE_POLICY, OWNER_ID
 from tests.support.component.app import manifest
-from tests.support.component.user import User, blueprint, component, config_map, definition, instance, marks
+from tests.support.component.user import (
+    User,
+    blueprint,
+    component,
+    config_map,
+    crd_manifest,
+    custom_object,
+    operator_annotations,
+)
 from tests.support.types import Object
 
 KEEP = {"helm.sh/resource-policy": "keep"}
@@ -21,20 +29,20 @@ def scenario(play):
 
 
 async def deploy(user: User, name: str, *manifests: str, annotations: Object | None = None, **spec) -> None:
-    made = component(name, **spec)
-    made["metadata"]["annotations"] = marks(annotations or {})
-    await user.apply(blueprint(name, *manifests), made)
+    item = component(name, **spec)
+    item["metadata"]["annotations"] = operator_annotations(annotations or {})
+    await user.apply(blueprint(name, *manifests), item)
     await user.until_state("Ready", name)
 
 
-async def change(user: User, name: str, *manifests: str, state: str = "Ready", text: str = "") -> str:
+async def change_manifests(user: User, name: str, *manifests: str, state: str = "Ready", text: str = "") -> str:
     """Replaces the manifests, and waits until the Component shows this state for them."""
     before = (await user.live("Component", name))["status"]["revision"]
     await user.apply(blueprint(name, *manifests))
-    return await revised(user, name, before, state, text)
+    return await until_next_revision(user, name, before, state, text)
 
 
-async def revised(user: User, name: str, before: int, state: str = "Ready", text: str = "") -> str:
+async def until_next_revision(user: User, name: str, before: int, state: str = "Ready", text: str = "") -> str:
     async def newer() -> bool:
         return (await user.live("Component", name))["status"]["revision"] > before
 
@@ -64,12 +72,12 @@ async def annotate(user: User, kind: str, name: str, annotations: Object) -> Non
     )
 
 
-async def patch_component(user: User, name: str, change: Object) -> None:
+async def patch_component(user: User, name: str, change_manifests: Object) -> None:
     path, headers = (
         f"/apis/{API_VERSION}/namespaces/default/components/{name}",
         {"Content-Type": "application/merge-patch+json"},
     )
-    assert (await user.client.patch(path, json=change, headers=headers)).is_success
+    assert (await user.client.patch(path, json=change_manifests, headers=headers)).is_success
 
 
 def namespace(name: str, label: str = "a", **annotations) -> str:
@@ -102,12 +110,19 @@ async def orphan_with_another_path(user: User, name: str) -> None:
 @scenario
 async def live_annotations(user: User, name: str) -> None:
     """Also a misspelt policy keeps an object."""
-    said = {"helm": KEEP, "ours": {DELETE_POLICY: "orphan"}, "typo": {DELETE_POLICY: "orphn"}, "none": {}}
-    await deploy(user, name, config_map(name), *(config_map(f"{name}-{word}") for word in said))
-    for word, given in said.items():
-        await annotate(user, "ConfigMap", f"{name}-{word}", given)
-    await change(user, name, config_map(name))
-    assert [word for word in said if not await uid(user, "ConfigMap", f"{name}-{word}")] == ["none"]
+    annotations_by_suffix = {
+        "helm": KEEP,
+        "ours": {DELETE_POLICY: "orphan"},
+        "typo": {DELETE_POLICY: "orphn"},
+        "none": {},
+    }
+    await deploy(user, name, config_map(name), *(config_map(f"{name}-{suffix}") for suffix in annotations_by_suffix))
+    for suffix, given in annotations_by_suffix.items():
+        await annotate(user, "ConfigMap", f"{name}-{suffix}", given)
+    await change_manifests(user, name, config_map(name))
+    assert [suffix for suffix in annotations_by_suffix if not await uid(user, "ConfigMap", f"{name}-{suffix}")] == [
+        "none"
+    ]
     await annotate(user, "ConfigMap", name, KEEP)
     await remove(user, name)
     assert await uid(user, "ConfigMap", name)
@@ -123,7 +138,9 @@ async def live_annotation_outlasts_updates(user: User, name: str) -> None:
         body, headers = {"metadata": {"annotations": KEEP}}, {"Content-Type": "application/merge-patch+json"}
         assert (await user.client.patch(path, json=body, headers=headers)).is_success
     for text in "ab":
-        await change(user, name, *(config_map(f"{name}-{item}", text=text, update_policy=item) for item in policies))
+        await change_manifests(
+            user, name, *(config_map(f"{name}-{item}", text=text, update_policy=item) for item in policies)
+        )
     await remove(user, name)
     assert [(await user.live("ConfigMap", f"{name}-{item}"))["data"] for item in policies] == [{"text": "b"}] * 2
 
@@ -172,7 +189,7 @@ async def namespace_with_kept(user: User, name: str) -> None:
     """The objects left the inventory long before their Namespaces. One was kept only by the spec of that time."""
     spaces = namespace(name), namespace(f"{name}-b")
     await deploy(user, name, *spaces, config_map("data", f"{name}-b"), deletePolicy="Orphan")
-    await change(user, name, *spaces)
+    await change_manifests(user, name, *spaces)
     await user.apply(component(name))
     await user.until_state("Ready", name)
     await user.apply(
@@ -188,7 +205,7 @@ async def namespace_from_before(user: User, name: str) -> None:
     """It is younger than the Component here, but older than its manifest."""
     await deploy(user, name, config_map(name))
     await user.apply(namespace(name), namespace(f"{name}-given"))
-    await change(
+    await change_manifests(
         user, name, namespace(name), namespace(f"{name}-given", delete_policy="delete"), namespace(f"{name}-new")
     )
     await remove(user, name)
@@ -198,10 +215,10 @@ async def namespace_from_before(user: User, name: str) -> None:
 @scenario
 async def unserved_definition(user: User, name: str) -> None:
     group, kind = f"{name}.example", "Relic"
-    await deploy(user, name, definition(group, kind))
+    await deploy(user, name, crd_manifest(group, kind))
     await user.until_served(kind)
-    await user.apply(instance(group, "theirs", kind))
-    await change(user, name, definition(group, kind).replace("served: true", "served: false"))
+    await user.apply(custom_object(group, "theirs", kind))
+    await change_manifests(user, name, crd_manifest(group, kind).replace("served: true", "served: false"))
 
     async def hidden() -> bool:
         return (await user.client.get(f"/apis/{group}/v1")).status_code == 404
@@ -235,8 +252,8 @@ async def recreate_spares(user: User, name: str) -> None:
 
     await deploy(user, name, *manifests("a"), updatePolicy="Recreate")
     before = await uids()
-    await change(user, name, *manifests("b", delete_policy="orphan"))
-    assert [one for one, now in (await uids()).items() if now != before[one]] == ["plain"]
+    await change_manifests(user, name, *manifests("b", delete_policy="orphan"))
+    assert [key for key, now in (await uids()).items() if now != before[key]] == ["plain"]
     assert (await user.live("ConfigMap", "kept", name))["data"] == {"text": "b"}
     await remove(user, name)
 
@@ -246,7 +263,9 @@ async def recreate_a_namespace(user: User, name: str) -> None:
     await deploy(user, name, namespace(name, update_policy="recreate"), config_map("data", name))
     before = await uid(user, "ConfigMap", "data", name)
     changed = namespace(name, "b", update_policy="recreate")
-    await change(user, name, changed, config_map("data", name), state="Error", text=f"Namespace {name} is kept")
+    await change_manifests(
+        user, name, changed, config_map("data", name), state="Error", text=f"Namespace {name} is kept"
+    )
     assert await uid(user, "ConfigMap", "data", name) == before
     await remove(user, name)
 
@@ -257,7 +276,7 @@ async def misspelt_field(user: User, name: str) -> None:
     for policy in ("replace", "recreate"):
         await deploy(user, name, config_map(name, update_policy=policy))
         before = await user.live("ConfigMap", name)
-        await change(
+        await change_manifests(
             user, name, config_map(name, update_policy=policy).replace("\ndata:", "\ndta:"), state="Error", text="dta"
         )
         assert await user.live("ConfigMap", name) == before
@@ -271,14 +290,14 @@ async def _move(user: User, name: str, first: int) -> None:
     before = await uid(user, "ConfigMap", name)
     stub = manifest("ConfigMap", name, moved="true")
     if first == 0:
-        await change(user, sides[0], stub, config_map(sides[0]))
+        await change_manifests(user, sides[0], stub, config_map(sides[0]))
         assert (await user.live("ConfigMap", name))["data"] == {"text": "hello"}
-        await change(user, sides[1], config_map(name), config_map(sides[1]))
+        await change_manifests(user, sides[1], config_map(name), config_map(sides[1]))
     else:
-        await change(user, sides[1], config_map(name), config_map(sides[1]), state="Error", text="/moved")
-        await change(user, sides[0], stub, config_map(sides[0]))
+        await change_manifests(user, sides[1], config_map(name), config_map(sides[1]), state="Error", text="/moved")
+        await change_manifests(user, sides[0], stub, config_map(sides[0]))
         await user.until_state("Ready", sides[1])
-    await change(user, sides[0], config_map(sides[0]))
+    await change_manifests(user, sides[0], config_map(sides[0]))
     await remove(user, sides[0])
     meta = (await user.live("ConfigMap", name))["metadata"]
     assert (meta["uid"], meta["annotations"][OWNER_ID].rpartition("/")[2]) == (before, sides[1])
@@ -309,14 +328,14 @@ async def owner_is_gone(user: User, name: str) -> None:
 async def consent(user: User, name: str) -> None:
     """The rest goes on meanwhile. A confirmed Namespace waits for the other objects, which may be in it."""
     group = f"{name}.example"
-    held = [namespace(name), definition(group, "Treasure")]
+    held = [namespace(name), crd_manifest(group, "Treasure")]
     await deploy(user, name, config_map(name), config_map("plain", name), *held, annotations={"prune": "confirm-data"})
-    message = await change(user, name, config_map(name, text="new"), text="need your confirmation")
+    message = await change_manifests(user, name, config_map(name, text="new"), text="need your confirmation")
     assert await user.get("ConfigMap", "plain", name) is None
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
     words = sorted((await user.live("Component", name))["status"]["unconfirmed"])
-    assert all(word in message for word in words)
-    assert [word.partition("@")[0] for word in words] == [
+    assert all(suffix in message for suffix in words)
+    assert [suffix.partition("@")[0] for suffix in words] == [
         f"CustomResourceDefinition/treasures.{group}",
         f"Namespace/{name}",
     ]
@@ -324,7 +343,7 @@ async def consent(user: User, name: str) -> None:
     async def confirm(*given: str) -> str:
         before = (await user.live("Component", name))["status"]["revision"]
         await patch_component(user, name, {"metadata": {"annotations": {CONFIRM: ",".join(given)}}})
-        return await revised(user, name, before)
+        return await until_next_revision(user, name, before)
 
     assert f"={words[1]},{words[0]}`" in await confirm(words[1], words[0].partition("@")[0] + "@12345678")
     assert await uid(user, "Namespace", name)

@@ -3,41 +3,41 @@
 from __future__ import annotations
 
 from tests.support.component.app import AppUser
-from tests.support.component.user import config_map, definition
-from tests.support.rendering import chart, showing
+from tests.support.component.user import config_map, crd_manifest
+from tests.support.rendering import chart, config_map_template
 
 
 async def until_text(user: AppUser, text: str, within: float = 60.0) -> None:
-    """Waits until the ConfigMap of `showing` has this text."""
+    """Waits until the ConfigMap of `config_map_template` has this text."""
     await user.until_live("ConfigMap", "shown", lambda live: live["data"]["text"] == text, within)
 
 
 async def capabilities(user: AppUser) -> None:
-    """CS 27. Helm's own list would contain policy/v1beta1."""
+    """Helm's own list would contain policy/v1beta1."""
     asked = ("apps/v1", "policy/v1beta1", "monitoring.coreos.com/v1/ServiceMonitor")
     has = " ".join(f'(.Capabilities.APIVersions.Has "{name}")' for name in asked)
     version = (await user.client.get("/version")).json()["gitVersion"]
-    files = chart(a=showing(f"cat .Capabilities.KubeVersion.Version {has}"))
+    files = chart(a=config_map_template(f"cat .Capabilities.KubeVersion.Version {has}"))
     await user.deploy_files(files, requeueInterval="1s")
     await until_text(user, f"{version} true false false")
-    await user.install(definition("monitoring.coreos.com", "ServiceMonitor"))
+    await user.install_crd(crd_manifest("monitoring.coreos.com", "ServiceMonitor"))
     await until_text(user, f"{version} true false true", within=20)
     await user.remove()
     await user.delete("CustomResourceDefinition", "servicemonitors.monitoring.coreos.com")
 
 
 async def lookups(user: AppUser) -> None:
-    """CS 38. A later pass notices that the object exists."""
-    await user.deploy(showing('lookup "v1" "ConfigMap" "default" "other"'))
+    """A later pass notices that the object exists."""
+    await user.deploy(config_map_template('lookup "v1" "ConfigMap" "default" "other"'))
     await until_text(user, "map[]")
-    await user.provide(showing('lookup "v1" "Nothing" "default" "other"'))
-    await user.until_shown("Error", "0.yaml, line 5: lookup: the cluster does not serve the kind Nothing in v1")
-    await user.provide(showing('(mustLookup "v1" "ConfigMap" "default" "other").data.text'))
-    await user.until_shown("Error", "0.yaml, line 5: mustLookup: ConfigMap default/other does not exist")
+    await user.set_manifests(config_map_template('lookup "v1" "Nothing" "default" "other"'))
+    await user.until_status("Error", "0.yaml, line 5: lookup: the cluster does not serve the kind Nothing in v1")
+    await user.set_manifests(config_map_template('(mustLookup "v1" "ConfigMap" "default" "other").data.text'))
+    await user.until_status("Error", "0.yaml, line 5: mustLookup: ConfigMap default/other does not exist")
     await user.apply(config_map("other", text="found"))
     await until_text(user, "found")
     as_helm = 'cat (lookup "v1" "Nothing" "" "a") (first (lookup "v1" "Namespace" "" "").items).kind (len uuidv4)'
-    await user.deploy_files(chart(a=showing(as_helm)))
+    await user.deploy_files(chart(a=config_map_template(as_helm)))
     await until_text(user, "map[] Namespace 36")
     await user.remove()
     await user.delete("ConfigMap", "other")

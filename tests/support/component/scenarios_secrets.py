@@ -10,8 +10,8 @@ from tests.support.component.user import config_map, secret
 
 NUMBER, WORDS, STARRED = "84736251", "hunter2! is my pass", "*Sup3r x"
 VALUES = f"number: '{NUMBER}'\nwords: {WORDS}\nstarred: '{STARRED}'\nnamespace: default\nreplicas: 1\ntls: true\n"
-PARTS = (NUMBER, "hunter2", "my pass", "Sup3r")
-FROM = [{"name": "values"}]
+SECRET_PARTS = (NUMBER, "hunter2", "my pass", "Sup3r")
+VALUES_FROM = [{"name": "values"}]
 _MAP = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n"
 _POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec:\n  containers:\n  - name: a\n    image: a\n"
 MISTAKES = {
@@ -23,21 +23,21 @@ MISTAKES = {
 """Manifests, and what the user is told."""
 
 
-async def nothing_shows(user: AppUser, *secrets: str) -> None:
+async def assert_secrets_are_hidden(user: AppUser, *secrets: str) -> None:
     """Searches the status and all Events."""
     await user.clock.sleep(0.3)
-    told = json.dumps([await user.status(), (await user.client.get("/api/v1/events")).json()]).lower()
-    assert [item for item in secrets if item.lower() in told] == [], await user.message()
+    visible = json.dumps([await user.status(), (await user.client.get("/api/v1/events")).json()]).lower()
+    assert [item for item in secrets if item.lower() in visible] == [], await user.message()
 
 
 async def refused_values(user: AppUser) -> None:
     await user.apply(secret("values", values=VALUES))
-    await user.deploy(config_map("a"), valuesFrom=FROM)
+    await user.deploy(config_map("a"), valuesFrom=VALUES_FROM)
     await user.until_ready()
-    for text, told in MISTAKES.items():
-        await user.provide(text, config_map("b"))
-        await user.until_shown("Error/Error", told)
-        await nothing_shows(user, *PARTS)
+    for text, message in MISTAKES.items():
+        await user.set_manifests(text, config_map("b"))
+        await user.until_status("Error/Error", message)
+        await assert_secrets_are_hidden(user, *SECRET_PARTS)
     await user.remove()
 
 
@@ -48,11 +48,11 @@ async def changed_job(user: AppUser) -> None:
         return job("a", image).replace("name: main", "name: main\n        args: [{{ quote .words }}]")
 
     await user.apply(secret("values", values=VALUES))
-    await user.deploy(with_password("example.org/job:1"), valuesFrom=FROM)
+    await user.deploy(with_password("example.org/job:1"), valuesFrom=VALUES_FROM)
     await user.until_live("Job", "a")
-    await user.provide(with_password("example.org/job:2"))
-    await user.until_shown("Error/Error", "Cannot update Job default/a")
-    await nothing_shows(user, *PARTS)
+    await user.set_manifests(with_password("example.org/job:2"))
+    await user.until_status("Error/Error", "Cannot update Job default/a")
+    await assert_secrets_are_hidden(user, *SECRET_PARTS)
     await user.remove()
 
 

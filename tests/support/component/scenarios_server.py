@@ -6,10 +6,10 @@ from collections.abc import Awaitable, Callable
 
 from hooks.component.model.names import UPDATE_POLICY
 from tests.support.component.app import AppUser, job, manifest
-from tests.support.component.user import config_map, marks
+from tests.support.component.user import config_map, operator_annotations
 
 RBAC = "rbac.authorization.k8s.io"
-ADDRESSES = {"override": "ssa-override", "merge": "ssa-merge", "whole": "replace"}
+SERVICE_POLICIES = {"override": "ssa-override", "merge": "ssa-merge", "whole": "replace"}
 """Names of Services with their update policies."""
 REFUSED = {
     "apiVersion: v1\nkind: Service\nmetadata: {name: bad}\nspec: {ports: [{port: http}]}\n": (
@@ -30,10 +30,10 @@ def _service(name: str, port: int, policy: str) -> str:
 
 async def services_keep_their_addresses(user: AppUser) -> None:
     """The API server gives a Service its cluster IP. No update policy but recreate changes it."""
-    await user.deploy(*(_service(name, 80, policy) for name, policy in ADDRESSES.items()))
+    await user.deploy(*(_service(name, 80, policy) for name, policy in SERVICE_POLICIES.items()))
     await user.until_ready()
-    before = {name: await user.live("Service", name) for name in ADDRESSES}
-    await user.provide(*(_service(name, 81, policy) for name, policy in ADDRESSES.items()))
+    before = {name: await user.live("Service", name) for name in SERVICE_POLICIES}
+    await user.set_manifests(*(_service(name, 81, policy) for name, policy in SERVICE_POLICIES.items()))
     await user.until_ready(revision=2)
     for name, old in before.items():
         new = await user.live("Service", name)
@@ -42,9 +42,9 @@ async def services_keep_their_addresses(user: AppUser) -> None:
     await user.remove()
 
 
-def _fixed(number: int, **annotations: str) -> dict[str, str]:
+def _with_immutable_field(number: int, **annotations: str) -> dict[str, str]:
     """Returns manifests with a field that cannot change, by their kinds."""
-    head = f"metadata: {{name: fixed, annotations: {marks(annotations)}}}"
+    head = f"metadata: {{name: fixed, annotations: {operator_annotations(annotations)}}}"
     fields = {
         "PriorityClass": ("scheduling.k8s.io", f"value: {number}"),
         "RoleBinding": (RBAC, f"roleRef: {{apiGroup: {RBAC}, kind: ClusterRole, name: role-{number}}}"),
@@ -55,20 +55,20 @@ def _fixed(number: int, **annotations: str) -> dict[str, str]:
 
 async def fixed_fields(user: AppUser) -> None:
     """The API server says for each kind in other words that a field cannot change."""
-    before = _fixed(1)
+    before = _with_immutable_field(1)
     await user.deploy(*before.values())
     await user.until_ready()
-    for kind, changed in _fixed(2).items():
-        await user.provide(*{**before, kind: changed}.values())
-        message = await user.until_shown("Error/Error", f"Cannot update {kind}")
+    for kind, changed in _with_immutable_field(2).items():
+        await user.set_manifests(*{**before, kind: changed}.values())
+        message = await user.until_status("Error/Error", f"Cannot update {kind}")
         assert "a field cannot be changed" in message
-    await user.provide(*_fixed(2, update_policy="recreate").values())
+    await user.set_manifests(*_with_immutable_field(2, update_policy="recreate").values())
     await user.until_ready(revision=5)
     assert (await user.live("PriorityClass", "fixed"))["value"] == 2
-    await user.provide(job("fixed"))
+    await user.set_manifests(job("fixed"))
     await user.until_live("Job", "fixed")
-    await user.provide(job("fixed", image="example.org/job:2"))
-    message = await user.until_shown("Error/Error", "Cannot update Job")
+    await user.set_manifests(job("fixed", image="example.org/job:2"))
+    message = await user.until_status("Error/Error", "Cannot update Job")
     assert f"{UPDATE_POLICY}=recreate" in message
     await user.remove()
 
@@ -76,11 +76,11 @@ async def fixed_fields(user: AppUser) -> None:
 async def refused_manifests(user: AppUser) -> None:
     """What the API server refuses is an error of the manifest, and the next edit is enough."""
     await user.deploy()
-    for text, told in REFUSED.items():
-        await user.provide(text)
-        await user.until_shown("Error/Error", told)
-    await user.provide(config_map("good"))
-    await user.until_shown("Ready")
+    for text, message in REFUSED.items():
+        await user.set_manifests(text)
+        await user.until_status("Error/Error", message)
+    await user.set_manifests(config_map("good"))
+    await user.until_status("Ready")
     await user.remove()
 
 

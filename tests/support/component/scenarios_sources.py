@@ -8,12 +8,12 @@ from functools import partial
 from starlette.responses import Response
 
 from hooks.common.kube_types.conditions import conditions_by_type
-from tests.support.artifacts import KINDS, Flux, Repository, chart_version, entry, pack
+from tests.support.artifacts import KINDS, FakeSourceController, Repository, chart_version, pack, tar_entry
 from tests.support.component.user import component, config_map
 from tests.support.types import Object
 
 
-def version(name: str, text: str = "one") -> bytes:
+def config_map_archive(name: str, text: str = "one") -> bytes:
     """Returns an archive with one ConfigMap."""
     return pack({"map.yaml": config_map(name, text=text)})
 
@@ -27,7 +27,9 @@ def release(source: Repository, tag: str) -> bytes:
     return pack({f"{name}/Chart.yaml": chart, f"{name}/templates/map.yaml": config_map(name, text=tag)})
 
 
-async def until_applied(flux: Flux, name: str, text: str = "one", revision: int = 1, within: float = 60.0) -> Object:
+async def until_applied(
+    flux: FakeSourceController, name: str, text: str = "one", revision: int = 1, within: float = 60.0
+) -> Object:
     """Waits until a revision of the Component is Ready, and checks its ConfigMap. Returns the status."""
     status: Object = {}
 
@@ -40,12 +42,12 @@ async def until_applied(flux: Flux, name: str, text: str = "one", revision: int 
     return status
 
 
-async def deployed(flux: Flux, name: str) -> None:
-    await flux.user.apply(component(name, sourceRef=await flux.publish(name, version(name))))
+async def deploy_from_git(flux: FakeSourceController, name: str) -> None:
+    await flux.user.apply(component(name, sourceRef=await flux.publish(name, config_map_archive(name))))
     await until_applied(flux, name)
 
 
-async def source_comes_later(flux: Flux) -> None:
+async def source_comes_later(flux: FakeSourceController) -> None:
     for kind, (field, _, _) in KINDS.items():
         name = f"cs10-{kind.lower()}"
         await flux.user.apply(component(name, sourceRef={field: {"name": name}}, path=name))
@@ -54,18 +56,18 @@ async def source_comes_later(flux: Flux) -> None:
         await until_applied(flux, name, "v1")
 
 
-async def ready_for_an_older_spec(flux: Flux) -> None:
-    ref = await flux.publish("cs11", version("cs11"))
+async def ready_for_an_older_spec(flux: FakeSourceController) -> None:
+    ref = await flux.publish("cs11", config_map_archive("cs11"))
     await flux.user.patch("GitRepository", "cs11", {"spec": {"ref": {"branch": "next"}}})
     await flux.set_status("cs11", observedGeneration=2)
     await flux.user.apply(component("cs11", sourceRef=ref))
     await flux.user.until_state("Pending/Retrying", "cs11", "has generation 2, but its Ready condition is for 1")
-    await flux.publish("cs11", version("cs11"))
+    await flux.publish("cs11", config_map_archive("cs11"))
     await until_applied(flux, "cs11")
 
 
-async def no_artifact(flux: Flux) -> None:
-    ref = await flux.publish("cs12", version("cs12"))
+async def no_artifact(flux: FakeSourceController) -> None:
+    ref = await flux.publish("cs12", config_map_archive("cs12"))
     await flux.set_status("cs12", artifact={"url": "", "revision": ""})
     await flux.user.apply(component("cs12", sourceRef=ref))
     await flux.user.until_state("Pending/Retrying", "cs12", "no status.artifact.url and no status.artifact.revision")
@@ -73,24 +75,26 @@ async def no_artifact(flux: Flux) -> None:
     await flux.user.until_state("Pending/Retrying", "cs12", "GitRepository default/cs12 has no status.artifact:")
 
 
-async def flux_comes_later(flux: Flux) -> None:
+async def flux_comes_later(flux: FakeSourceController) -> None:
     """Installs Flux. All other scenarios expect it."""
     await flux.user.apply(component("cs13", sourceRef={"fluxGitRepository": {"name": "cs13"}}))
     await flux.user.until_state("Pending/Retrying", "cs13", "has no kind GitRepository")
     await flux.install()
-    await flux.publish("cs13", version("cs13"))
+    await flux.publish("cs13", config_map_archive("cs13"))
     await until_applied(flux, "cs13")
 
 
-async def no_such_folder(flux: Flux) -> None:
-    await flux.user.apply(component("cs14", sourceRef=await flux.publish("cs14", version("cs14")), path="nowhere"))
+async def no_such_folder(flux: FakeSourceController) -> None:
+    await flux.user.apply(
+        component("cs14", sourceRef=await flux.publish("cs14", config_map_archive("cs14")), path="nowhere")
+    )
     assert "spec.path" in await flux.user.until_state("Error/Error", "cs14", "nowhere")
 
 
-async def pinned_revision(flux: Flux) -> None:
+async def pinned_revision(flux: FakeSourceController) -> None:
     source = Repository("cs15")
     for tag in ("v1", "v2"):
-        await flux.release(source, tag, version("cs15", tag))
+        await flux.release(source, tag, config_map_archive("cs15", tag))
     await flux.select(source, "v2")
     wanted = flux.revision(source, "v2")
     await flux.select(source, "v1")
@@ -101,8 +105,8 @@ async def pinned_revision(flux: Flux) -> None:
     await until_applied(flux, "cs15", "v2")
 
 
-async def deleted_while_pinned(flux: Flux) -> None:
-    await deployed(flux, "cs16")
+async def deleted_while_pinned(flux: FakeSourceController) -> None:
+    await deploy_from_git(flux, "cs16")
     await flux.user.patch("Component", "cs16", {"spec": {"digest": "sha256:0"}})
     await flux.user.until_state("Pending/Retrying", "cs16", "spec.digest is sha256:0, but the source has sha256:")
     await flux.user.delete("Component", "cs16")
@@ -110,52 +114,54 @@ async def deleted_while_pinned(flux: Flux) -> None:
     assert await flux.user.get("ConfigMap", "cs16") is None
 
 
-async def new_version(flux: Flux, within: float = 60.0) -> None:
-    await deployed(flux, "cs17")
-    await flux.publish("cs17", version("cs17", "two"), "v2")
+async def new_version(flux: FakeSourceController, within: float = 60.0) -> None:
+    await deploy_from_git(flux, "cs17")
+    await flux.publish("cs17", config_map_archive("cs17", "two"), "v2")
     status = await until_applied(flux, "cs17", "two", 2, within)
     assert status["lastAppliedRevision"] == flux.revision(Repository("cs17"), "v2")
 
 
-async def annotated_source(flux: Flux) -> None:
-    await deployed(flux, "cs18")
+async def annotated_source(flux: FakeSourceController) -> None:
+    await deploy_from_git(flux, "cs18")
     await flux.user.patch("GitRepository", "cs18", {"metadata": {"annotations": {"touched": "now"}}})
     await until_applied(flux, "cs18", revision=2)
 
 
-async def other_namespace(flux: Flux) -> None:
-    ref = await flux.publish("cs19", version("cs19"), namespace="kube-system")
+async def other_namespace(flux: FakeSourceController) -> None:
+    ref = await flux.publish("cs19", config_map_archive("cs19"), namespace="kube-system")
     await flux.user.apply(component("cs19", sourceRef=ref))
     await until_applied(flux, "cs19")
-    await flux.publish("cs19", version("cs19", "two"), "v2", namespace="kube-system")
+    await flux.publish("cs19", config_map_archive("cs19", "two"), "v2", namespace="kube-system")
     await until_applied(flux, "cs19", "two", 2)
 
 
-async def file_behind_a_url(flux: Flux, interval: str = "1s", within: float = 60.0) -> None:
+async def file_behind_a_url(flux: FakeSourceController, interval: str = "1s", within: float = 60.0) -> None:
     """With the short `spec.requeueInterval`, a run in real time does not wait for the 30 seconds."""
     user, artifacts = flux.user, flux.artifacts
-    url = artifacts.put("/cs20", version("cs20"), etag='"1"')
+    url = artifacts.put("/cs20", config_map_archive("cs20"), etag='"1"')
     await user.apply(component("cs20", sourceRef={"httpRepository": {"url": url}}, requeueInterval=interval))
     await until_applied(flux, "cs20")
-    artifacts.put("/cs20", version("cs20", "two"), etag='"2"')
+    artifacts.put("/cs20", config_map_archive("cs20", "two"), etag='"2"')
     assert (await until_applied(flux, "cs20", "two", 2, within))["lastAppliedRevision"] == '"2"'
     del artifacts.answers["/cs20"]
     await user.until_state("Error/Error", "cs20", "the server answered 404")
-    artifacts.put("/cs20", version("cs20"))
+    artifacts.put("/cs20", config_map_archive("cs20"))
     await user.until_state("Error/Error", "cs20", "no header ETag")
     assert artifacts.downloads.count("/cs20") == 2
 
 
-async def dangerous_paths(flux: Flux) -> None:
-    await deployed(flux, "cs21")
+async def dangerous_paths(flux: FakeSourceController) -> None:
+    await deploy_from_git(flux, "cs21")
     before = await flux.user.live("ConfigMap", "cs21")
-    for number, bad in enumerate((entry("link", type=tarfile.SYMTYPE, linkname="/etc"), entry("/x"), entry("../x"))):
+    for number, bad in enumerate(
+        (tar_entry("link", type=tarfile.SYMTYPE, linkname="/etc"), tar_entry("/x"), tar_entry("../x"))
+    ):
         await flux.publish("cs21", pack({"map.yaml": config_map("cs21", text="bad")}, bad), f"bad{number}")
         await flux.user.until_state("Error/Error", "cs21", f"GitRepository default/cs21: '{bad.name}' in the archive")
     assert await flux.user.live("ConfigMap", "cs21") == before
 
 
-async def on_tag(flux: Flux, source: Repository, **spec: object) -> None:
+async def deploy_tag(flux: FakeSourceController, source: Repository, **spec: object) -> None:
     """Deploys the tag v1."""
     await flux.release(source, "v1", release(source, "v1"))
     await flux.select(source, "v1")
@@ -163,16 +169,16 @@ async def on_tag(flux: Flux, source: Repository, **spec: object) -> None:
     await until_applied(flux, source.name, "v1")
 
 
-async def until_repaired(flux: Flux, name: str, text: str = "v1") -> None:
+async def until_repaired(flux: FakeSourceController, name: str, text: str = "v1") -> None:
     """Deletes the ConfigMap of a Component, and waits until it is back."""
     await flux.user.delete("ConfigMap", name)
     await flux.user.until_live("ConfigMap", name, lambda live: live["data"] == {"text": text})
 
 
-async def statuses_of_flux(flux: Flux) -> None:
+async def statuses_of_flux(flux: FakeSourceController) -> None:
     """What the operator relies on: the generations in the status of a source, and which artifact it keeps."""
 
-    async def seen(source: Repository) -> tuple[object, ...]:
+    async def read_status(source: Repository) -> tuple[object, ...]:
         status = (await flux.user.live(source.kind, source.name))["status"]
         ready, stored = (conditions_by_type(status["conditions"])[name] for name in ("Ready", "ArtifactInStorage"))
         if source.kind == "HelmChart" and ready["status"] == "True":
@@ -185,24 +191,24 @@ async def statuses_of_flux(flux: Flux) -> None:
         await flux.release(source, "v1", release(source, "v1"))
         await flux.select(source, "v1")
         first = flux.revision(source, "v1")
-        assert await seen(source) == ("True", 1, 1, 1, first)
+        assert await read_status(source) == ("True", 1, 1, 1, first)
         if kind != "HelmChart":  # its repository keeps the index, so it does not notice
             flux.down.add(source)
             await flux.fetch(source)
-            assert await seen(source) == ("False", 1, 1, 1, first)
+            assert await read_status(source) == ("False", 1, 1, 1, first)
             flux.down.remove(source)
         await flux.select(source, "v2")
-        assert await seen(source) == ("False", 2, 1, 2 if kind == "HelmChart" else 1, first)
+        assert await read_status(source) == ("False", 2, 1, 2 if kind == "HelmChart" else 1, first)
         await flux.release(source, "v2", release(source, "v2"))
         await flux.fetch(source)
-        assert await seen(source) == ("True", 2, 2, 2, flux.revision(source, "v2"))
+        assert await read_status(source) == ("True", 2, 2, 2, flux.revision(source, "v2"))
 
 
-async def one_revision_for_a_tag(flux: Flux) -> None:
+async def one_revision_for_a_tag(flux: FakeSourceController) -> None:
     """Flux says that it is ready before it names the new artifact."""
     for kind in TAGGED:
         source = Repository(f"tag-{kind.lower()}", kind)
-        await on_tag(flux, source)
+        await deploy_tag(flux, source)
         for number in (2, 3):
             await flux.release(source, f"v{number}", release(source, f"v{number}"))
             text = f"has generation {number}, but its status is for {number - 1}"
@@ -210,11 +216,11 @@ async def one_revision_for_a_tag(flux: Flux) -> None:
             await until_applied(flux, source.name, f"v{number}", number)
 
 
-async def tag_comes_later(flux: Flux) -> None:
+async def tag_comes_later(flux: FakeSourceController) -> None:
     """The old files repair drift, but are not taken for the new ones, and get no values that are meant for those."""
     for kind in ("GitRepository", "HelmChart"):
         source, user = Repository(f"late-{kind.lower()}", kind), flux.user
-        await on_tag(flux, source, requeueInterval="1s")
+        await deploy_tag(flux, source, requeueInterval="1s")
         stale = f"The source is stale, so revision {flux.revision(source, 'v1')} remains in use: {kind} default/"
         await flux.select(source, "v2")
         await user.until_state("Pending/Retrying", source.name, f"{stale}{source.name} is not ready")
@@ -227,7 +233,7 @@ async def tag_comes_later(flux: Flux) -> None:
         await until_applied(flux, source.name, "v2", 2)
 
 
-async def server_is_down(flux: Flux) -> None:
+async def server_is_down(flux: FakeSourceController) -> None:
     """Drift is repaired, also behind a dependency. The outage itself is no revision, and edits go through."""
     source, user = Repository("down"), flux.user
     await flux.release(
@@ -241,9 +247,9 @@ async def server_is_down(flux: Flux) -> None:
     async def outage() -> None:
         flux.down.add(source)
         await flux.fetch(source)
-        told = conditions_by_type((await user.live(source.kind, "down"))["status"]["conditions"])["Ready"]["message"]
+        message = conditions_by_type((await user.live(source.kind, "down"))["status"]["conditions"])["Ready"]["message"]
         for name in ("down", "down-2"):
-            assert "stale" in await user.until_state("Ready", name, f"is not ready ({told[:25]}")
+            assert "stale" in await user.until_state("Ready", name, f"is not ready ({message[:25]}")
             await until_repaired(flux, name)
 
     async def recovery(revision: int) -> None:
@@ -261,15 +267,15 @@ async def server_is_down(flux: Flux) -> None:
     await recovery(3)  # the annotation of the source counts now
 
 
-async def url_is_down(flux: Flux) -> None:
+async def url_is_down(flux: FakeSourceController) -> None:
     user, artifacts = flux.user, flux.artifacts
-    url = artifacts.put("/url-down", version("url-down"), etag='"1"')
+    url = artifacts.put("/url-down", config_map_archive("url-down"), etag='"1"')
     await user.apply(component("url-down", sourceRef={"httpRepository": {"url": url}}, requeueInterval="1s"))
     await until_applied(flux, "url-down")
     artifacts.answers["/url-down"] = Response(status_code=503)
     assert "stale" in await user.until_state("Ready", "url-down", "the server answered 503")
     await until_repaired(flux, "url-down", "one")
-    artifacts.put("/url-down", version("url-down", "two"), etag='"2"')
+    artifacts.put("/url-down", config_map_archive("url-down", "two"), etag='"2"')
     await until_applied(flux, "url-down", "two", 2)
 
 

@@ -8,8 +8,8 @@ import yaml
 
 from hooks.component.model.names import API_VERSION, RECONCILE_AT
 from tests.support.component.app import confirm, deployment, job, manifest
-from tests.support.component.scenarios_protection import change, deploy, remove, revised, uid
-from tests.support.component.user import User, blueprint, component, config_map, definition
+from tests.support.component.scenarios_protection import change_manifests, deploy, remove, uid, until_next_revision
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest
 from tests.support.types import Object
 
 PVC = "PersistentVolumeClaim"
@@ -36,19 +36,19 @@ def stateful_set(name: str, image: str = "db:1", size: str = "1Gi", replicas: in
     return manifest("StatefulSet", name, "apps/v1", spec)
 
 
-def marked(text: str, part: str = "annotations", /, **marks: str) -> str:
+def with_metadata(text: str, part: str = "annotations", /, **values: str) -> str:
     item = yaml.safe_load(text)
-    item["metadata"][part] = (item["metadata"].get(part) or {}) | marks
+    item["metadata"][part] = (item["metadata"].get(part) or {}) | values
     return yaml.safe_dump(item)
 
 
-async def as_flux(user: User, *manifests: str) -> None:
+async def apply_as_flux(user: User, *manifests: str) -> None:
     labels = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}
     flux = User(user.client, user.clock, manager="kustomize-controller")
-    await flux.apply(*(marked(text, "labels", **labels) for text in manifests))
+    await flux.apply(*(with_metadata(text, "labels", **labels) for text in manifests))
 
 
-async def own_claim(user: User, name: str, owner: Object, annotations: Object | None = None) -> None:
+async def create_owned_claim(user: User, name: str, owner: Object, annotations: Object | None = None) -> None:
     """Creates a PVC as the controller of `owner` would."""
     reference = {field: owner[field] for field in ("apiVersion", "kind")}
     reference |= {field: owner["metadata"][field] for field in ("name", "uid")}
@@ -60,7 +60,7 @@ async def reapply(user: User, name: str) -> None:
     """Asks for a reapply, and waits until all objects have had it."""
     before = (await user.live("Component", name))["status"]["revision"]
     await user.patch("Component", name, {"metadata": {"annotations": {RECONCILE_AT: str(before)}}})
-    await revised(user, name, before)
+    await until_next_revision(user, name, before)
 
 
 async def delete_with(user: User, name: str, propagation: str) -> None:
@@ -76,11 +76,11 @@ async def lose_lease(user: User, name: str) -> None:
 async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str) -> None:
     await deploy(user, name, stateful_set(name, whenDeleted="Delete"), updatePolicy="Recreate")
     before = await user.live("StatefulSet", name)
-    await own_claim(user, name, before)
-    await change(user, name, stateful_set(name, "db:2", whenDeleted="Delete"))
+    await create_owned_claim(user, name, before)
+    await change_manifests(user, name, stateful_set(name, "db:2", whenDeleted="Delete"))
     assert await uid(user, "StatefulSet", name) == before["metadata"]["uid"]
 
-    message = await change(user, name, stateful_set(name, "db:2", "2Gi", whenDeleted="Delete"), state="Error")
+    message = await change_manifests(user, name, stateful_set(name, "db:2", "2Gi", whenDeleted="Delete"), state="Error")
     assert f"kubectl delete statefulset.apps/{name} -n default --cascade=orphan" in message
     assert await uid(user, PVC, name)
     await confirm(user, message, name)
@@ -127,7 +127,7 @@ async def a_job_of_flux_is_only_adopted(user: User, name: str) -> None:
     plain["spec"]["suspend"] = True
     typed = yaml.safe_load(yaml.safe_dump(plain))
     typed["spec"]["template"]["metadata"] = {}
-    await as_flux(user, yaml.safe_dump(typed))
+    await apply_as_flux(user, yaml.safe_dump(typed))
     before = await user.live("Job", name)
     await user.apply(blueprint(name, yaml.safe_dump(plain)), component(name))
 
@@ -143,7 +143,7 @@ async def a_job_of_flux_is_only_adopted(user: User, name: str) -> None:
 @scenario
 async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
     script, other = config_map(name, text='rm -rf "${CACHE_DIR}/"*'), config_map(f"{name}-same")
-    await as_flux(user, script, other)
+    await apply_as_flux(user, script, other)
     before = [await user.live("ConfigMap", each) for each in (name, f"{name}-same")]
     await user.apply(blueprint(name, script, other), component(name, postBuild={"substitute": {"region": "eu"}}))
     message = await user.until_state("Error/TakeoverBlocked", name, f"change ConfigMap default/{name} in data.text")
@@ -158,7 +158,7 @@ async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
 
 @scenario
 async def a_restart_by_kubectl_outlasts_the_takeover(user: User, name: str) -> None:
-    await as_flux(user, stateful_set(name))
+    await apply_as_flux(user, stateful_set(name))
     restart = {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "2026-01-01T00:00:00Z"}}}}
     await User(user.client, user.clock, manager="kubectl-rollout").patch("StatefulSet", name, {"spec": restart})
     before = (await user.live("StatefulSet", name))["spec"]
@@ -170,15 +170,15 @@ async def a_restart_by_kubectl_outlasts_the_takeover(user: User, name: str) -> N
 
 async def nulls_in_a_custom_object(user: User, name: str) -> None:
     """Only a real API server refuses them in an apply. A create, as by Helm 3, drops them."""
-    crd = yaml.safe_load(definition(f"{name}.example", "Note"))
+    crd = yaml.safe_load(crd_manifest(f"{name}.example", "Note"))
     fields = {"type": "object", "properties": {"size": {"type": "integer"}, "note": {"type": "string"}}}
     crd["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": {"type": "object", "properties": {"spec": fields}}}
     await user.apply(crd)
     await user.until_served("Note")
-    await as_flux(user, manifest("Note", "old", f"{name}.example/v1", {"size": 1}))
+    await apply_as_flux(user, manifest("Note", "old", f"{name}.example/v1", {"size": 1}))
     notes = [manifest("Note", each, f"{name}.example/v1", {"size": 1, "note": None}) for each in ("old", "new")]
     await deploy(user, name, notes[0])
-    await change(user, name, *notes)
+    await change_manifests(user, name, *notes)
     assert [(await user.live("Note", each))["spec"] for each in ("old", "new")] == [{"size": 1}] * 2
     await remove(user, name)
     await user.delete("CustomResourceDefinition", crd["metadata"]["name"])
@@ -186,7 +186,7 @@ async def nulls_in_a_custom_object(user: User, name: str) -> None:
 
 async def scaled_before_the_takeover(user: User, name: str) -> None:
     """Only a real API server has the subresource `scale`."""
-    await as_flux(user, deployment(name))
+    await apply_as_flux(user, deployment(name))
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}/scale?fieldManager=kubectl"
     headers = {"Content-Type": "application/merge-patch+json"}
     assert (await user.client.patch(path, json={"spec": {"replicas": 0}}, headers=headers)).is_success

@@ -11,15 +11,15 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import MOVED, OWNER_ID, ROLLBACK
 from tests.support.component.app import AppUser
 from tests.support.component.commands import Commands
-from tests.support.component.runs import helm
-from tests.support.component.user import blueprint, component, config_map, definition
+from tests.support.component.runs import with_helm_annotations
+from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import chart
 from tests.support.types import Object
 
 SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {}
 OLD, NEW = "v1beta1", "v1"
 CHART = chart(all="{{ .Values.all }}")
-MISFIT = "which the cluster no longer serves, and is not valid in"
+INVALID_IN_NEW_VERSION = "which the cluster no longer serves, and is not valid in"
 
 
 def scenario(play):
@@ -41,7 +41,7 @@ class Gadgets:
             schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": fields}}}
             return {"name": version, "served": True, "storage": version == NEW, "schema": {"openAPIV3Schema": schema}}
 
-        crd = yaml.safe_load(definition(self.group, self.kind))
+        crd = yaml.safe_load(crd_manifest(self.group, self.kind))
         return yaml.safe_dump(crd | {"spec": crd["spec"] | {"versions": list(map(describe, versions))}})
 
     def manifest(self, version: str, name: str, spec: Object | None = None) -> str:
@@ -49,7 +49,7 @@ class Gadgets:
         return yaml.safe_dump(head | {"metadata": {"name": name}, "spec": spec or {"size": 1}})
 
     async def install(self) -> None:
-        await self.user.install(self.crd(NEW, OLD))
+        await self.user.install_crd(self.crd(NEW, OLD))
         await self.user.until_served(self.kind)
 
     async def remove_old_version(self) -> None:
@@ -63,7 +63,7 @@ class Gadgets:
 
         await self.user.until(removed)
 
-    async def provide(self, *manifests: str, **spec: object) -> None:
+    async def set_manifests(self, *manifests: str, **spec: object) -> None:
         source = blueprint(self.name) | {"spec": {"files": CHART}}
         await self.user.apply(source, component(self.name, values=self.values(*manifests), **spec))
 
@@ -75,7 +75,7 @@ class Gadgets:
             status = (await self.user.live("Component", self.name)).get("status", {})
             return (status.get("state"), status.get("revision")) == ("Ready", revision)
 
-        await self.provide(*manifests, **spec)
+        await self.set_manifests(*manifests, **spec)
         await self.user.until(ready, within=120)
 
     async def spec(self, name: str) -> Object | None:
@@ -109,8 +109,8 @@ async def deleted_with_hooks(user: AppUser, name: str) -> None:
     await gadgets.deploy(
         1,
         gadgets.manifest(OLD, "plain"),
-        helm(gadgets.manifest(OLD, "again"), hook="pre-install,pre-delete", hook_delete_policy=policy),
-        helm(gadgets.manifest(OLD, "last", {"size": 7}), hook="post-delete"),
+        with_helm_annotations(gadgets.manifest(OLD, "again"), hook="pre-install,pre-delete", hook_delete_policy=policy),
+        with_helm_annotations(gadgets.manifest(OLD, "last", {"size": 7}), hook="post-delete"),
     )
     await gadgets.remove_old_version()
     await gadgets.delete_component()
@@ -129,13 +129,13 @@ async def adopted(user: AppUser, name: str) -> None:
 
 
 @scenario
-async def misfit_hook(user: AppUser, name: str) -> None:
+async def hook_invalid_in_new_version(user: AppUser, name: str) -> None:
     gadgets = Gadgets(user, name)
     await gadgets.install()
-    await gadgets.deploy(1, helm(gadgets.manifest(OLD, "hook", {"legacy": 1}), hook="pre-delete"))
+    await gadgets.deploy(1, with_helm_annotations(gadgets.manifest(OLD, "hook", {"legacy": 1}), hook="pre-delete"))
     await gadgets.remove_old_version()
     await user.delete("Component", name)
-    message = await user.until_state("Deleting/DeletionBlocked", name, MISFIT, within=120)
+    message = await user.until_state("Deleting/DeletionBlocked", name, INVALID_IN_NEW_VERSION, within=120)
     assert ("spec.legacy" in message, "skipHooks" in message, await gadgets.spec("hook")) == (True, True, None)
     await user.patch("Component", name, {"spec": {"skipHooks": True}})
     await user.until_gone("Component", name)
@@ -145,21 +145,21 @@ async def misfit_hook(user: AppUser, name: str) -> None:
 async def rolled_back(user: AppUser, name: str) -> None:
     """The chart has the CRD, and its third revision removes the old version."""
     gadgets, run, history = Gadgets(user, name), Commands(user), {"rollback": {"history": 3}}
-    both, hook = gadgets.crd(NEW, OLD), helm(gadgets.manifest(OLD, "hook"), hook="post-rollback")
+    both, hook = gadgets.crd(NEW, OLD), with_helm_annotations(gadgets.manifest(OLD, "hook"), hook="post-rollback")
     await gadgets.deploy(1, both, gadgets.manifest(OLD, "a", {"legacy": 1}), **history)
     await gadgets.deploy(2, both, gadgets.manifest(OLD, "a", {"size": 2}), gadgets.manifest(OLD, "b"), hook, **history)
     await gadgets.deploy(3, gadgets.crd(NEW), gadgets.manifest(NEW, "a", {"size": 3, "extra": 3}), **history)
     await gadgets.until_removed()
     assert await gadgets.spec("b") is None
 
-    with pytest.raises(CommandError, match=f"would fail: .*{MISFIT}.*spec.legacy"):
+    with pytest.raises(CommandError, match=f"would fail: .*{INVALID_IN_NEW_VERSION}.*spec.legacy"):
         await run(f"component rollback {name} --to-revision 1 --dry-run")
     await user.patch("Component", name, {"metadata": {"annotations": {ROLLBACK: "1"}}})
-    assert "roll back to a later revision" in await user.until_state("Error", name, MISFIT, within=120)
+    assert "roll back to a later revision" in await user.until_state("Error", name, INVALID_IN_NEW_VERSION, within=120)
     assert await gadgets.spec("a") == {"size": 3, "extra": 3, "mode": "auto"}
 
-    said = await run(f"component rollback {name} --to-revision 2 --no-wait")
-    assert said.count(f"the same fields are sent as {gadgets.group}/{NEW}\n") == 2
+    output = await run(f"component rollback {name} --to-revision 2 --no-wait")
+    assert output.count(f"the same fields are sent as {gadgets.group}/{NEW}\n") == 2
     await user.until_state("Pending/RolledBack", name, "revision 2", within=120)
     assert [(await gadgets.spec(name) or {}).get("size") for name in ("a", "b", "hook")] == [2, 1, 1]
     assert await gadgets.spec("a") == {"size": 2, "mode": "auto"}
@@ -176,7 +176,7 @@ async def take_over(gadgets: Gadgets, install: Callable[[Object], Awaitable[obje
     await gadgets.remove_old_version()
     before = await user.live(gadgets.kind, "a")
 
-    await gadgets.provide(gadgets.manifest(NEW, "a", {"size": 2}))
+    await gadgets.set_manifests(gadgets.manifest(NEW, "a", {"size": 2}))
     message = await user.until_state("Error/TakeoverBlocked", name, within=120)
     assert f"would change {gadgets.kind} default/a in spec.extra, spec.size." in message
     assert await user.live(gadgets.kind, "a") == before

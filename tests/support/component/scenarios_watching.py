@@ -62,10 +62,10 @@ async def drift_is_corrected(user: AppUser, within: float = 60.0) -> None:
     """The API server writes the quantity in another way, and adds a key to the port. Neither is drift."""
     web = yaml.safe_load(WEB)
     _container(web).update(ports=[{"containerPort": 80}], resources={"limits": {"cpu": "0.5"}}, env=[], tty=False)
-    await user.provide(yaml.safe_dump(web), config_map("settings"), config_map("free", drift="reapply"))
+    await user.set_manifests(yaml.safe_dump(web), config_map("settings"), config_map("free", drift="reapply"))
     await user.apply(component("app") | {"metadata": {"name": "app", "annotations": {DRIFT: "correct"}}})
     await user.until_ready()
-    written = (await user.item("web"))["lastAppliedAt"]
+    written = (await user.inventory_entry("web"))["lastAppliedAt"]
 
     scaler, person = (User(user.client, user.clock, manager=name) for name in ("kube-controller-manager", "k9s"))
     await scaler.patch("Deployment", "web", {"spec": {"replicas": 2}, "metadata": {"labels": {"scaled": "yes"}}})
@@ -73,7 +73,7 @@ async def drift_is_corrected(user: AppUser, within: float = 60.0) -> None:
     for who, change in ((person, {"text": None}), (user, {"added": "by hand"})):
         await who.patch("ConfigMap", "settings", {"data": change})
         await user.until_live("ConfigMap", "settings", lambda live: live.get("data") == {"text": "hello"}, within)
-    assert (await user.item("web"))["lastAppliedAt"] == written
+    assert (await user.inventory_entry("web"))["lastAppliedAt"] == written
 
     changed = _container(await user.live("Deployment", "web")) | {"image": "example.org/other:2"}
     await person.patch("Deployment", "web", {"spec": {"template": {"spec": {"containers": [changed]}}}})

@@ -14,17 +14,21 @@ PVC = "PersistentVolumeClaim"
 
 
 def workload(
-    name: str, pod: Object | None = None, notes: Object | None = None, spec: Object | None = None, **annotations: Any
+    name: str,
+    pod: Object | None = None,
+    pod_annotations: Object | None = None,
+    spec: Object | None = None,
+    **annotations: Any,
 ) -> str:
-    """Returns a Deployment without `replicas`. `pod` is added to the spec of its Pods, and `notes` are on the Pods."""
+    """Returns a Deployment without `replicas`. `pod` is added to the spec of its Pods."""
     labels = {"app": name}
     pod_spec = {"containers": [{"name": "main", "image": "example.org/app:1"}]} | (pod or {})
-    template = {"metadata": {"labels": labels, "annotations": notes or {}}, "spec": pod_spec}
+    template = {"metadata": {"labels": labels, "annotations": pod_annotations or {}}, "spec": pod_spec}
     body = {"selector": {"matchLabels": labels}, "template": template} | (spec or {})
     return manifest("Deployment", name, "apps/v1", body, **annotations)
 
 
-def using(*, config_map: str = "", secret: str = "", optional: bool = False, image: str = "1") -> Object:
+def pod_using(*, config_map: str = "", secret: str = "", optional: bool = False, image: str = "1") -> Object:
     """Returns the part of a Pod's spec that reads a ConfigMap as variables and mounts a Secret."""
     variables = [{"configMapRef": {"name": config_map}}] if config_map else []
     volumes = [{"name": "secret", "secret": {"secretName": secret, "optional": optional}}] if secret else []
@@ -34,7 +38,7 @@ def using(*, config_map: str = "", secret: str = "", optional: bool = False, ima
     }
 
 
-def mounting(claim: str) -> Object:
+def pod_mounting(claim: str) -> Object:
     return {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": claim}}]}
 
 

@@ -41,7 +41,7 @@ class User(Waiting):
                 resource = (await self._resource(manifest["kind"]))._replace(version=version)
                 if resource.namespaced:
                     manifest["metadata"].setdefault("namespace", "default")
-                live = await self._objects.apply(resource, manifest, self._soon())
+                live = await self._objects.apply(resource, manifest, self._deadline())
                 assert isinstance(live, dict), live
         return live
 
@@ -49,7 +49,7 @@ class User(Waiting):
         resource = await self._find(kind)
         if resource is None:
             return None
-        found = await self._objects.get(resource, namespace if resource.namespaced else "", name, self._soon())
+        found = await self._objects.get(resource, namespace if resource.namespaced else "", name, self._deadline())
         assert found is None or isinstance(found, dict), found
         return found
 
@@ -62,14 +62,14 @@ class User(Waiting):
     async def patch(self, kind: str, name: str, change: Object, namespace: str = "default") -> None:
         """Makes a merge patch."""
         live = await self.live(kind, name, namespace)
-        changed = await self._objects.patch(await self._resource(kind), live, change, self._soon())
+        changed = await self._objects.patch(await self._resource(kind), live, change, self._deadline())
         assert isinstance(changed, dict), changed
 
     async def delete(self, kind: str, name: str, namespace: str = "default") -> None:
         """Deletes an object and does not wait until it is gone. Like kubectl, it deletes any version of the object."""
         while True:
             live = await self.live(kind, name, namespace)
-            answer = await self._objects.delete(await self._resource(kind), live, self._soon())
+            answer = await self._objects.delete(await self._resource(kind), live, self._deadline())
             if not isinstance(answer, Stale):  # the operator may have written the status meanwhile
                 break
         assert answer is None or isinstance(answer, dict), answer
@@ -92,7 +92,7 @@ class User(Waiting):
         wanted, _, reason = state.partition("/")
         message = ""
 
-        async def shown() -> bool:
+        async def has_state() -> bool:
             nonlocal message
             live = await self.live("Component", name)
             status = live.get("status", {})
@@ -102,7 +102,7 @@ class User(Waiting):
             fits = status.get("state") == wanted and reason in ("", condition.get("reason"))
             return current and fits and text in message
 
-        await self.until(shown, within)
+        await self.until(has_state, within)
         return message
 
     async def _resource(self, kind: str) -> ApiResource:
@@ -112,7 +112,7 @@ class User(Waiting):
 
     async def _find(self, kind: str) -> ApiResource | None:
         for fresh in (False, True):
-            resources = await self._objects.resources(self._soon(), fresh)
+            resources = await self._objects.resources(self._deadline(), fresh)
             assert isinstance(resources, ApiResources), resources
             for resource in resources:
                 if resource.kind == kind:
@@ -121,11 +121,11 @@ class User(Waiting):
 
     async def describe(self) -> str:
         """Returns the status of all Components and the log, for a failing test."""
-        found = await self._objects.list(await self._resource("Component"), self._soon())
+        found = await self._objects.list(await self._resource("Component"), self._deadline())
         statuses = [item.get("status") for item in found] if isinstance(found, list) else found
         return f"{yaml.safe_dump(statuses)}\n{self._read_log()}"
 
-    def _soon(self) -> Deadline:
+    def _deadline(self) -> Deadline:
         return Deadline(self.clock.monotonic() + 30)
 
 
@@ -141,14 +141,18 @@ def component(name: str, /, **spec: Any) -> Object:
     return {"apiVersion": API_VERSION, "kind": "Component", "metadata": {"name": name}, "spec": spec}
 
 
-def marks(annotations: Object) -> Object:
+def operator_annotations(annotations: Object) -> Object:
     """Returns the operator's annotations: `apply_order=1` becomes `apply-order`."""
     return {f"{PREFIX}{name.replace('_', '-')}": str(value) for name, value in annotations.items()}
 
 
 def config_map(name: str, namespace: str = "", text: str = "hello", **annotations: object) -> str:
     """Returns a ConfigMap. `adoption_policy="never"` becomes the operator's annotation adoption-policy."""
-    metadata = {"name": name, **({"namespace": namespace} if namespace else {}), "annotations": marks(annotations)}
+    metadata = {
+        "name": name,
+        **({"namespace": namespace} if namespace else {}),
+        "annotations": operator_annotations(annotations),
+    }
     return yaml.safe_dump({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"text": text}})
 
 
@@ -157,14 +161,14 @@ def secret(name: str, **texts: str) -> Object:
     return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "data": data}
 
 
-def definition(group: str, kind: str = "Widget", **annotations: object) -> str:
+def crd_manifest(group: str, kind: str = "Widget", **annotations: object) -> str:
     """Returns a CustomResourceDefinition for any content."""
     plural = f"{kind.lower()}s"
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
     crd = {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
-        "metadata": {"name": f"{plural}.{group}", "annotations": marks(annotations)},
+        "metadata": {"name": f"{plural}.{group}", "annotations": operator_annotations(annotations)},
         "spec": {
             "group": group,
             "names": {"kind": kind, "plural": plural, "singular": kind.lower(), "listKind": f"{kind}List"},
@@ -177,7 +181,7 @@ def definition(group: str, kind: str = "Widget", **annotations: object) -> str:
     return yaml.safe_dump(crd)
 
 
-def instance(group: str, name: str, kind: str = "Widget", **annotations: object) -> str:
-    """Returns an object of the kind that `definition` defines."""
-    metadata = {"name": name, "annotations": marks(annotations)}
+def custom_object(group: str, name: str, kind: str = "Widget", **annotations: object) -> str:
+    """Returns an object of the kind that `crd_manifest` defines."""
+    metadata = {"name": name, "annotations": operator_annotations(annotations)}
     return yaml.safe_dump({"apiVersion": f"{group}/v1", "kind": kind, "metadata": metadata})

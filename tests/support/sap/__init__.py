@@ -18,7 +18,7 @@ from hooks.kube.transport import MERGE_PATCH
 from tests.support.component.user import User
 from tests.support.types import Object
 
-GIVEN, LEFT = (Path(__file__).parent / name for name in ("given.yaml", "left.jsonl"))
+SOURCE_FILE, RECORDED_FILE = (Path(__file__).parent / name for name in ("given.yaml", "left.jsonl"))
 DEPENDENTS = {
     "menus.example.org": "CustomResourceDefinition",
     "web": "Deployment",
@@ -31,15 +31,15 @@ DEPENDENTS = {
 
 
 def recorded(kind: str, name: str) -> Object:
-    found = map(json.loads, LEFT.read_text().splitlines())
+    found = map(json.loads, RECORDED_FILE.read_text().splitlines())
     return next(item for item in found if (item["kind"], item["metadata"]["name"]) == (kind, name))
 
 
-async def lay_out(user: User, edit: Callable[[Object], object] = id) -> None:
+async def create_recorded_objects(user: User, edit: Callable[[Object], object] = id) -> None:
     """Writes the recorded objects, with the ID of this cluster and the present time. `edit` can change each."""
     owner = owner_id((await user.live("Namespace", "kube-system"))["metadata"]["uid"], "default", "app")
     old = recorded("ConfigMap", "shown")["metadata"]
-    text = LEFT.read_text().replace(old["labels"][OWNER_ID], owner.label)
+    text = RECORDED_FILE.read_text().replace(old["labels"][OWNER_ID], owner.label)
     text = text.replace(old["annotations"][OWNER_ID], owner.text)
     for item in map(json.loads, re.sub(r"[\d-]{10}T[\d:]{8}Z", format_time(user.clock.now()), text).splitlines()):
         if item["metadata"]["name"] == "odd":

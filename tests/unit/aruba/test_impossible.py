@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from hooks.aruba.manifests.admission import admission_warnings, warning_rules
 from hooks.aruba.model.annotations import RESOURCE_ID
-from tests.support.impossible import CASES, CATALOG, changed
+from tests.support.impossible_values import CASES, CATALOG, changed_sample
 
 RULES = warning_rules(CATALOG)
 
 
 def stored(kind, change):
-    item = changed(kind, change)
+    item = changed_sample(kind, change)
     return item | {"spec": CATALOG[kind].spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)}
 
 

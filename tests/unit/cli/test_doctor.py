@@ -24,7 +24,7 @@ from tests.unit.cli.installed import Installed, status
 VPCS = f"{installed.DEFINITIONS}/vpcs.arubacloud.com"
 ENGINE_CRD = f"{installed.DEFINITIONS}/compositecontrollers.metacontroller.k8s.io"
 
-MANY = len(kinds.ALWAYS)
+MANY = len(kinds.CORE_KINDS)
 
 
 def problems(findings: list[Finding]) -> list[Finding]:

@@ -16,10 +16,10 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncClient
 from hooks.component.manifests import crds as component_crds
 from tests.component.test_hooks_as_waves import lay_out, recorded
-from tests.support.component.runs import annotate, counted, hook_job
+from tests.support.component.runs import hook_job, running_with_recorder, touch_component
 from tests.support.component.user import config_map
 from tests.support.pages import TOP
-from tests.support.releases import released
+from tests.support.releases import extract_release
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import KINDS, Installed, status
 from tests.unit.cli.test_doctor import only_problem
@@ -42,7 +42,7 @@ async def going_back(world: Installed, older) -> list[str]:
 
 
 async def test_what_stands_in_the_way_back(tmp_path) -> None:
-    folder = released("d35a473", tmp_path, "crds") / "crds"
+    folder = extract_release("d35a473", tmp_path, "crds") / "crds"
     older = _read_older_crds(str(folder))
     world = Installed()
     assert await going_back(world, older) == ["ok    the older version can read all objects"]
@@ -63,7 +63,7 @@ async def test_what_stands_in_the_way_back(tmp_path) -> None:
 @pytest.fixture(scope="module")
 def checkout(tmp_path_factory):
     """The release that runs hooks as waves."""
-    return released("166ccbf", tmp_path_factory.mktemp("older"), "crds", "component-operator/crds", "helm")
+    return extract_release("166ccbf", tmp_path_factory.mktemp("older"), "crds", "component-operator/crds", "helm")
 
 
 @pytest.mark.parametrize(
@@ -98,11 +98,11 @@ async def components_going_back(user, older) -> str:
 async def test_components_whose_hooks_the_older_version_would_run_are_named(checkout) -> None:
     older = _read_older_crds(str(checkout))
     plain = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
-    async with counted() as (user, _):
+    async with running_with_recorder() as (user, _):
         await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.until_ready()
         assert (await components_going_back(user, older)).startswith("ok")
-        await annotate(user)
+        await touch_component(user)
         await user.until_ready(2)
         assert (await components_going_back(user, older)).startswith("warn  Component default/app: if its source")
         await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
@@ -113,18 +113,18 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
         await user.remove()
         await user.deploy_files(plain)
         await user.until_ready()
-        await annotate(user)
+        await touch_component(user)
         await user.until_ready(2)
         assert (await components_going_back(user, older)).startswith("ok"), "the Blueprint has no hooks"
 
 
 async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(checkout) -> None:
     older = _read_older_crds(str(checkout))
-    async with counted() as (user, runs):
+    async with running_with_recorder() as (user, runs):
         lay_out(runs, recorded("upgraded"))
         await user.clock.sleep(30)
         assert "operation" in await user.status()
         assert (await components_going_back(user, older)).startswith("ok")
-        await annotate(user)
+        await touch_component(user)
         await user.clock.sleep(30)
         assert "would run its upgrade hooks again" in await components_going_back(user, older)

@@ -18,8 +18,8 @@ from hooks.cli.shared import backup_link
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, AsyncHTTPTransport, Limits, clients
 from hooks.fakes.aruba_cloud import Simulator
+from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
-from tests.support.loopback import Loopback
 
 NOBODY = "0" * 24
 SIGNATURE = "example-signature"

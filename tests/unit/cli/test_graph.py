@@ -71,7 +71,7 @@ async def test_all_nine_kinds_with_every_reference() -> None:
 
 
 async def test_lines_that_follow_from_others_are_left_out() -> None:
-    whole = await draw(world_of(*kinds.needs("CloudServer"), SUBJECTS["CloudServer"]))
+    whole = await draw(world_of(*kinds.prerequisites("CloudServer"), SUBJECTS["CloudServer"]))
     edges = remove_transitive_edges(whole, {"BlockStorage", "ElasticIP"}).edges
     assert {(edge.start.kind, edge.end.kind) for edge in edges} == {
         ("Project", "KeyPair"), ("Project", "VPC"), ("VPC", "Subnet"), ("VPC", "SecurityGroup"),

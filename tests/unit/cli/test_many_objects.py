@@ -26,7 +26,7 @@ from hooks.common.times import format_time
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.fakes.loopback import Loopback
 from tests.support.component.user import component
-from tests.support.manifests import make, project, ref
+from tests.support.manifests import cloud_object, project, ref
 from tests.support.time import LoopClock
 
 CATALOG = discover()
@@ -118,7 +118,7 @@ async def test_a_plan_needs_the_same_passes_and_looks_at_the_same_rows_for_each_
     async def cost(children):
         counts.clear()
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
-        items = [project(), *(make("ElasticIP", f"ip-{number}", spec) for number in range(children))]
+        items = [project(), *(cloud_object("ElasticIP", f"ip-{number}", spec) for number in range(children))]
         for item in items:
             item["metadata"]["finalizers"] = [finalizer_name(CATALOG[item["kind"]].names.plural, GROUP)]
         clock, copies = ShadowClock(LoopClock().now()), ShadowObjects(CATALOG, [], {"default": {"metadata": {}}})

@@ -165,7 +165,7 @@ async def test_a_refused_change_is_not_planned_as_a_success():
         owner = project(namespace="default")
         await system.apply(owner)
         await system.until(system.all_active)
-        await system.faults({"match": {"method": "PUT"}, "then": {"status": 400, "body": {"title": "No"}}})
+        await system.inject_faults({"match": {"method": "PUT"}, "then": {"status": 400, "body": {"title": "No"}}})
         owner["spec"]["description"] = "new"
         await system.patch("Project", "shop", {"spec": owner["spec"]})
         await asyncio.sleep(30)

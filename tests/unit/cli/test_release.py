@@ -207,7 +207,7 @@ async def test_after_the_release_the_cloud_resource_remains_without_its_object(k
     async with system_without_operator() as system:
         running = asyncio.ensure_future(system.metacontroller.run())
         await system.metacontroller.started()
-        await kinds.active(system, kind)
+        await kinds.create_subject(system, kind)
         running.cancel()
         await asyncio.gather(running, return_exceptions=True)
         before = await system.writes()

@@ -17,8 +17,8 @@ from hooks.cli.demo.component import CHART, MANIFESTS
 from hooks.cli.render import SourceFolder, as_yaml
 from hooks.cli.shared.installation import install_command
 from hooks.component.render.documents import read_objects
-from tests.support.offline import component, write
-from tests.support.rendering import chart, showing
+from tests.support.offline import component, write_files
+from tests.support.rendering import chart, config_map_template
 
 WITHOUT_EXTRA = """
 import sys
@@ -30,7 +30,7 @@ sys.exit(main(["render", "-f", "unused"]))
 
 
 def render(folder: Path, pipeline: str, *options: str) -> int:
-    write(folder, chart(a=showing(pipeline)) | {"component.json": json.dumps(component())})
+    write_files(folder, chart(a=config_map_template(pipeline)) | {"component.json": json.dumps(component())})
     return main(["render", "-f", str(folder / "component.json"), "--files", str(folder), *options])
 
 
@@ -76,7 +76,7 @@ def test_a_fault_prints_its_place_and_no_object(tmp_path, capsys):
 
 def test_a_wrong_expression_is_refused_as_in_a_cluster(tmp_path, capsys):
     given = component(healthCheckExprs=[{"apiVersion": "v1", "kind": "ConfigMap", "current": "data.a =="}])
-    write(tmp_path, chart() | {"component.json": json.dumps(given)})
+    write_files(tmp_path, chart() | {"component.json": json.dumps(given)})
     assert main(["render", "-f", str(tmp_path / "component.json"), "--files", str(tmp_path)]) == 1
     assert "healthCheckExprs[0].current is not valid CEL" in capsys.readouterr().err
 
@@ -94,7 +94,7 @@ def test_an_invalid_option_is_refused(option, tmp_path):
 
 
 def test_a_folder_has_only_plain_files_outside_git(tmp_path):
-    write(tmp_path, {".git/config": "", "a/.git": "", "a/.env": "text"})
+    write_files(tmp_path, {".git/config": "", "a/.git": "", "a/.env": "text"})
     (tmp_path / "link").symlink_to("a/.env")
     os.mkfifo(tmp_path / "pipe")
     folder = SourceFolder(tmp_path)

@@ -6,7 +6,7 @@ import pytest
 
 from hooks.cli.why.pod import blocks_workload, find_problem, required_config
 from tests.support.component import pod_states as states
-from tests.support.component.pod_states import container, crashing, ended, placed, waiting
+from tests.support.component.pod_states import container, crashing, scheduled_pod, terminated, waiting
 
 RUNS, LATER = {"running": {}}, container(waiting("PodInitializing"))
 SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy": "Always"}, {"name": "setup"}]}
@@ -19,12 +19,28 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
         (states.NO_SECRET, "CreateContainerConfigError", 'secret "absent" not found'),
         (states.CREATING, "ContainerCreating", "has not been created yet"),
         (states.unschedulable("3 Insufficient cpu"), "Unschedulable", "3 Insufficient cpu.$"),
-        (placed("Running", container(RUNS, "first"), crashing(3)), "CrashLoopBackOff", "exit code 3. Restarts: 4"),
-        (placed("Running", crashing(137, "OOMKilled")), "CrashLoopBackOff", "exit code 137 (OOMKilled)"),
-        (placed("Running", container(RUNS, lastState=ended(2))), "NotReady", "last run ended with exit code 2"),
-        (placed("Pending", LATER, init=(crashing(1, name="setup"),)), "CrashLoopBackOff", "init container setup"),
-        (placed("Pending", LATER, init=(container(RUNS, "setup"),)), "NotReady", "setup has not finished yet"),
-        (placed("Failed", container(ended(7)), init=(container(ended(143), "proxy"),)), "Error", "exit code 7"),
+        (
+            scheduled_pod("Running", container(RUNS, "first"), crashing(3)),
+            "CrashLoopBackOff",
+            "exit code 3. Restarts: 4",
+        ),
+        (scheduled_pod("Running", crashing(137, "OOMKilled")), "CrashLoopBackOff", "exit code 137 (OOMKilled)"),
+        (
+            scheduled_pod("Running", container(RUNS, lastState=terminated(2))),
+            "NotReady",
+            "last run ended with exit code 2",
+        ),
+        (
+            scheduled_pod("Pending", LATER, init=(crashing(1, name="setup"),)),
+            "CrashLoopBackOff",
+            "init container setup",
+        ),
+        (scheduled_pod("Pending", LATER, init=(container(RUNS, "setup"),)), "NotReady", "setup has not finished yet"),
+        (
+            scheduled_pod("Failed", container(terminated(7)), init=(container(terminated(143), "proxy"),)),
+            "Error",
+            "exit code 7",
+        ),
         ({"phase": "Failed", "reason": "Evicted", "message": "The node was low"}, "Evicted", "The node was low"),
         ({}, "NotReady", "Its node has not reported"),
     ],
@@ -36,7 +52,7 @@ def test_the_trouble_of_a_pod(status, reason, text):
 
 
 def test_only_a_job_waits_for_a_pod_that_has_failed():
-    pod = {"status": placed("Failed", container(ended(1)))}
+    pod = {"status": scheduled_pod("Failed", container(terminated(1)))}
     assert (blocks_workload(pod, job=True), blocks_workload(pod, job=False)) == (True, False)
 
 

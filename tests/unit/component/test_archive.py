@@ -12,7 +12,7 @@ from hooks.common.clock import seeded_random
 from hooks.component import archive
 from hooks.component.archive import MIB, unpack
 from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
-from tests.support.artifacts import entry, pack
+from tests.support.artifacts import pack, tar_entry
 
 GOOD = pack({"a": "1", "b": "2"})
 PLAIN = gzip.decompress(GOOD)
@@ -22,30 +22,30 @@ ZEROS = gzip.compress(bytes(MIB)) * 400
 
 def header(content=b"", **fields):
     """Returns one header that can claim anything, as a member of a gzip file."""
-    block = entry("x", **{"size": len(content), **fields}).tobuf(tarfile.GNU_FORMAT)
+    block = tar_entry("x", **{"size": len(content), **fields}).tobuf(tarfile.GNU_FORMAT)
     return gzip.compress(block + content + bytes(-len(content) % 512))
 
 
 HOSTILE = {
-    "symbolic link": (pack({}, entry("a", type=tarfile.SYMTYPE)), "is a link"),
-    "hard link": (pack({}, entry("a", type=tarfile.LNKTYPE)), "is a link"),
-    "device": (pack({}, entry("a", type=tarfile.CHRTYPE)), "is a device"),
+    "symbolic link": (pack({}, tar_entry("a", type=tarfile.SYMTYPE)), "is a link"),
+    "hard link": (pack({}, tar_entry("a", type=tarfile.LNKTYPE)), "is a link"),
+    "device": (pack({}, tar_entry("a", type=tarfile.CHRTYPE)), "is a device"),
     "sparse": (header(type=tarfile.GNUTYPE_SPARSE), "sparse file"),
-    "sparse by pax": (pack({}, entry("a", pax_headers={"GNU.sparse.major": "1"})), "sparse file"),
+    "sparse by pax": (pack({}, tar_entry("a", pax_headers={"GNU.sparse.major": "1"})), "sparse file"),
     "absolute": (pack({"/a": ""}), "not a valid path"),
     "dotted": (pack({"a/../../b": ""}), "not a valid path"),
-    "dotted by pax": (pack({}, entry("a", pax_headers={"path": "../a"})), "not a valid path"),
-    "null in a path": (pack({}, entry("a", pax_headers={"path": "a\0b"})), "not a valid path"),
+    "dotted by pax": (pack({}, tar_entry("a", pax_headers={"path": "../a"})), "not a valid path"),
+    "null in a path": (pack({}, tar_entry("a", pax_headers={"path": "a\0b"})), "not a valid path"),
     "no name": (pack({".": ""}), "not a valid path"),
     "long path": (pack({"a" * 1025: ""}), "more than 1024 characters"),
     "twice": (pack({"a": "1", "./a": "2"}), "'a' is in the archive twice, with different content"),
     "CRD twice": (pack(CHART | {"c/crds/a": "1", "./c/crds/a": "2"}), "twice"),
     "subchart twice": (pack(CHART | {"c/charts/a.tgz": "1", "./c/charts/a.tgz": "2"}), "twice"),
     "other fields in Chart.yaml": (pack(CHART | {"./c/Chart.yaml": "version: 1"}), "twice"),
-    "link as a template": (pack(CHART, entry("c/templates/a.tpl", type=tarfile.SYMTYPE)), "is a link"),
-    "link as a subchart": (pack(CHART, entry("c/charts/db", type=tarfile.SYMTYPE)), "is a link"),
-    "link as values": (pack(CHART, entry("c/prod.yaml", type=tarfile.LNKTYPE)), "is a link"),
-    "link beside a chart": (pack(CHART, entry("d/a", type=tarfile.SYMTYPE)), "is a link"),
+    "link as a template": (pack(CHART, tar_entry("c/templates/a.tpl", type=tarfile.SYMTYPE)), "is a link"),
+    "link as a subchart": (pack(CHART, tar_entry("c/charts/db", type=tarfile.SYMTYPE)), "is a link"),
+    "link as values": (pack(CHART, tar_entry("c/prod.yaml", type=tarfile.LNKTYPE)), "is a link"),
+    "link beside a chart": (pack(CHART, tar_entry("d/a", type=tarfile.SYMTYPE)), "is a link"),
     "dotted on Windows": (pack(CHART | {"c\\..\\a": ""}), "not a valid path"),
     "no end": (gzip.compress(PLAIN[:1024]), "damaged"),
     "file and folder": (pack({"a/b/c": "", "a.b": "", "a": ""}), "a file and a folder"),
@@ -68,7 +68,7 @@ HOSTILE = {
 @pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
 def test_all_formats(form):
     files = {"empty": b"", "ü/" * 40 + "long": b"1", "..a": seeded_random(1).randbytes(100_001), "zeros": bytes(MIB)}
-    folders = [entry(name, type=tarfile.DIRTYPE) for name in (".", "./ü")]
+    folders = [tar_entry(name, type=tarfile.DIRTYPE) for name in (".", "./ü")]
     assert unpack(pack({f"./{path}": data for path, data in files.items()}, *folders, form=form)) == files
 
 

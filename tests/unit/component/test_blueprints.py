@@ -19,7 +19,7 @@ from hooks.component.settings import Settings
 from hooks.fakes.metacontroller import Metacontroller
 from hooks.kube import KubeClient
 from hooks.server import InFlightLimiter, ServerLimits, build_webhook_app
-from tests.support.component.cluster import Cluster
+from tests.support.component.cluster import FakeCluster
 
 HOOKS = "hooks.test"
 
@@ -41,7 +41,7 @@ def composite():
 
 @asynccontextmanager
 async def running():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     kube = KubeClient(cluster.client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     telemetry = Telemetry(create_logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
     search, labels = ComponentSearch(cluster.objects, kube, Settings), LabelWriter(cluster.objects, kube, telemetry.log)
@@ -119,7 +119,9 @@ async def test_a_component_that_is_being_deleted_needs_no_version():
         await cluster.blueprint("web", a="1")
         live = await cluster.component("one", "web")
         await cluster.run_component("one")
-        await cluster.objects.patch(COMPONENT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.soon())
+        await cluster.objects.patch(
+            COMPONENT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.deadline()
+        )
         await cluster.delete(COMPONENT, "one")
         await cluster.blueprint("web", a="2")
         await asyncio.sleep(700)
@@ -139,7 +141,7 @@ async def test_a_blueprint_stays_while_components_use_it():
         await cluster.component("other", "next")
         await cluster.run_component("other")
         moved = {"spec": {"sourceRef": {"blueprint": {"name": "next"}}}}
-        await cluster.objects.patch(COMPONENT, live, moved, cluster.soon())
+        await cluster.objects.patch(COMPONENT, live, moved, cluster.deadline())
         await asyncio.sleep(1)
         await cluster.delete(BLUEPRINT, "web")
         await asyncio.sleep(1)

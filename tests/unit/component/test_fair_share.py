@@ -9,10 +9,10 @@ import pytest
 from hooks.component.fair_share import FairShareLimiter, NamespaceBusyError
 from hooks.component.render.pool import BORROW_SECONDS, START_AFTER, WorkerPool
 from hooks.component.render.process import RenderResult
-from tests.support.rendering import job_of
+from tests.support.rendering import build_render_job
 from tests.unit.component.render.test_renderer import Scripted
 
-OTHER = job_of({})._replace(component_namespace="blue")
+OTHER = build_render_job({})._replace(component_namespace="blue")
 
 
 @pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])
@@ -56,7 +56,7 @@ async def test_a_cancelled_wait_takes_no_place():
 async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after):
     pool, clock = WorkerPool([Scripted(), Scripted()]), asyncio.get_running_loop().time
     # The turn is that of the Component's own Namespace, whatever its spec says.
-    jobs = [job_of({}, name="endless", namespace=f"team-{number}") for number in range(8)]
+    jobs = [build_render_job({}, name="endless", namespace=f"team-{number}") for number in range(8)]
     endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)
     await asyncio.sleep(after)
     assert after < BORROW_SECONDS or any(worker.running for worker in pool.workers)
@@ -71,7 +71,7 @@ async def test_a_free_worker_starts_during_a_slow_job():
     pool = WorkerPool([Scripted(), Scripted()])
     await pool.run(OTHER)
     assert pool.running == 0  # these count as running only after `start`
-    await pool.run(job_of({}, name="endless"))
+    await pool.run(build_render_job({}, name="endless"))
     assert pool.running == 1
 
 

@@ -14,7 +14,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from tests.support.offline import component
-from tests.support.rendering import Files, InProcess, chart, showing
+from tests.support.rendering import Files, InProcessWorker, chart, config_map_template
 from tests.support.time import EPOCH
 
 
@@ -27,7 +27,7 @@ def joined(*objects: Any) -> str:
 
 
 async def preview(files: Files | None, *given: Any) -> Any:
-    renderer = Renderer(WorkerPool([InProcess()]))
+    renderer = Renderer(WorkerPool([InProcessWorker()]))
     manifests = read_manifests(read_objects({"mine.yaml": joined(*given)}))
     return await (await load_offline(manifests, files, ClusterFacts("v1.36.0", (), 1, b"seed", EPOCH))).preview(
         renderer
@@ -35,7 +35,7 @@ async def preview(files: Files | None, *given: Any) -> Any:
 
 
 async def test_the_blueprint_and_the_secrets_come_from_the_file():
-    files = chart(a=showing('print .Values.time " ${zone}"'))
+    files = chart(a=config_map_template('print .Values.time " ${zone}"'))
     result = await preview(
         None,
         component(valuesFrom=[{"name": "a"}], postBuild={"substituteFrom": [{"name": "b"}]}),
@@ -64,13 +64,13 @@ async def test_only_namespaced_kinds_get_a_namespace_and_a_guess_is_named():
 )
 async def test_a_list_has_the_selected_objects(selector, names):
     given = item("Pod", "b", labels={"k": "2"}), item("Pod", "a", labels={"k": "1"}), item("Pod", "c"), item("Service")
-    files = {"a.yaml": showing(f'lookupList "v1" "Pod" "" "{selector}" | toJson')}
+    files = {"a.yaml": config_map_template(f'lookupList "v1" "Pod" "" "{selector}" | toJson')}
     found = json.loads((await preview(files, component(), *given)).objects[0]["data"]["text"])
     assert "".join(entry["metadata"]["name"] for entry in found) == names
 
 
 async def test_lookup_respects_the_namespace():
-    files = chart(a=showing('list (lookup "v1" "Pod" "shop" "a").kind (lookup "v1" "Pod" "other" "a")'))
+    files = chart(a=config_map_template('list (lookup "v1" "Pod" "shop" "a").kind (lookup "v1" "Pod" "other" "a")'))
     assert (await preview(files, component(), item("Pod"))).objects[0]["data"] == {"text": "[Pod map[]]"}
 
 
@@ -79,8 +79,8 @@ async def test_lookup_respects_the_namespace():
     [
         (joined(item("Pod"), item("Pod")), "duplicate object"),
         (joined(item("CronJob", version="batch/v1beta1")), "write batch/v1"),
-        (showing('lookup "example.com/v1" "Menu" "a" "b"'), "add --api-versions example.com/v1/Menu"),
-        (showing('lookupList "v1" "Pod" "" "a b"'), "not a valid label selector"),
+        (config_map_template('lookup "example.com/v1" "Menu" "a" "b"'), "add --api-versions example.com/v1/Menu"),
+        (config_map_template('lookupList "v1" "Pod" "" "a b"'), "not a valid label selector"),
     ],
 )
 async def test_faults_of_the_manifests(text, fault):

@@ -6,8 +6,8 @@ from hooks.common.clock import seeded_random
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.loopback import Loopback
 from hooks.kube.dynamic import DynamicClient
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 
@@ -31,5 +31,5 @@ class World:
         app = self._scripted.pop(0) if self._scripted else self.api.app
         await app(scope, receive, send)
 
-    def soon(self, seconds=10.0):
+    def deadline(self, seconds=10.0):
         return Deadline(self.clock.monotonic() + seconds)

@@ -12,8 +12,8 @@ from starlette.routing import Route
 
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
+from hooks.fakes.loopback import Loopback
 from hooks.kube import KubeClient
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 
@@ -119,7 +119,7 @@ class World:
             **more,
         )
 
-    def soon(self, seconds=10.0):
+    def deadline(self, seconds=10.0):
         return Deadline(self.clock.monotonic() + seconds)
 
 

@@ -18,7 +18,7 @@ async def annotate(world, annotations=None, labels=None, uid="u-1", version="41"
         resource_version=version,
         annotations=annotations or {},
         labels=labels or {},
-        deadline=more.get("deadline") or world.soon(),
+        deadline=more.get("deadline") or world.deadline(),
     )
 
 
@@ -43,7 +43,7 @@ async def test_a_patch_sends_uid_and_version_and_returns_the_live_object():
 
 
 async def replace_finalizers(world, finalizers, version="41"):
-    fence = {"uid": "u-1", "resource_version": version, "deadline": world.soon()}
+    fence = {"uid": "u-1", "resource_version": version, "deadline": world.deadline()}
     return await world.kube.set_finalizers("vpcs", "team-blue", "net-a", finalizers=finalizers, **fence)
 
 
@@ -61,11 +61,11 @@ async def test_a_namespace_is_read_from_the_core_group():
     world = World()
     raw = {"kind": "Namespace", "metadata": {"name": "team-blue", "annotations": {"a": "b"}}}
     world.api.put("/api/v1/namespaces/team-blue", raw)
-    assert await world.kube.get_namespace("team-blue", world.soon()) == raw
-    assert await world.kube.get_namespace("team-red", world.soon()) is None
+    assert await world.kube.get_namespace("team-blue", world.deadline()) == raw
+    assert await world.kube.get_namespace("team-red", world.deadline()) is None
     asked = len(world.api.requests)
     for impossible in ("../secrets", "a" * 254):
-        assert await world.kube.get_namespace(impossible, world.soon()) is None
+        assert await world.kube.get_namespace(impossible, world.deadline()) is None
     assert len(world.api.requests) == asked
     assert [request[1] for request in world.api.requests] == [
         "/api/v1/namespaces/team-blue",
@@ -81,13 +81,13 @@ async def test_a_crd_that_is_deleted_or_missing_counts_as_deleting(metadata, exp
     path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/vpcs.arubacloud.com"
     if metadata is not None:
         world.api.put(path, {"metadata": {"name": "vpcs.arubacloud.com", **metadata}})
-    assert await world.kube.is_crd_deleting("vpcs", world.soon()) is expected
+    assert await world.kube.is_crd_deleting("vpcs", world.deadline()) is expected
 
 
 async def test_without_a_selector_all_objects_are_listed():
     world = World()
     world.api.answers = [JSONResponse({"kind": "List", "metadata": {}, "items": [vpc()]})]
-    assert await world.kube.list_objects("vpcs", "", world.soon()) == [vpc()]
+    assert await world.kube.list_objects("vpcs", "", world.deadline()) == [vpc()]
     assert world.api.requests[0][2] == {"limit": "100"}
 
 
@@ -141,11 +141,11 @@ async def test_every_other_error_response_is_a_failure(answer, expected):
     world = World()
     calls = (
         lambda: annotate(world, {"a": "1"}),
-        lambda: world.kube.get_object("vpcs", "team-blue", "net-a", world.soon()),
-        lambda: world.kube.list_objects("vpcs", "a=b", world.soon()),
-        lambda: world.kube.delete("vpcs", "team-blue", "net-a", "u-1", world.soon()),
-        lambda: world.kube.get_namespace("team-blue", world.soon()),
-        lambda: world.kube.is_crd_deleting("vpcs", world.soon()),
+        lambda: world.kube.get_object("vpcs", "team-blue", "net-a", world.deadline()),
+        lambda: world.kube.list_objects("vpcs", "a=b", world.deadline()),
+        lambda: world.kube.delete("vpcs", "team-blue", "net-a", "u-1", world.deadline()),
+        lambda: world.kube.get_namespace("team-blue", world.deadline()),
+        lambda: world.kube.is_crd_deleting("vpcs", world.deadline()),
         lambda: replace_finalizers(world, []),
     )
     for ask in calls:
@@ -157,8 +157,8 @@ async def test_a_200_without_an_object_is_a_failure():
     world = World()
     world.api.answers = [Response("", 200), Response("hello", 200), JSONResponse({"kind": "List"})]
     assert isinstance(await annotate(world, {"a": "1"}), KubeFailure)
-    assert isinstance(await world.kube.get_object("vpcs", "team-blue", "net-a", world.soon()), KubeFailure)
-    assert isinstance(await world.kube.list_objects("vpcs", "a=b", world.soon()), KubeFailure)
+    assert isinstance(await world.kube.get_object("vpcs", "team-blue", "net-a", world.deadline()), KubeFailure)
+    assert isinstance(await world.kube.list_objects("vpcs", "a=b", world.deadline()), KubeFailure)
 
 
 async def test_the_servers_message_becomes_one_line_of_limited_length():
@@ -173,8 +173,8 @@ async def test_the_servers_message_becomes_one_line_of_limited_length():
 async def test_get_returns_the_object_or_none():
     world = World()
     world.api.put(PATH, vpc())
-    assert await world.kube.get_object("vpcs", "team-blue", "net-a", world.soon()) == vpc()
-    assert await world.kube.get_object("vpcs", "team-blue", "other", world.soon()) is None
+    assert await world.kube.get_object("vpcs", "team-blue", "net-a", world.deadline()) == vpc()
+    assert await world.kube.get_object("vpcs", "team-blue", "other", world.deadline()) is None
 
 
 async def test_a_list_reads_all_pages_of_all_namespaces():
@@ -182,7 +182,7 @@ async def test_a_list_reads_all_pages_of_all_namespaces():
     world.api.page = 2
     for n in range(5):
         world.api.put(f"{PREFIX}/namespaces/n/vpcs/{n}", vpc(name=str(n)))
-    found = await world.kube.list_objects("vpcs", "arubacloud.com/uses-u-1", world.soon())
+    found = await world.kube.list_objects("vpcs", "arubacloud.com/uses-u-1", world.deadline())
     assert [item["metadata"]["name"] for item in found] == list("01234")
     assert [path for _, path, *_ in world.api.requests] == [f"{PREFIX}/vpcs"] * 3
     queries = [query for _, _, query, *_ in world.api.requests]
@@ -194,7 +194,7 @@ async def test_a_list_that_fails_on_a_later_page_is_a_failure():
     world = World()
     first = JSONResponse({"items": [vpc()], "metadata": {"continue": "t"}})
     world.api.answers = [first, status(410, "Expired", "the list is too old")]
-    answer = await world.kube.list_objects("vpcs", "a=b", world.soon())
+    answer = await world.kube.list_objects("vpcs", "a=b", world.deadline())
     assert answer == failure(410, "the list is too old", "Expired")
 
 
@@ -206,9 +206,9 @@ async def test_the_wait_for_a_small_page_ends_at_the_deadline():
 
     large = {"items": [vpc(annotations={"a": "x" * 10**5})], "metadata": {"continue": "t"}}
     world.api.answers = [JSONResponse(large), silence, JSONResponse(large)]
-    slow = asyncio.ensure_future(world.kube.list_objects("vpcs", "", world.soon(20)))
+    slow = asyncio.ensure_future(world.kube.list_objects("vpcs", "", world.deadline(20)))
     await asyncio.sleep(1)
-    assert isinstance(await world.kube.list_objects("vpcs", "a=b", world.soon(0.2)), KubeFailure)
+    assert isinstance(await world.kube.list_objects("vpcs", "a=b", world.deadline(0.2)), KubeFailure)
     assert (len(world.api.requests), slow.done()) == (3, False)
     await slow
 
@@ -216,11 +216,11 @@ async def test_the_wait_for_a_small_page_ends_at_the_deadline():
 async def test_delete_sends_the_uid_as_a_precondition():
     world = World()
     world.api.put(PATH, vpc())
-    assert isinstance(await world.kube.delete("vpcs", "team-blue", "net-a", "u-0", world.soon()), Stale)
+    assert isinstance(await world.kube.delete("vpcs", "team-blue", "net-a", "u-0", world.deadline()), Stale)
     assert PATH in world.api.objects
-    assert await world.kube.delete("vpcs", "team-blue", "net-a", "u-1", world.soon()) is None
+    assert await world.kube.delete("vpcs", "team-blue", "net-a", "u-1", world.deadline()) is None
     assert PATH not in world.api.objects
-    assert await world.kube.delete("vpcs", "team-blue", "net-a", "u-1", world.soon()) is None
+    assert await world.kube.delete("vpcs", "team-blue", "net-a", "u-1", world.deadline()) is None
 
 
 async def test_a_missing_response_is_a_failure_at_the_deadline():
@@ -230,14 +230,14 @@ async def test_a_missing_response_is_a_failure_at_the_deadline():
         await asyncio.sleep(3600)
 
     world.api.answers = [silence]
-    answer = await annotate(world, {"a": "1"}, deadline=world.soon(3))
+    answer = await annotate(world, {"a": "1"}, deadline=world.deadline(3))
     assert answer == KubeFailure("the Kubernetes API did not answer within 3 s")
     assert world.clock.monotonic() == pytest.approx(3, abs=0.1)
 
 
 async def test_nothing_is_sent_after_the_deadline():
     world = World()
-    assert isinstance(await annotate(world, {"a": "1"}, deadline=world.soon(-1)), KubeFailure)
+    assert isinstance(await annotate(world, {"a": "1"}, deadline=world.deadline(-1)), KubeFailure)
     assert not world.api.requests
 
 
@@ -252,9 +252,9 @@ async def test_an_unreachable_server_is_a_failure():
 async def test_an_invalid_name_cannot_lead_to_another_path(name):
     world = World()
     world.api.put(PATH, vpc())
-    assert isinstance(await world.kube.get_object("vpcs", "team-blue", name, world.soon()), KubeFailure)
-    assert not name or isinstance(await world.kube.get_object("vpcs", name, "net-a", world.soon()), KubeFailure)
-    assert isinstance(await world.kube.delete("vpcs", "team-blue", name, "u-1", world.soon()), KubeFailure)
+    assert isinstance(await world.kube.get_object("vpcs", "team-blue", name, world.deadline()), KubeFailure)
+    assert not name or isinstance(await world.kube.get_object("vpcs", name, "net-a", world.deadline()), KubeFailure)
+    assert isinstance(await world.kube.delete("vpcs", "team-blue", name, "u-1", world.deadline()), KubeFailure)
     assert not world.api.requests
 
 
@@ -263,5 +263,5 @@ async def test_calls_are_reported_to_the_observer():
     world.api.put(PATH, vpc())
     await annotate(world, {"a": "1"})
     world.net.cut("kube")
-    await world.kube.get_object("vpcs", "team-blue", "net-a", world.soon())
+    await world.kube.get_object("vpcs", "team-blue", "net-a", world.deadline())
     assert [item[:3] for item in world.seen] == [("PATCH", "vpcs", 200), ("GET", "vpcs", 0)]

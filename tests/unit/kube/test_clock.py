@@ -15,7 +15,7 @@ async def _after(skew, *more):
     world.api.put(PATH, vpc())
     for seconds in (skew, *more):
         world.api.skew = timedelta(seconds=seconds)
-        await world.kube.get_object("vpcs", "team-blue", "net-a", world.soon())
+        await world.kube.get_object("vpcs", "team-blue", "net-a", world.deadline())
     return (world.kube.now() - world.clock.now()).total_seconds()
 
 

@@ -14,7 +14,7 @@ from tests.unit.kube.any_kind import World
 
 async def test_kinds_are_found_with_their_scope_and_preferred_version():
     world = World()
-    found = await world.objects.resources(world.soon())
+    found = await world.objects.resources(world.deadline())
     configmap = found.find("", "ConfigMap")
     assert (configmap.api_version, configmap.plural, configmap.namespaced) == ("v1", "configmaps", True)
     assert {"list", "patch", "delete"} <= configmap.verbs
@@ -27,19 +27,19 @@ async def test_kinds_are_found_with_their_scope_and_preferred_version():
 
 async def test_the_list_is_read_again_after_a_while_or_when_asked():
     world = World()
-    await world.objects.resources(world.soon())
+    await world.objects.resources(world.deadline())
     await world.client.post(CRDS, json=crd())
-    assert (await world.objects.resources(world.soon())).find(GROUP, "Widget") is None
-    assert (await world.objects.resources(world.soon(), fresh=True)).find(GROUP, "Widget").plural == "widgets"
+    assert (await world.objects.resources(world.deadline())).find(GROUP, "Widget") is None
+    assert (await world.objects.resources(world.deadline(), fresh=True)).find(GROUP, "Widget").plural == "widgets"
     await world.client.delete(f"{CRDS}/widgets.{GROUP}")
     await asyncio.sleep(31)
-    assert (await world.objects.resources(world.soon())).find(GROUP, "Widget") is None
+    assert (await world.objects.resources(world.deadline())).find(GROUP, "Widget") is None
 
 
 async def test_an_unchanged_list_is_not_sent_again():
     world = World()
-    first = await world.objects.resources(world.soon())
-    again = await world.objects.resources(world.soon(), fresh=True)
+    first = await world.objects.resources(world.deadline())
+    again = await world.objects.resources(world.deadline(), fresh=True)
     assert [kind.plural for kind in again] == [kind.plural for kind in first]
     assert [status for _, what, status, _ in world.seen if what == "discovery"] == [200, 200, 304, 304]
 
@@ -53,11 +53,11 @@ async def test_what_changed_before_a_failure_is_not_lost():
 
     one, two = group("one"), {"items": []}
     world.script(JSONResponse(one, headers={"ETag": "a"}), JSONResponse(two, headers={"ETag": "b"}))
-    await world.objects.resources(world.soon())
+    await world.objects.resources(world.deadline())
     changed = JSONResponse(group("two"), headers={"ETag": "c"})
     world.script(changed, JSONResponse({}, 503), JSONResponse(None, 304), JSONResponse(None, 304))
-    assert isinstance(await world.objects.resources(world.soon(), fresh=True), KubeFailure)
-    assert (await world.objects.resources(world.soon(), fresh=True)).find("", "Two") is not None
+    assert isinstance(await world.objects.resources(world.deadline(), fresh=True), KubeFailure)
+    assert (await world.objects.resources(world.deadline(), fresh=True)).find("", "Two") is not None
 
 
 async def test_groups_that_are_unavailable_are_named():
@@ -65,7 +65,7 @@ async def test_groups_that_are_unavailable_are_named():
     versions = [{"version": "v1", "freshness": "Stale"}]
     items = [{"metadata": {"name": "metrics.k8s.io"}, "versions": versions}, {"metadata": {"name": "apps"}}]
     world.script(JSONResponse({"items": []}), JSONResponse({"items": items}))
-    assert (await world.objects.resources(world.soon())).unavailable == {"metrics.k8s.io"}
+    assert (await world.objects.resources(world.deadline())).unavailable == {"metrics.k8s.io"}
 
 
 @pytest.mark.parametrize(
@@ -78,11 +78,11 @@ async def test_groups_that_are_unavailable_are_named():
 async def test_without_a_list_there_is_a_failure(answer, text):
     world = World()
     world.script(answer)
-    failure = await world.objects.resources(world.soon())
+    failure = await world.objects.resources(world.deadline())
     assert text in failure.text
 
 
 async def test_without_time_nothing_is_asked():
     world = World()
-    assert isinstance(await world.objects.resources(world.soon(0)), KubeFailure)
+    assert isinstance(await world.objects.resources(world.deadline(0)), KubeFailure)
     assert world.seen == []

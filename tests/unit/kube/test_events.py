@@ -17,7 +17,7 @@ def _kept(world):
 async def test_an_event_names_the_object_and_its_source():
     world = World()
     world.kube.record_event(vpc(), "VPC", True, "ChangeRefused", "spec.cidr\ncannot\x1b change")
-    await world.kube.drain(world.soon())
+    await world.kube.drain(world.deadline())
     (event,) = _kept(world)
     assert event["involvedObject"] == {
         "apiVersion": "arubacloud.com/v1alpha1",
@@ -43,7 +43,7 @@ async def test_recording_an_event_does_not_wait_for_the_server():
     world.api.answers = [silence]
     world.kube.record_event(vpc(), "VPC", False, "Created", "x")
     assert world.clock.monotonic() < 0.1
-    await world.kube.drain(world.soon(60))
+    await world.kube.drain(world.deadline(60))
     assert world.clock.monotonic() == pytest.approx(5, abs=0.2)
 
 
@@ -54,7 +54,7 @@ async def test_an_equal_event_within_ten_minutes_is_sent_once():
         await asyncio.sleep(100)
     world.kube.record_event(vpc(uid="u-2"), "VPC", False, "Created", "x")
     world.kube.record_event(vpc(), "VPC", False, "Created", "y")
-    await world.kube.drain(world.soon())
+    await world.kube.drain(world.deadline())
     assert len(world.api.requests) == len(_kept(world)) == 3
 
 
@@ -67,7 +67,7 @@ async def test_later_equal_events_and_those_of_other_replicas_are_counted():
     other.kube.record_event(vpc(resourceVersion="55"), "VPC", False, "Created", "x")
     await asyncio.sleep(700)
     world.kube.record_event(vpc(), "VPC", False, "Created", "x")
-    await world.kube.drain(world.soon())
+    await world.kube.drain(world.deadline())
     (event,) = _kept(world)
     assert event["count"] == 3
     assert (event["firstTimestamp"], event["lastTimestamp"]) == ("2026-07-01T08:00:00Z", "2026-07-01T08:12:10Z")
@@ -86,7 +86,7 @@ async def test_a_full_queue_drops_the_oldest_events():
     world = World()
     for n in range(1500):
         world.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
-    await world.kube.drain(world.soon(60))
+    await world.kube.drain(world.deadline(60))
     kept = {event["message"] for event in _kept(world)}
     assert len(kept) == 1000
     assert "message 1499" in kept
@@ -99,7 +99,7 @@ async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_a
         world.kube.record_event(vpc(namespace="noisy"), "VPC", True, "Failed", f"message {n}")
         if n in (0, 1400):
             world.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
-    await world.kube.drain(world.soon(60))
+    await world.kube.drain(world.deadline(60))
     first = [raw["message"] for raw in list(world.api.objects.values())[:10] if raw["kind"] == "Event"]
     assert [event["message"] for event in _kept(world)] == ["message 0", "message 1400"]
     assert "message 1400" in first
@@ -110,14 +110,14 @@ async def test_events_are_dropped_while_the_server_is_unreachable():
     world.net.cut("kube")
     world.kube.record_event(vpc(), "VPC", False, "Created", "x")
     world.kube.record_event({}, "VPC", False, "Created", "an object without a name")
-    await world.kube.drain(world.soon())
-    await world.kube.drain(world.soon())
+    await world.kube.drain(world.deadline())
+    await world.kube.drain(world.deadline())
 
 
 async def test_long_messages_and_names_are_shortened():
     world = World()
     world.kube.record_event(vpc(name="n" * 229 + "." + "n" * 23), "VPC", False, "Created", "m" * 5000)
-    await world.kube.drain(world.soon())
+    await world.kube.drain(world.deadline())
     (event,) = _kept(world)
     assert len(event["message"]) == 1024
     assert len(event["metadata"]["name"]) <= 253
@@ -133,6 +133,6 @@ async def test_draining_ends_at_the_deadline():
     world.api.answers = [silence] * 3
     for n in range(3):
         world.kube.record_event(vpc(), "VPC", False, "Created", str(n))
-    await world.kube.drain(world.soon(2))
+    await world.kube.drain(world.deadline(2))
     assert world.clock.monotonic() == pytest.approx(2, abs=0.1)
     assert PATH not in world.api.objects

@@ -13,10 +13,10 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.fakes.kubernetes import KubernetesApi
+from hooks.fakes.loopback import Loopback
 from hooks.kube import KubeClient
 from hooks.kube.lists import OBJECTS_PER_REQUEST
 from tests.support.conditional_patch import check_conditional_patch
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 CRD = Path(__file__).parents[3] / "crds" / "vpcs.yaml"

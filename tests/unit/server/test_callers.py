@@ -22,8 +22,9 @@ async def ask(world: World, hook: str = "sync", **headers: str):
 
 
 @pytest.mark.parametrize("hook", ["sync", "finalize", "customize"])
-async def test_case_19_requests_without_the_right_token_are_rejected(hook):
-    """Case 19: a missing, wrong or partial token and another scheme get a 401, which does not repeat the sent value."""
+@pytest.mark.field_case(19)
+async def test_requests_without_the_right_token_are_rejected(hook):
+    """A missing, wrong or partial token and another scheme get a 401, which does not repeat the sent value."""
     here = world(ONE)
     for sent in ("", ONE, f"Bearer {ONE[:-1]}", f"Bearer {ONE}x", "Bearer ", f"Basic {ONE}", "Bearer wróng", "Bearer"):
         answer = await ask(here, hook, **({"authorization": sent.encode()} if sent else {}))
@@ -49,8 +50,9 @@ async def test_without_a_configured_token_only_trusted_connections_are_accepted(
     assert (await ask(world(trusted=trusted))).status_code == status
 
 
-async def test_case_19_every_token_is_compared_in_constant_time(monkeypatch):
-    """Case 19: all tokens are compared with hmac, even after a match."""
+@pytest.mark.field_case(19)
+async def test_every_token_is_compared_in_constant_time(monkeypatch):
+    """All tokens are compared with hmac, even after a match."""
     seen = []
     monkeypatch.setattr(module, "compare_digest", lambda a, b: seen.append((a, b)) or hmac.compare_digest(a, b))
     await ask(world(ONE, TWO), authorization=f"Bearer {ONE}")

@@ -3,8 +3,8 @@ from __future__ import annotations
 import asyncio
 
 from hooks.common.http import AsyncClient
+from hooks.fakes.loopback import Loopback
 from hooks.server import HealthChecks, PeerHealth, build_metrics_app
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 from tests.unit.server.world import World
 

@@ -71,7 +71,7 @@ async def test_sockets_have_the_protocol_tcp():
 
 
 async def test_a_stopping_server_closes_connections_and_ends_its_passes():
-    """Case 112: kept connections are served for a short time and then closed. After that no new call is accepted."""
+    """Kept connections are served for a short time and then closed. After that no new call is accepted."""
     world, clock = World(), SystemClock()
     server, closed, go = Server(world.app), [], asyncio.Event()
     world.engine.before = go.wait

@@ -11,8 +11,8 @@ from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.common.webhook_api.controller import Controller
 from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, RelatedRule, SyncReply
+from hooks.fakes.loopback import Loopback
 from hooks.server import HealthChecks, InFlightLimiter, ServerLimits, build_webhook_app
-from tests.support.loopback import Loopback
 from tests.support.time import LoopClock
 
 API = "arubacloud.com/v1alpha1"

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.support import shared
-from tests.support.offline import write
+from tests.support.offline import write_files
 from tests.support.pages import TOP
 
 SKIPPING_TESTS = """
@@ -40,7 +40,7 @@ def folders(tmp_path, monkeypatch):
     monkeypatch.setattr(shared, "SHARED", tmp_path / "shared")
     monkeypatch.setattr(shared, "DOWNLOADS", tmp_path / "downloads")
     monkeypatch.delenv(shared.REQUIRED, raising=False)
-    return write(tmp_path, {"shared/openapi/a": "", "downloads/openapi/a": "", "downloads/openapi/b": ""})
+    return write_files(tmp_path, {"shared/openapi/a": "", "downloads/openapi/a": "", "downloads/openapi/b": ""})
 
 
 def outcome_of(name: str) -> Path | BaseException:
@@ -68,7 +68,7 @@ def test_a_required_file_that_the_shared_folder_lacks_fails_the_test(monkeypatch
 def test_make_openapi_gets_the_pinned_revision_and_keeps_it_if_a_download_fails(tmp_path):
     origin = tmp_path / "origin"
     for text in ("pinned", "later"):
-        write(origin, {"static/openapi/project.json": text})
+        write_files(origin, {"static/openapi/project.json": text})
         commit = "git init && git add . && git -c user.name=test -c user.email=test@example.com commit -m change"
         run("sh", "-c", commit, cwd=origin).check_returncode()
     pinned = run("git", "rev-parse", "HEAD~", cwd=origin).stdout.strip()
@@ -81,7 +81,7 @@ def test_make_openapi_gets_the_pinned_revision_and_keeps_it_if_a_download_fails(
 
 def test_a_run_with_workers_ends_with_one_line_for_each_reason_to_skip(tmp_path, pytestconfig):
     assert pytestconfig.pluginmanager.has_plugin("tests.support.skips")
-    write(tmp_path, {"test_skipping.py": SKIPPING_TESTS})
+    write_files(tmp_path, {"test_skipping.py": SKIPPING_TESTS})
     environ = {"PYTHONPATH": str(TOP), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     done = run(sys.executable, "-m", "pytest", "-pxdist", "-ptests.support.skips", "-n1", cwd=tmp_path, **environ)
     assert done.stdout.splitlines()[-3:-1] == [
@@ -95,7 +95,7 @@ def ci_run(tmp_path):
     """Runs a copy of `.ci/run` with a make that prints its target, and that fails for the target in FAILING."""
     make = 'echo "make $* required=${REQUIRE_SHARED:-0}"; test "$1" != "${FAILING:-}"'
     for name, text in {"make": make, "micromamba": "", "python3": ""}.items():
-        (write(tmp_path / "bin", {name: f"#!/bin/sh\n{text}\n"}) / name).chmod(0o755)
+        (write_files(tmp_path / "bin", {name: f"#!/bin/sh\n{text}\n"}) / name).chmod(0o755)
     shutil.copytree(TOP / ".ci", tmp_path / "clone/.ci")
     environ = {"PATH": f"{tmp_path / 'bin'}:{os.environ['PATH']}", "HOME": str(tmp_path)}
     return lambda *words, **more: run(tmp_path / "clone/.ci/run", *words, cwd=tmp_path, **environ, **more)

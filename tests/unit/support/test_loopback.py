@@ -8,7 +8,7 @@ from starlette.responses import JSONResponse, StreamingResponse
 from starlette.routing import Route
 
 from hooks.common.http import AsyncClient, ConnectError, ReadError, ReadTimeout
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
 
 
 def make():

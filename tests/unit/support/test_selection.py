@@ -12,13 +12,13 @@ import pytest
 from tests.selection import CORE, few
 from tests.support.kinds import ALL
 from tests.support.pages import TOP
-from tests.support.system import STACK, System
+from tests.support.system import SERVER_KINDS, System
 
 
 def test_the_engine_is_tested_on_the_core_kinds_and_one_more():
     chosen = [few(f"test_{number}", ALL) for number in range(100)]
     assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}
-    assert {kind for _, _, kind in chosen} == set(STACK) - set(CORE)
+    assert {kind for _, _, kind in chosen} == set(SERVER_KINDS) - set(CORE)
 
 
 def test_a_new_kind_changes_no_choice():
@@ -45,7 +45,7 @@ def collected(*options):
 def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
     """The tests of renames are not counted: they list their kinds, so a further kind adds no case to them."""
     cases = [case for case in collected() if not case.startswith("tests/behaviour/rename/test_moved_from.py")]
-    for kind in set(ALL) - set(STACK):
+    for kind in set(ALL) - set(SERVER_KINDS):
         own = [case for case in cases if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]
         assert 5 < len(own) < 30, "\n".join(own)
     product = collected("--kind=all", "tests/behaviour/delete/test_deletion.py")

@@ -12,7 +12,7 @@ from hooks.common.clock import Random
 from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.component_campaign.chaos import SLOW
-from tests.support.component.running import BEHIND, RunningCluster
+from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
 
 _UNAVAILABLE = JSONResponse({"kind": "Status", "status": "Failure", "code": 503}, 503)
 
@@ -20,7 +20,9 @@ _UNAVAILABLE = JSONResponse({"kind": "Status", "status": "Failure", "code": 503}
 class Faults:
     """Aims at the operator's requests, so that faults fall into the transitions and not into the pauses."""
 
-    def __init__(self, cluster: RunningCluster, delivery: Lagging, chance: Random, note: Callable[[str], None]) -> None:
+    def __init__(
+        self, cluster: ComponentSystem, delivery: Lagging, chance: Random, note: Callable[[str], None]
+    ) -> None:
         self._cluster = cluster
         self._delivery = delivery
         self._chance = chance
@@ -29,7 +31,7 @@ class Faults:
         self._controller = asyncio.ensure_future(cluster.metacontroller.run())
         self._restarts: list[asyncio.Task[None]] = []
         self._left = 0
-        cluster.net.hosts[BEHIND] = self._serve
+        cluster.net.hosts[KUBE_FOR_HOOKS] = self._serve
 
     def arm(self) -> None:
         """Plans a few faults for the next requests."""

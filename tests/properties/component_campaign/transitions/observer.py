@@ -12,7 +12,7 @@ from typing import NamedTuple
 from hooks.common.telemetry.log import CONTEXT_FIELDS
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.component_campaign.transitions.source import PVC, VERSION, Version, is_kept, part_of
-from tests.support.component.running import RunningCluster
+from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
 IN_FLIGHT = 20.0
@@ -35,7 +35,7 @@ class Request(NamedTuple):
 class Observer:
     """`objects` are those of the application, by kind and name."""
 
-    def __init__(self, cluster: RunningCluster, note: Callable[[str], None]) -> None:
+    def __init__(self, cluster: ComponentSystem, note: Callable[[str], None]) -> None:
         self.problems: list[str] = []
         self.objects: dict[tuple[str, str], Object] = {}
         self.confirmed: set[str] = set()

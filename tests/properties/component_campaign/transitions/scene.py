@@ -9,8 +9,8 @@ from hooks.component.model.names import API_VERSION, CONFIRM
 from tests.properties.component_campaign.reapply import COMPONENTS
 from tests.properties.component_campaign.transitions.observer import Observer, Request
 from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Part, Version, draw_part, is_kept
-from tests.support.component.app import asked_confirmation
-from tests.support.component.running import RunningCluster
+from tests.support.component.app import advised_confirmation
+from tests.support.component.running import ComponentSystem
 from tests.support.component.user import User, blueprint, component
 from tests.support.types import Object
 
@@ -24,7 +24,7 @@ class NotSettled(Exception):
 class Scene:
     """One application in the Component `app`. Only the user reads its status, to decide what to do next."""
 
-    def __init__(self, cluster: RunningCluster, chance: Random, note: Callable[[str], None]) -> None:
+    def __init__(self, cluster: ComponentSystem, chance: Random, note: Callable[[str], None]) -> None:
         self.cluster = cluster
         self.chance = chance
         self.note = note
@@ -81,7 +81,7 @@ class Scene:
 
     async def confirm(self) -> None:
         """Sets the annotation that the status advises, if it does."""
-        if value := asked_confirmation((self.component() or {}).get("status", {})):
+        if value := advised_confirmation((self.component() or {}).get("status", {})):
             self.observer.confirmed |= set(value.split(","))
             await self.annotate(CONFIRM, value)
 

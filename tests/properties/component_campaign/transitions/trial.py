@@ -13,14 +13,14 @@ from tests.properties.component_campaign.transitions.faults import Faults
 from tests.properties.component_campaign.transitions.scene import NotSettled, Scene
 from tests.properties.component_campaign.transitions.source import DATABASES, NAMESPACE
 from tests.properties.component_campaign.transitions.story import Story
-from tests.support.component.running import RunningCluster
-from tests.support.component.user import definition
+from tests.support.component.running import ComponentSystem
+from tests.support.component.user import crd_manifest
 
 
 async def trial(seed: int) -> Result:
     """The user and the faults have their own random numbers, so that a change of the operator changes few stories."""
     result, delivery = Result(seed, "transitions"), Lagging(seeded_random(seed + 1))
-    cluster = RunningCluster(delivery)
+    cluster = ComponentSystem(delivery)
     await cluster.prepare()
 
     def note(event: str) -> None:
@@ -29,7 +29,7 @@ async def trial(seed: int) -> Result:
     traffic = Traffic(cluster.net)
     VolumeControllers(cluster.api)
     scene = Scene(cluster, seeded_random(seed + 10**9), note)
-    await scene.kubectl.install(definition(DATABASES, "Database"))
+    await scene.kubectl.install(crd_manifest(DATABASES, "Database"))
     await scene.kubectl.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     faults = Faults(cluster, delivery, seeded_random(seed), note)
     try:

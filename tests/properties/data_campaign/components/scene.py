@@ -19,9 +19,9 @@ from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.repository import DATA, PREFIX, Change, Entry, identity
 from tests.properties.data_campaign.scene import LONG_ENOUGH, Scene
 from tests.support import schedules
-from tests.support.checks import condition, settled
-from tests.support.component.running import RunningCluster
-from tests.support.component.user import blueprint, component, marks
+from tests.support.checks import condition, is_settled
+from tests.support.component.running import ComponentSystem
+from tests.support.component.user import blueprint, component, operator_annotations
 from tests.support.system import GROUP
 from tests.support.types import Object
 
@@ -42,7 +42,7 @@ class ComponentScene(Scene):
     """The Components are in the Namespace `default`. Each has a ConfigMap with the number of its version."""
 
     git: Sources
-    operator: RunningCluster
+    operator: ComponentSystem
     faults: Faults
     prunes_last = True
 
@@ -56,7 +56,7 @@ class ComponentScene(Scene):
             if SECOND in names and self.sometimes(0.4 if entry.kind in DATA else 0.1):
                 self.git.place(entry).component = SECOND
         if self.sometimes(0.25):
-            self.git.namespace_marks = self.chance.choice(({}, marks({"delete-policy": "delete"})))
+            self.git.namespace_marks = self.chance.choice(({}, operator_annotations({"delete-policy": "delete"})))
         self.versions: dict[str, Version] = {}
         """The last version of each Component in the present cluster."""
         self.revisions: dict[tuple[str, int], Version] = {}
@@ -80,7 +80,7 @@ class ComponentScene(Scene):
         await super().start_cluster()
         seed = self.chance.getrandbits(40)
         delivery = Lagging(seeded_random(seed))
-        self.operator = await RunningCluster(delivery, api=self.cluster.system.kubernetes).prepare()
+        self.operator = await ComponentSystem(delivery, api=self.cluster.system.kubernetes).prepare()
         self.kubectl = self.operator.user()
         self.faults = Faults(self.operator, delivery, seeded_random(seed + 1), self.note)
         self.running.push_async_callback(self._stop_operator)
@@ -128,7 +128,9 @@ class ComponentScene(Scene):
             if git.specs[name] != self._specs.get(name):
                 self._specs[name] = deepcopy(git.specs[name])
                 manifest = component(name, **git.specs[name])
-                manifest["metadata"]["annotations"] = marks({"drift": "correct"}) if self._corrects_drift else {}
+                manifest["metadata"]["annotations"] = (
+                    operator_annotations({"drift": "correct"}) if self._corrects_drift else {}
+                )
                 self.note(f"Component {name}: {git.specs[name]}{', drift: correct' * self._corrects_drift}")
                 await self.kubectl.apply(manifest)
 
@@ -176,7 +178,7 @@ class ComponentScene(Scene):
     async def annotate_component(self, name: str, **annotations: str | None) -> None:
         self.note(f"annotate the Component {name} {annotations}")
         self.arm_faults()
-        values = dict(zip(marks(annotations), annotations.values(), strict=True))
+        values = dict(zip(operator_annotations(annotations), annotations.values(), strict=True))
         url = f"/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/{name}"
         response = await self.cluster.system.kube.patch(url, json={"metadata": {"annotations": values}}, headers=MERGE)
         assert response.is_success, response.text
@@ -224,7 +226,7 @@ class ComponentScene(Scene):
             if problem := self.not_applied(name):
                 return problem
         for entry in (entry for entry in self.git.resources() if not entry.has_manifest):
-            if not (live := self.live(entry)) or not settled(live):
+            if not (live := self.live(entry)) or not is_settled(live):
                 return f"not Ready: {entry}"
         await self._delete_kept_predecessors()
         return await super().not_ready()

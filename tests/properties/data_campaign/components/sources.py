@@ -9,11 +9,11 @@ import yaml
 
 from tests.properties.data_campaign.repository import DATA, PREFIX, Entry, Repository
 from tests.support.component.app import deployment
-from tests.support.component.user import marks
+from tests.support.component.user import operator_annotations
 from tests.support.types import Object
 
 FIRST, SECOND = "base", "data"
-KEEP = (marks({"delete-policy": "orphan"}), {"helm.sh/resource-policy": "keep"})
+KEEP = (operator_annotations({"delete-policy": "orphan"}), {"helm.sh/resource-policy": "keep"})
 """The annotations with which a Component keeps an object."""
 NEVER_READY = yaml.safe_load(deployment("broken"))
 WITHOUT_RESOURCE = ("BackupSchedule", "DBaaSRestore")
@@ -105,7 +105,7 @@ class Sources(Repository):
         annotations = {name: value for name, value in self.instructions(entry).items() if name not in by_hand}
         is_free = entry.kind not in DATA and not self.needed_by(entry) and entry.kind != "Project"
         if is_free and self.specs[component].get("updatePolicy") == "Recreate":  # each edit would ask for its deletion
-            annotations |= marks({"update-policy": "ssa-override"})
+            annotations |= operator_annotations({"update-policy": "ssa-override"})
         manifest["metadata"]["annotations"] = annotations
         return manifest
 

@@ -10,8 +10,8 @@ from tests.properties.data_campaign.components.scene import ComponentScene
 from tests.properties.data_campaign.components.sources import FIRST, KEEP, SECOND
 from tests.properties.data_campaign.repository import DATA, PREFIX, Entry
 from tests.properties.data_campaign.situations import GUARD_WEIGHTS, ORPHAN, PROTECT
-from tests.support.checks import condition, settled
-from tests.support.component.user import marks
+from tests.support.checks import condition, is_settled
+from tests.support.component.user import operator_annotations
 
 TEMPORARY = ({"suspend": "true"}, {"mode": "observe"})
 HARMLESS = ({"drift-policy": "report"}, {"timeout": "30m"}, {"on-external-delete": "report"})
@@ -89,7 +89,7 @@ async def hand_over(scene: ComponentScene) -> None:
     for entry in moved:
         placeholder, place = git.manifest(entry), git.place(entry)
         del placeholder["spec"]
-        placeholder["metadata"]["annotations"] = marks({"moved": "true"})
+        placeholder["metadata"]["annotations"] = operator_annotations({"moved": "true"})
         place.component, place.placeholders = new, {old: placeholder}
     await scene.settle()
     if scene.sometimes(0.5):
@@ -211,6 +211,8 @@ def sibling(scene: ComponentScene, entry: Entry) -> Entry:
 async def until_ready(scene: ComponentScene, entry: Entry) -> None:
     async def missing() -> str | None:
         live = scene.live(entry)
-        return None if live and settled(live) else f"not Ready: {entry} shows {condition(live, 'Ready').get('reason')}"
+        return (
+            None if live and is_settled(live) else f"not Ready: {entry} shows {condition(live, 'Ready').get('reason')}"
+        )
 
     await scene.until(missing)

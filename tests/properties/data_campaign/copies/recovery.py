@@ -6,8 +6,8 @@ from tests.properties.data_campaign.copies.observer import Copy
 from tests.properties.data_campaign.copies.scene import CopyScene
 from tests.properties.data_campaign.repository import Change, Entry, identity
 from tests.properties.data_campaign.situations import ORPHAN
-from tests.support.checks import condition, settled
-from tests.support.manifests import make, ref
+from tests.support.checks import condition, is_settled
+from tests.support.manifests import cloud_object, ref
 from tests.support.types import Object
 
 
@@ -51,7 +51,7 @@ async def _adopt(scene: CopyScene, copy: Copy) -> Object:
     references = {"projectReference": git.entries["project"].name, git.source_field: "gone"}
     spec = {field: ref(name, git.namespace) for field, name in references.items()}
     annotations = {"resource-id": copy.resource.id, "adoption-policy": "always"}
-    item = make(git.kind, f"found-{next(scene.numbers)}", spec, git.namespace, **annotations)
+    item = cloud_object(git.kind, f"found-{next(scene.numbers)}", spec, git.namespace, **annotations)
     await scene.cluster.annotate_namespace(git.namespace, {"allow-adoption-in": "*"})
     await scene.cluster.send(Change(None, item))
     return item
@@ -62,7 +62,7 @@ async def _restore_volume(scene: CopyScene, copy: Copy, item: Object) -> None:
     git, name = scene.git, f"restored-{next(scene.numbers)}"
     references = {"projectReference": git.entries["project"].name, f"{git.kind.lower()}Reference": identity(item)[1]}
     spec = git.source.spec | {field: ref(target, git.namespace) for field, target in references.items()}
-    volume = make("BlockStorage", name, spec, git.namespace, adoption_policy="never")
+    volume = cloud_object("BlockStorage", name, spec, git.namespace, adoption_policy="never")
     entry = Entry(name, "BlockStorage", name, name)
     scene.observer.expect_creation(entry)
     await scene.cluster.send(Change(None, volume))
@@ -75,7 +75,7 @@ async def _restore_volume(scene: CopyScene, copy: Copy, item: Object) -> None:
 async def _until_ready(scene: CopyScene, item: Object, finding: str) -> None:
     async def missing() -> str | None:
         live = (await scene.cluster.objects()).get(identity(item), {})
-        return None if live and settled(live) else f"{finding} shows {condition(live, 'Ready').get('reason')}"
+        return None if live and is_settled(live) else f"{finding} shows {condition(live, 'Ready').get('reason')}"
 
     await scene.until(missing)
 

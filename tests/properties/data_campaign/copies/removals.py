@@ -15,7 +15,7 @@ from tests.properties.data_campaign.observer import ViolationError
 from tests.properties.data_campaign.repository import Change, Entry
 from tests.properties.data_campaign.scene import ONE_COMMIT
 from tests.properties.data_campaign.situations import ORPHAN, PROTECT
-from tests.support.daily import command
+from tests.support.cloud_commands import run_command
 
 
 async def protect_source(scene: CopyScene) -> None:
@@ -141,7 +141,7 @@ async def _undelete(scene: CopyScene, entry: Entry) -> None:
     scene.note(f"undelete {entry}")
     line, output = f"undelete {entry.kind.lower()}/{entry.name} -n {scene.git.namespace}", StringIO()
     with TemporaryDirectory() as journals, patch.dict(os.environ, XDG_STATE_HOME=journals), redirect_stdout(output):
-        if await command(scene.cluster.system, line):
+        if await run_command(scene.cluster.system, line):
             raise ViolationError(f"not undeleted: {entry}: {output.getvalue()}")
 
 

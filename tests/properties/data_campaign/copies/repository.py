@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from tests.properties.data_campaign.repository import Entry, Repository
-from tests.support.manifests import make
+from tests.support.manifests import cloud_object
 from tests.support.schedules import SCHEDULE
 from tests.support.types import Object
 
@@ -40,7 +40,7 @@ class ScheduledRepository(Repository):
         }
         spec = {"schedule": "30 2 * * *", "keep": series.keep, "template": template}
         moved = {"moved-from": series.moved_from} if series.moved_from else {}
-        return make(SCHEDULE, series.name, spec, self.namespace, **moved)
+        return cloud_object(SCHEDULE, series.name, spec, self.namespace, **moved)
 
     def manifests(self) -> list[Object]:
         return [*super().manifests(), *map(self.schedule, self.schedules)]

@@ -43,7 +43,7 @@ async def repeat_request(scene: CopyScene) -> None:
 
 async def fail_run(scene: CopyScene) -> None:
     """The cloud fails to make the copies of one or two nights. That is a condition of its own."""
-    await scene.cluster.system.quirks(createFails=scene.git.kind)
+    await scene.cluster.system.set_quirks(createFails=scene.git.kind)
     for _ in range(scene.chance.choice((1, 2))):
         made = len(scene.observer.copies)
         await _skip_to_next_run(scene)
@@ -57,7 +57,7 @@ async def fail_run(scene: CopyScene) -> None:
             return await scene.unsettled()
 
         await scene.until(missing)
-    await scene.cluster.system.quirks(createFails=None)
+    await scene.cluster.system.set_quirks(createFails=None)
 
 
 async def _skip_to_next_run(scene: CopyScene) -> None:

@@ -20,7 +20,7 @@ from hooks.aruba.model.wire import Call
 from hooks.common.clock import seeded_random
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
 from tests.support.time import LoopClock
 
 P1 = "/projects/p1"

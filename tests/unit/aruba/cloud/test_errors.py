@@ -60,13 +60,15 @@ CASE_7 = [
 
 
 @pytest.mark.parametrize(("status", "body", "cause"), CASE_7)
-def test_case_7_the_same_status_code_can_have_two_meanings(status, body, cause):
+@pytest.mark.field_case(7)
+def test_the_same_status_code_can_have_two_meanings(status, body, cause):
     failure = classified(status, body)
     assert failure.cause is cause
     assert failure.status == status
 
 
-def test_case_7_a_400_with_html_does_not_reject_the_request():
+@pytest.mark.field_case(7)
+def test_a_400_with_html_does_not_reject_the_request():
     assert classified(400, b"<html><body>Bad gateway rule</body></html>", HTML).cause is Cause.NOT_READY
 
 
@@ -83,7 +85,8 @@ def test_case_7_a_400_with_html_does_not_reject_the_request():
         (b"", {}, Cause.GONE),
     ],
 )
-def test_case_14_only_a_404_from_the_api_itself_means_gone(body, headers, cause):
+@pytest.mark.field_case(14)
+def test_only_a_404_from_the_api_itself_means_gone(body, headers, cause):
     assert classified(404, body, headers).cause is cause
 
 
@@ -119,26 +122,30 @@ SHAPES = [
 
 
 @pytest.mark.parametrize(("raw", "line"), SHAPES)
-def test_case_35_the_user_sees_the_errors_in_every_shape(raw, line):
+@pytest.mark.field_case(35)
+def test_the_user_sees_the_errors_in_every_shape(raw, line):
     failure = classified(400, {"title": "Bad Request", "detail": "look", "errors": raw, "traceId": TRACE})
     assert failure.detail == f"look | Validation: {line}"
     assert failure.text == f"Bad Request: look | Validation: {line} (HTTP 400, trace {TRACE})"
     assert classified(400, {"title": "Bad Request", "errors": raw}).detail == f"Validation: {line}"
 
 
-def test_case_35_an_error_nested_in_another_object():
+@pytest.mark.field_case(35)
+def test_an_error_nested_in_another_object():
     body = {"error": {"title": "Bad Request", "errors": [BAD_NAME], "traceId": TRACE}}
     failure = classified(400, body)
     assert (failure.cause, failure.title, failure.trace) == (Cause.SEMANTIC, "Bad Request", TRACE)
     assert failure.detail == "Validation: Name: Location Value: string not found."
 
 
-def test_case_35_the_http_status_overrides_the_one_in_the_body():
+@pytest.mark.field_case(35)
+def test_the_http_status_overrides_the_one_in_the_body():
     failure = classified(503, {"title": "Bad Request", "status": 400, "errors": [BAD_NAME]})
     assert (failure.cause, failure.status) == (Cause.TECHNICAL, 503)
 
 
-def test_case_35_only_the_visible_text_of_html_is_shown():
+@pytest.mark.field_case(35)
+def test_only_the_visible_text_of_html_is_shown():
     page = (
         b"<html><head><style>b{}</style><title>502</title></head><body><h1>Bad&nbsp;Gateway</h1>\n<script>x()</script>"
     )
@@ -147,14 +154,16 @@ def test_case_35_only_the_visible_text_of_html_is_shown():
     assert (failure.title, failure.detail) == ("Unknown API error", "502 Bad Gateway")
 
 
-def test_case_35_plain_text_invalid_utf8_and_arrays():
+@pytest.mark.field_case(35)
+def test_plain_text_invalid_utf8_and_arrays():
     assert classified(500, b"out of \xff order", {}).detail == "out of \ufffd order"
     assert classified(400, b'["first", 2]', JSON).detail == '["first", 2]'
     assert classified(500, b"", {}).text == "Unknown API error (HTTP 500)"
     assert classified(400, b'\xef\xbb\xbf{"title": "Marked"}', JSON).title == "Marked"
 
 
-def test_case_35_a_body_of_two_megabytes_keeps_the_field_and_the_trace():
+@pytest.mark.field_case(35)
+def test_a_body_of_two_megabytes_keeps_the_field_and_the_trace():
     body = {"title": "T" * 2_000_000, "detail": "d" * 2_000_000, "errors": [BAD_NAME], "traceId": TRACE}
     failure = classified(400, body)
     assert len(failure.text) <= 1024
@@ -165,7 +174,8 @@ def test_case_35_a_body_of_two_megabytes_keeps_the_field_and_the_trace():
     assert classified(400, b'{"a":' * 200_000, JSON).cause is Cause.NOT_READY
 
 
-def test_case_36_a_problem_with_the_account_is_not_an_error_in_the_spec():
+@pytest.mark.field_case(36)
+def test_a_problem_with_the_account_is_not_an_error_in_the_spec():
     entry = {"field": "Ecommerce.SubscriptionServices.OrderId", "message": "invalid"}
     failure = classified(400, errors(entry))
     assert failure.cause is Cause.ACCOUNT
@@ -174,7 +184,8 @@ def test_case_36_a_problem_with_the_account_is_not_an_error_in_the_spec():
     assert classified(402).cause is Cause.TRANSIENT
 
 
-def test_case_85_control_characters_and_line_breaks_are_removed():
+@pytest.mark.field_case(85)
+def test_control_characters_and_line_breaks_are_removed():
     detail = 'in\x1b[31mred\x1b[0m\n{"level":"error"}\r\n\t %s {0} \x00\u202e\ud800 \x1b]0;title\x07end' + "x" * 100_000
     failure = classified(400, {"title": "a\nb", "detail": detail})
     assert failure.title == "a b"
@@ -201,7 +212,8 @@ def test_case_85_control_characters_and_line_breaks_are_removed():
         ("²", {}, None),
     ],
 )
-def test_case_89_every_form_of_retry_after_is_read(value, more, seconds):
+@pytest.mark.field_case(89)
+def test_every_form_of_retry_after_is_read(value, more, seconds):
     assert classify_response(429, {"Retry-After": value} | more, b"", EPOCH).retry_after == seconds
 
 
@@ -216,7 +228,8 @@ def test_case_89_every_form_of_retry_after_is_read(value, more, seconds):
         (RemoteProtocolError("hung up"), True, Cause.TECHNICAL),
     ],
 )
-def test_case_41_only_a_failed_connection_proves_that_nothing_was_sent(cause, sent, kind):
+@pytest.mark.field_case(41)
+def test_only_a_failed_connection_proves_that_nothing_was_sent(cause, sent, kind):
     failure = connection_failure(cause, "api.example")
     assert (failure.cause, failure.sent, failure.status) == (kind, sent, 0)
     assert "api.example" in failure.text

@@ -121,7 +121,8 @@ async def test_a_clock_set_forward_does_not_make_a_cached_read_older():
     assert world.api.count() == 1
 
 
-async def test_case_40_ids_are_compared_without_regard_to_case():
+@pytest.mark.field_case(40)
+async def test_ids_are_compared_without_regard_to_case():
     world = World(shelf(["ABC1"]))
     assert (await world.item("abc1", world.ago())).live == Live(row("ABC1"))
     world.api.handler = lambda asked: Reply(200, row("ABC1"))
@@ -152,20 +153,23 @@ async def test_a_404_from_the_api_proves_the_absence_of_a_project():
         (Reply(200, b"<html>sign in</html>", HTML), Cause.TECHNICAL),
     ],
 )
-async def test_case_14_a_404_that_is_not_from_the_api_does_not_prove_absence(answer, cause):
+@pytest.mark.field_case(14)
+async def test_a_404_that_is_not_from_the_api_does_not_prove_absence(answer, cause):
     world = World(lambda asked: answer)
     for path, name in ((VPCS, "v1"), ("/projects", "p1")):
         assert (await world.item(name, world.ago(), proof=True, path=path)).cause is cause
 
 
 @pytest.mark.parametrize("proof", [True, False])
-async def test_case_6_a_resource_in_the_state_deleted_is_gone(proof):
+@pytest.mark.field_case(6)
+async def test_a_resource_in_the_state_deleted_is_gone(proof):
     gone = row("v1") | {"status": {"state": "Deleted"}}
     world = World(lambda asked: Reply(200, gone if asked.path != VPCS else {"total": 1, "values": [gone]}))
     assert (await world.item("v1", world.ago(), proof=proof)).live is None
 
 
-async def test_case_57_a_resource_in_the_state_deleting_still_exists():
+@pytest.mark.field_case(57)
+async def test_a_resource_in_the_state_deleting_still_exists():
     world = World(routes(item=Reply(200, row("v1") | {"status": {"state": "Deleting"}})))
     assert (await world.item("v1", world.ago(), proof=True)).live.state == "Deleting"
 

@@ -28,7 +28,8 @@ async def test_one_complete_page_proves_absence():
 
 
 @pytest.mark.parametrize("next_", ["http://evil.example/?offset=0", f"{VPCS}?offset=0", "", None, 17])
-async def test_case_39_all_pages_are_read_and_links_are_not_followed(next_):
+@pytest.mark.field_case(39)
+async def test_all_pages_are_read_and_links_are_not_followed(next_):
     world = World(shelf(MANY, next=next_))
     evil = App(lambda asked: Reply(200, {}))
     world.net.hosts["evil.example"] = evil
@@ -79,7 +80,8 @@ async def test_three_different_reads_do_not_prove_absence():
     assert (listing.complete, calls) == (False, 9)
 
 
-async def test_case_39_a_row_that_moves_between_pages_is_detected():
+@pytest.mark.field_case(39)
+async def test_a_row_that_moves_between_pages_is_detected():
     """Each page starts with the last row of the page before, although `total` and the page sizes are correct."""
 
     def handler(asked):
@@ -117,7 +119,8 @@ async def test_all_pages_are_read_if_the_server_returns_shorter_ones():
     assert world.api.count() == 10
 
 
-async def test_case_39_endless_pages_are_read_only_up_to_a_limit():
+@pytest.mark.field_case(39)
+async def test_endless_pages_are_read_only_up_to_a_limit():
     def handler(asked):
         return Reply(200, {"total": 10**9, "values": [row(f"v{asked.query['offset']}")], "next": "x"})
 
@@ -127,7 +130,8 @@ async def test_case_39_endless_pages_are_read_only_up_to_a_limit():
     assert world.api.count() == 500
 
 
-async def test_case_39_a_repeated_page_ends_the_listing():
+@pytest.mark.field_case(39)
+async def test_a_repeated_page_ends_the_listing():
     world = World(lambda asked: Reply(200, {"total": 10**9, "values": [row("v1")], "next": "x"}), rate=100_000.0)
     listing = await world.listing(world.ago())
     assert (ids(listing), listing.complete) == (["v1"], False)
@@ -233,7 +237,8 @@ async def test_a_404_for_a_listing_without_proof_is_incomplete():
         Reply(200, {"values": {"v1": {}}}),
     ],
 )
-async def test_case_14_a_response_that_is_not_a_list_is_a_failure(reply):
+@pytest.mark.field_case(14)
+async def test_a_response_that_is_not_a_list_is_a_failure(reply):
     world = World(lambda asked: reply)
     failure = await world.listing(world.ago(), proof=True)
     assert failure.cause is Cause.TECHNICAL
@@ -399,7 +404,8 @@ async def test_the_cache_is_limited(monkeypatch):
     assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is None
 
 
-async def test_case_95_ten_thousand_rows_are_read_in_pages():
+@pytest.mark.field_case(95)
+async def test_ten_thousand_rows_are_read_in_pages():
     names = [f"v{n}" for n in range(10_000)]
     world = World(shelf(names), rate=100_000.0)
     assert (await world.listing(world.ago(), proof=True, seconds=30)).complete

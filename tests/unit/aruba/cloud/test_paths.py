@@ -1,4 +1,4 @@
-"""No ID can change which resource a request reaches (cases 9)."""
+"""No ID can change which resource a request reaches."""
 
 import pytest
 from hypothesis import given
@@ -30,13 +30,15 @@ GOOD = st.from_regex(r"[A-Za-z0-9_-][A-Za-z0-9._~-]{0,30}", fullmatch=True)
 
 
 @pytest.mark.parametrize("bad", BAD)
-def test_case_9_an_invalid_id_raises(bad):
+@pytest.mark.field_case(9)
+def test_an_invalid_id_raises(bad):
     with pytest.raises(ValueError, match="is not valid in the path"):
         paths.item_path("/projects", bad)
 
 
 @pytest.mark.parametrize("bad", [bad for bad in BAD if bad != "a/b"])
-def test_case_9_a_path_with_an_invalid_segment_raises(bad):
+@pytest.mark.field_case(9)
+def test_a_path_with_an_invalid_segment_raises(bad):
     with pytest.raises(ValueError, match="path"):
         paths.validate(f"/projects/{bad}/resources")
 

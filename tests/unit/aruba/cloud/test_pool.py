@@ -1,4 +1,4 @@
-"""The real connection pool still works after many cancelled calls (cases 88)."""
+"""The real connection pool still works after many cancelled calls."""
 
 import asyncio
 
@@ -42,7 +42,8 @@ class Server:
 
 
 @pytest.mark.real_time
-async def test_case_88_the_pool_still_works_after_many_cancelled_calls():
+@pytest.mark.field_case(88)
+async def test_the_pool_still_works_after_many_cancelled_calls():
     there = Server()
     server = await asyncio.start_server(there.handle, "127.0.0.1", 0)
     base = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"

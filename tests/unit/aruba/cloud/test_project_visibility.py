@@ -105,7 +105,8 @@ CASES = {
 
 
 @pytest.mark.parametrize("word", CASES)
-async def test_case_14_what_is_visible_after_a_404_for_a_resource(word: str) -> None:
+@pytest.mark.field_case(14)
+async def test_what_is_visible_after_a_404_for_a_resource(word: str) -> None:
     case = CASES[word]
     world = cloud(case.project, case.projects)
     assert comparable(await visibility(world)) == case.expected
@@ -113,7 +114,8 @@ async def test_case_14_what_is_visible_after_a_404_for_a_resource(word: str) -> 
 
 
 @pytest.mark.parametrize("word", LISTS)
-async def test_case_14_for_a_project_the_list_of_projects_must_respond(word: str) -> None:
+@pytest.mark.field_case(14)
+async def test_for_a_project_the_list_of_projects_must_respond(word: str) -> None:
     projects, expected, calls = LISTS[word]
     world = cloud(THERE, projects)
     assert comparable(await visibility(world, PROJECTS, "p1")) == expected
@@ -167,7 +169,8 @@ SHOWS = {
 
 @pytest.mark.parametrize("proof", ["empty", "404"])
 @pytest.mark.parametrize("word", SHOWS)
-async def test_case_14_a_project_that_was_not_empty_lately_cannot_be_gone(word: str, proof: str) -> None:
+@pytest.mark.field_case(14)
+async def test_a_project_that_was_not_empty_lately_cannot_be_gone(word: str, proof: str) -> None:
     """The API deletes only empty projects, so for 15 minutes an empty response is not accepted."""
     look, answers = SHOWS[word]
     world = cloud(projects=EMPTY if proof == "empty" else GONE, **answers)
@@ -271,7 +274,8 @@ async def test_a_recent_result_is_reused_if_it_is_new_enough() -> None:
 
 
 @pytest.mark.parametrize(("name", "shown"), [("v1", {f"{VPCS}/v1": Reply(200, row("v1"))}), ("", {VPCS: listed("v1")})])
-async def test_case_14_a_gateway_is_repaired_after_a_wrong_404(name: str, shown: dict[str, Reply]) -> None:
+@pytest.mark.field_case(14)
+async def test_a_gateway_is_repaired_after_a_wrong_404(name: str, shown: dict[str, Reply]) -> None:
     """The project answers, but by then the API shows the resource too."""
     answer = await visibility(cloud(THERE, **shown), name=name)
     text = f"the Aruba API did not show {VPCS}/v1 at first, but shows it now"

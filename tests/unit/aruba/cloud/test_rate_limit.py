@@ -1,4 +1,4 @@
-"""The operator's own rate limit, and the pause after a 429 (cases 89)."""
+"""The operator's own rate limit, and the pause after a 429."""
 
 import asyncio
 from email.utils import format_datetime
@@ -92,7 +92,8 @@ async def test_reserve_returns_the_reason_of_a_failure():
     ("value", "pause"),
     [("7", 7.0), (format_datetime(EPOCH.replace(second=9), usegmt=True), 9.0), (None, 5.0), ("100000", 600.0)],
 )
-async def test_case_89_a_pause_applies_to_all_calls_to_the_collection(value, pause):
+@pytest.mark.field_case(89)
+async def test_a_pause_applies_to_all_calls_to_the_collection(value, pause):
     headers = {} if value is None else {"retry-after": value}
     world = World(lambda asked: Reply(429, {"title": "Too Many Requests"}, headers))
     world.cloud.begin_pass(Requester("shop", CREATE.path, Activity.WORKING))
@@ -113,7 +114,8 @@ async def test_case_89_a_pause_applies_to_all_calls_to_the_collection(value, pau
     assert isinstance(await world.send(), Live)
 
 
-async def test_case_89_a_pause_does_not_apply_to_other_credentials():
+@pytest.mark.field_case(89)
+async def test_a_pause_does_not_apply_to_other_credentials():
     world = World(lambda asked: Reply(429 if asked.bearer == "token-1" else 200, {}))
     world.keycloak.clients = {"a": "sa", "b": "sb"}
     cloud = world.made(ByTenant({"t-100": ("a", "sa"), "t-200": ("b", "sb"), "t-300": ("a", "sa")}))

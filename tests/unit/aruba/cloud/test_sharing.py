@@ -1,8 +1,10 @@
-"""How users of one credential share its rate, its pauses and its connections (cases 52, 89)."""
+"""How users of one credential share its rate, its pauses and its connections."""
 
 import asyncio
 from collections import Counter
 from math import ceil
+
+import pytest
 
 from hooks.aruba.cloud.scheduler import MAX_QUEUED_PER_COLLECTION
 from hooks.aruba.model.asker import Activity, Requester
@@ -64,7 +66,8 @@ async def test_failing_objects_of_many_namespaces_stay_within_one_share():
     assert world.api.count() == 20
 
 
-async def test_case_91_objects_at_rest_read_at_an_even_pace():
+@pytest.mark.field_case(91)
+async def test_objects_at_rest_read_at_an_even_pace():
     world = World(lambda asked: Reply(200, {"total": 0, "values": []}), rate=10.0)
     for at in range(22):
         world.cloud.begin_pass(Requester("a", post(at).path, Activity.AT_REST))
@@ -72,13 +75,15 @@ async def test_case_91_objects_at_rest_read_at_an_even_pace():
     assert world.clock.monotonic() >= 1.99
 
 
-async def test_case_89_a_pause_widens_with_the_evidence():
+@pytest.mark.field_case(89)
+async def test_a_pause_widens_with_the_evidence():
     world = World(lambda asked: LIMITED)
     calls = post("p1"), post("p1"), post("p1", "elasticIps"), post("p1", "keyPairs"), post("p2"), post("p3")
     assert [(await world.send(call)).status for call in calls] == [429, 0, 429, 0, 429, 0]
 
 
-async def test_case_89_a_limit_on_the_whole_key_gets_few_requests():
+@pytest.mark.field_case(89)
+async def test_a_limit_on_the_whole_key_gets_few_requests():
     world = World(lambda asked: LIMITED)
     for at in range(59):
         assert (await world.send(post(at))).cause is Cause.THROTTLED
@@ -86,14 +91,16 @@ async def test_case_89_a_limit_on_the_whole_key_gets_few_requests():
     assert world.api.count() == 5
 
 
-async def test_case_89_a_success_shows_that_the_key_is_not_limited():
+@pytest.mark.field_case(89)
+async def test_a_success_shows_that_the_key_is_not_limited():
     world = World(lambda asked: Reply(200, {}) if "/free/" in asked.path else LIMITED)
     for at in range(4):
         await world.send(post(at))
         assert await world.send(post("free")) == Live({})
 
 
-async def test_case_52_a_hanging_project_leaves_connections_for_others():
+@pytest.mark.field_case(52)
+async def test_a_hanging_project_leaves_connections_for_others():
     world = World(lambda asked: Reply(200, {}, delay=5 if "/p1/" in asked.path else 0))
     hanging = asyncio.gather(*(world.send(post("p1")) for _ in range(60)))
     await asyncio.sleep(0.5)

@@ -15,7 +15,7 @@ from hooks.common.clock import seeded_random
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import ADMIN_PATH, Simulator, token_path
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
 from tests.support.time import LoopClock
 
 PLACE = {"location": {"value": "ITBG-Bergamo"}}
@@ -85,7 +85,8 @@ async def test_a_vpc_is_created_read_and_deleted():
 
 
 @pytest.mark.parametrize("shape", [1, 2, 3, 4])
-async def test_case_35_validation_errors_in_every_shape(shape):
+@pytest.mark.field_case(35)
+async def test_validation_errors_in_every_shape(shape):
     site = await opened()
     await site.admin("POST", "quirks", {"errorShape": shape})
     failure = await site.send("POST", site.vpcs, {"metadata": {"name": "main", "tags": ["x"], **PLACE}})
@@ -112,7 +113,8 @@ async def test_a_404_for_an_empty_list_counts_as_empty():
     assert (listing.rows, listing.complete) == ((), True)
 
 
-async def test_case_39_short_pages_and_rows_that_move_between_them():
+@pytest.mark.field_case(39)
+async def test_short_pages_and_rows_that_move_between_them():
     site = await opened(page=5)
     for number in range(12):
         await site.make(f"network-{number}")
@@ -128,7 +130,8 @@ async def test_case_39_short_pages_and_rows_that_move_between_them():
     assert len(listing.rows) < 12
 
 
-async def test_case_41_a_create_is_not_repeated_if_its_response_is_lost():
+@pytest.mark.field_case(41)
+async def test_a_create_is_not_repeated_if_its_response_is_lost():
     site = await opened()
     fault = {"match": {"method": "POST", "path": "vpcs"}, "times": 1, "then": {"drop": "after"}}
     await site.admin("POST", "faults", [fault])
@@ -137,7 +140,8 @@ async def test_case_41_a_create_is_not_repeated_if_its_response_is_lost():
     assert len((await site.list()).rows) == 1
 
 
-async def test_case_77_a_revoked_token_is_replaced():
+@pytest.mark.field_case(77)
+async def test_a_revoked_token_is_replaced():
     site = await opened()
     await site.admin("POST", "tokens", {"revoke": "all"})
     answers = await asyncio.gather(*(site.make(f"network-{number}") for number in range(20)))
@@ -146,7 +150,8 @@ async def test_case_77_a_revoked_token_is_replaced():
     assert sum(call["path"] == token_path() for call in calls) == 2
 
 
-async def test_case_14_a_404_from_a_wrong_proxy_does_not_prove_absence():
+@pytest.mark.field_case(14)
+async def test_a_404_from_a_wrong_proxy_does_not_prove_absence():
     site = await opened()
     made = await site.make("main-net")
     await asyncio.sleep(100)
@@ -161,7 +166,8 @@ async def test_case_14_a_404_from_a_wrong_proxy_does_not_prove_absence():
     assert reading.live.id == made.id
 
 
-async def test_case_47_a_parent_that_is_not_ready():
+@pytest.mark.field_case(47)
+async def test_a_parent_that_is_not_ready():
     site = await opened()
     vpc = await site.make("main-net")
     subnet = {"type": "Advanced", "network": {"address": "10.0.1.0/24"}, "dhcp": {"enabled": True}}

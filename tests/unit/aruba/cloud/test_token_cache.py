@@ -48,7 +48,8 @@ async def test_special_characters_in_a_secret_survive_both_methods():
 
 
 @pytest.mark.parametrize(("expires_in", "life"), [(3600, 3600), ("3600", 3600), (20, 20), (5, 5), (0, 5), (-1, 5)])
-async def test_case_76_a_token_is_used_until_it_expires(expires_in, life):
+@pytest.mark.field_case(76)
+async def test_a_token_is_used_until_it_expires(expires_in, life):
     world = World()
     world.keycloak.expires_in = expires_in
     for _ in range(10):
@@ -61,7 +62,8 @@ async def test_case_76_a_token_is_used_until_it_expires(expires_in, life):
 
 
 @pytest.mark.parametrize("expires_in", [None, "soon", [], float("nan"), {}])
-async def test_case_76_without_a_lifetime_a_token_is_used_for_a_short_time(expires_in):
+@pytest.mark.field_case(76)
+async def test_without_a_lifetime_a_token_is_used_for_a_short_time(expires_in):
     world = World()
     world.keycloak.expires_in = expires_in
     await world.send()
@@ -73,7 +75,8 @@ async def test_case_76_without_a_lifetime_a_token_is_used_for_a_short_time(expir
     assert world.login.count() == 2
 
 
-async def test_case_76_a_token_is_renewed_in_the_background_before_it_expires():
+@pytest.mark.field_case(76)
+async def test_a_token_is_renewed_in_the_background_before_it_expires():
     world = World()
     await world.send()
     world.keycloak.delay = 3
@@ -88,7 +91,8 @@ async def test_case_76_a_token_is_renewed_in_the_background_before_it_expires():
     assert world.login.count() == 2
 
 
-async def test_case_76_a_failed_renewal_is_not_retried_with_every_request():
+@pytest.mark.field_case(76)
+async def test_a_failed_renewal_is_not_retried_with_every_request():
     world = World()
     await world.send()
     world.keycloak.override = Reply(503)
@@ -99,14 +103,16 @@ async def test_case_76_a_failed_renewal_is_not_retried_with_every_request():
     assert world.login.count() == 2
 
 
-async def test_case_77_a_hundred_401s_for_one_token_need_one_new_token():
+@pytest.mark.field_case(77)
+async def test_a_hundred_401s_for_one_token_need_one_new_token():
     world = World(only("token-2"))
     answers = await asyncio.gather(*(world.send() for _ in range(100)))
     assert answers == [Live({})] * 100
     assert world.login.count() == 2
 
 
-async def test_case_77_a_permanent_401_ends_in_a_failure_without_more_tokens():
+@pytest.mark.field_case(77)
+async def test_a_permanent_401_ends_in_a_failure_without_more_tokens():
     world = World(only())
     answers = await asyncio.gather(*(world.send() for _ in range(100)))
     assert {answer.cause for answer in answers} == {Cause.CREDENTIALS}
@@ -122,7 +128,8 @@ async def test_case_77_a_permanent_401_ends_in_a_failure_without_more_tokens():
     assert await world.send() == Live({})
 
 
-async def test_case_77_a_late_401_for_an_old_token_does_not_replace_the_new_one():
+@pytest.mark.field_case(77)
+async def test_a_late_401_for_an_old_token_does_not_replace_the_new_one():
     def handler(asked):
         slow = asked.path.endswith("slow")
         return Reply(401 if asked.bearer == "token-1" else 200, {}, delay=2.0 if slow else 0.1)
@@ -133,7 +140,8 @@ async def test_case_77_a_late_401_for_an_old_token_does_not_replace_the_new_one(
     assert world.login.count() == 2
 
 
-async def test_case_77_one_operation_that_always_gets_401_does_not_affect_others():
+@pytest.mark.field_case(77)
+async def test_one_operation_that_always_gets_401_does_not_affect_others():
     world = World(lambda asked: Reply(401 if asked.method == "PUT" else 200, {}))
     for _ in range(5):
         assert (await world.send(GET_BY_ID)).cause is Cause.CREDENTIALS
@@ -142,7 +150,8 @@ async def test_case_77_one_operation_that_always_gets_401_does_not_affect_others
 
 
 @pytest.mark.parametrize("pair", [("", "secret-1"), ("id-1", ""), ("", ""), (" \n", "secret-1")])
-async def test_case_80_with_empty_credentials_nothing_is_sent(pair):
+@pytest.mark.field_case(80)
+async def test_with_empty_credentials_nothing_is_sent(pair):
     world = World()
     world.pair = pair
     failure = await world.send()
@@ -151,7 +160,8 @@ async def test_case_80_with_empty_credentials_nothing_is_sent(pair):
     assert (world.login.count(), world.api.count()) == (0, 0)
 
 
-async def test_case_83_the_message_names_the_settings_but_not_the_secret():
+@pytest.mark.field_case(83)
+async def test_the_message_names_the_settings_but_not_the_secret():
     world = World()
     world.pair = ("id-1", "wrong-canary")
     failure = await world.send()
@@ -171,7 +181,8 @@ async def test_a_page_of_a_firewall_does_not_blame_the_key(status):
     assert "a gateway or firewall in front of" in failure.text
 
 
-async def test_case_83_token_and_secret_are_masked_in_api_messages():
+@pytest.mark.field_case(83)
+async def test_token_and_secret_are_masked_in_api_messages():
     world = World(lambda asked: Reply(403, {"title": f"no {asked.bearer}", "detail": "secret-1"}))
     failure = await world.send()
     assert failure.text == "no ***: *** (HTTP 403)"
@@ -219,7 +230,8 @@ async def test_other_responses_of_the_token_endpoint_are_technical_failures(repl
     assert world.api.count() == 0
 
 
-async def test_case_89_a_token_endpoint_that_returns_429_is_not_called_again():
+@pytest.mark.field_case(89)
+async def test_a_token_endpoint_that_returns_429_is_not_called_again():
     world = World()
     world.keycloak.override = Reply(429, None, {"retry-after": "20"})
     failure = await world.send()
@@ -241,7 +253,8 @@ async def test_a_caller_stops_waiting_at_its_deadline_but_the_token_is_kept():
     assert world.login.count() == 1
 
 
-async def test_case_79_a_new_credential_gets_its_own_token():
+@pytest.mark.field_case(79)
+async def test_a_new_credential_gets_its_own_token():
     world = World()
     await world.send()
     world.keycloak.clients = {"id-2": "secret-2"}
@@ -251,7 +264,8 @@ async def test_case_79_a_new_credential_gets_its_own_token():
     assert world.login.count() == 2
 
 
-async def test_case_4_no_tenant_ever_uses_the_token_of_another():
+@pytest.mark.field_case(4)
+async def test_no_tenant_ever_uses_the_token_of_another():
     world = World(lambda asked: Reply(200, {}, delay=0.02))
     world.keycloak.clients = {"a": "sa", "b": "sb"}
     world.keycloak.expires_in = 10
@@ -282,7 +296,8 @@ async def test_direct_mode_strips_whitespace_from_credentials():
     )
 
 
-def test_case_83_a_credential_does_not_show_its_secret():
+@pytest.mark.field_case(83)
+def test_a_credential_does_not_show_its_secret():
     credential = Credential("id-1", "canary")
     assert "canary" not in f"{credential} {credential!r} {credential.cache_key}"
     assert credential.cache_key == Credential("id-1", "canary").cache_key

@@ -37,7 +37,8 @@ async def test_reads_use_version_1_0_and_a_delete_has_no_body():
 @pytest.mark.parametrize(
     "path", ["", "/projects//x", f"{VPCS}/../../p2", f"{VPCS}/v1?x=1", "//evil.example/x", f"{VPCS}/"]
 )
-async def test_case_9_an_invalid_path_is_rejected_before_any_request(path):
+@pytest.mark.field_case(9)
+async def test_an_invalid_path_is_rejected_before_any_request(path):
     world = World()
     refused = await world.send(Call("DELETE", path))
     assert (refused.cause, refused.sent) == (Cause.SEMANTIC, False)
@@ -47,7 +48,8 @@ async def test_case_9_an_invalid_path_is_rejected_before_any_request(path):
 
 @pytest.mark.parametrize("name", ["", ".", "..", "a/b", "a%2f", "a?b", "a#b"])
 @pytest.mark.parametrize("proof", [True, False])
-async def test_case_9_an_invalid_id_is_rejected_before_any_request(name, proof):
+@pytest.mark.field_case(9)
+async def test_an_invalid_id_is_rejected_before_any_request(name, proof):
     world = World()
     refused = await world.item(name, world.ago(), proof=proof)
     assert (refused.cause, refused.sent) == (Cause.SEMANTIC, False)
@@ -65,7 +67,8 @@ THIN = [
 
 
 @pytest.mark.parametrize(("reply", "body"), THIN)
-async def test_case_43_a_successful_response_may_lack_fields(reply, body):
+@pytest.mark.field_case(43)
+async def test_a_successful_response_may_lack_fields(reply, body):
     world = World(lambda asked: reply)
     assert await world.send() == Live(body)
 
@@ -78,7 +81,8 @@ async def test_a_successful_response_with_a_broken_body_counts_as_empty():
     assert await sending == Live({})
 
 
-async def test_case_41_a_write_is_not_repeated_if_it_may_have_arrived():
+@pytest.mark.field_case(41)
+async def test_a_write_is_not_repeated_if_it_may_have_arrived():
     for reply in (Reply(cut="head"), Reply(delay=60), Reply(503), Reply(502), Reply(408)):
         world = World(lambda asked, reply=reply: reply)
         failure = await world.send(seconds=3)
@@ -97,14 +101,16 @@ def scripted(httpx2_mock):
 
 
 @pytest.mark.parametrize("error", [ConnectError, ConnectTimeout])
-async def test_case_41_a_failed_connection_is_retried_once(scripted, httpx2_mock, error):
+@pytest.mark.field_case(41)
+async def test_a_failed_connection_is_retried_once(scripted, httpx2_mock, error):
     httpx2_mock.add_exception(error("refused"))
     httpx2_mock.add_response(json={})
     assert await scripted.send() == Live({})
 
 
 @pytest.mark.parametrize("error", [ConnectError, ConnectTimeout])
-async def test_case_41_a_second_failed_connection_is_final(scripted, httpx2_mock, error):
+@pytest.mark.field_case(41)
+async def test_a_second_failed_connection_is_final(scripted, httpx2_mock, error):
     httpx2_mock.add_exception(error("refused"))
     httpx2_mock.add_exception(error("refused again"))
     failure = await scripted.send()
@@ -154,7 +160,8 @@ async def test_no_request_is_sent_if_too_little_time_is_left():
     assert world.api.count() == 1
 
 
-async def test_case_52_a_call_without_a_response_ends_at_the_deadline():
+@pytest.mark.field_case(52)
+async def test_a_call_without_a_response_ends_at_the_deadline():
     world = World(lambda asked: Reply(delay=1000))
     await world.cloud.reserve("t", world.deadline())
     before = world.clock.monotonic()
@@ -187,14 +194,16 @@ async def test_redirects_are_not_followed():
     assert evil.count() == 0
 
 
-async def test_case_4_no_cookie_is_sent_with_a_later_call():
+@pytest.mark.field_case(4)
+async def test_no_cookie_is_sent_with_a_later_call():
     world = World(lambda asked: Reply(200, {}, {"set-cookie": "session=tenant-a", "content-type": "application/json"}))
     await world.send()
     await world.send()
     assert all("cookie" not in asked.headers for asked in world.api.asked + world.login.asked)
 
 
-async def test_case_88_requests_finish_after_their_pass_was_cancelled():
+@pytest.mark.field_case(88)
+async def test_requests_finish_after_their_pass_was_cancelled():
     world = World(lambda asked: Reply(201, {}, delay=2))
     world.net.latency = 0.5
     calls = [CREATE._replace(path=CREATE.path.replace("p1", f"p{at % 2}")) for at in range(30)]
@@ -209,7 +218,8 @@ async def test_case_88_requests_finish_after_their_pass_was_cancelled():
     assert await world.send() == Live({})
 
 
-async def test_case_88_cancelled_calls_free_their_slots():
+@pytest.mark.field_case(88)
+async def test_cancelled_calls_free_their_slots():
     world = World(shelf(["v1"]), flight=2)
     world.net.latency = 1.0
     for _ in range(5):

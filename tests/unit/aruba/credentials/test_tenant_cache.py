@@ -1,4 +1,4 @@
-"""The cache of tenants' credentials: when it is refreshed, and which callers wait for a lookup (cases 75, 79)."""
+"""The cache of tenants' credentials: when it is refreshed, and which callers wait for a lookup."""
 
 from __future__ import annotations
 
@@ -54,7 +54,8 @@ async def test_parallel_callers_share_one_lookup_per_tenant() -> None:
     assert sorted(source.asked) == ["t-1", "t-2"]
 
 
-async def test_case_75_a_slow_lookup_delays_only_its_own_tenant() -> None:
+@pytest.mark.field_case(75)
+async def test_a_slow_lookup_delays_only_its_own_tenant() -> None:
     source = Source(t_1=found(ONE), t_2=found(TWO))
     source.delay["t-1"] = 20
     slow = asyncio.ensure_future(source.ask("t-1"))
@@ -78,7 +79,8 @@ async def test_an_old_credential_is_refreshed_in_the_background() -> None:
     assert source.asked == ["t-1"] * 2
 
 
-async def test_case_75_during_an_outage_the_old_credential_serves_for_an_hour() -> None:
+@pytest.mark.field_case(75)
+async def test_during_an_outage_the_old_credential_serves_for_an_hour() -> None:
     source = Source(t_1=found(ONE))
     await source.ask()
     source.now["t-1"] = DOWN
@@ -113,7 +115,8 @@ async def test_a_missing_credential_is_looked_up_less_and_less_often() -> None:
     assert 10 <= len(source.asked) <= 14
 
 
-async def test_case_79_a_rejected_credential_is_looked_up_again_once() -> None:
+@pytest.mark.field_case(79)
+async def test_a_rejected_credential_is_looked_up_again_once() -> None:
     source = Source(t_1=found(ONE))
     await source.ask()
     await asyncio.sleep(REJECTED_BACKOFF)
@@ -126,7 +129,8 @@ async def test_case_79_a_rejected_credential_is_looked_up_again_once() -> None:
     assert len(source.asked) == 2
 
 
-async def test_case_77_a_credential_that_stays_rejected_is_looked_up_rarely() -> None:
+@pytest.mark.field_case(77)
+async def test_a_credential_that_stays_rejected_is_looked_up_rarely() -> None:
     source = Source(t_1=found(ONE))
     for _ in range(100):
         pair = await source.ask()
@@ -137,7 +141,8 @@ async def test_case_77_a_credential_that_stays_rejected_is_looked_up_rarely() ->
 
 
 @pytest.mark.parametrize("lookup", [DOWN, VaultLookup(LookupOutcome.REFUSED, None, "refused")])
-async def test_case_79_a_rejected_credential_is_kept_while_vault_is_unavailable(lookup: VaultLookup) -> None:
+@pytest.mark.field_case(79)
+async def test_a_rejected_credential_is_kept_while_vault_is_unavailable(lookup: VaultLookup) -> None:
     """No other credential is available, and the rejection may be a mistake."""
     source = Source(t_1=found(ONE))
     await source.ask()

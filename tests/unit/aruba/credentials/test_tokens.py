@@ -1,4 +1,4 @@
-"""API tokens when the clock jumps, and when the tenant's credential changes (cases 76, 79)."""
+"""API tokens when the clock jumps, and when the tenant's credential changes."""
 
 from __future__ import annotations
 
@@ -16,7 +16,8 @@ from tests.unit.aruba.cloud.script import CREATE, Reply, World
 
 
 @pytest.mark.parametrize("jump", [timedelta(hours=1), timedelta(hours=-1)])
-async def test_case_76_a_clock_jump_does_not_change_the_lifetime_of_a_token(jump: timedelta) -> None:
+@pytest.mark.field_case(76)
+async def test_a_clock_jump_does_not_change_the_lifetime_of_a_token(jump: timedelta) -> None:
     world = World()
     await world.send()
     world.clock.off = jump
@@ -44,7 +45,8 @@ async def at_once(look_up, tenant):
     return look_up(tenant)
 
 
-async def test_case_79_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
+@pytest.mark.field_case(79)
+async def test_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
     """100 requests are in flight when the credential is replaced. None fails, and one lookup and one token suffice."""
     world, vault = World(), Vault(Credential("id-1", "secret-1"))
     cloud = world.made(TenantCredentialCache(vault.look_up, CacheAges, world.clock, at_once))
@@ -58,7 +60,8 @@ async def test_case_79_after_a_401_one_lookup_and_one_token_request_suffice() ->
     assert list(world.keycloak.owner.values()) == ["id-1", "id-2"]
 
 
-async def test_case_79_a_rejected_credential_is_not_looked_up_with_every_call() -> None:
+@pytest.mark.field_case(79)
+async def test_a_rejected_credential_is_not_looked_up_with_every_call() -> None:
     world, vault = World(), Vault(Credential("id-1", "wrong"))
     cloud = world.made(TenantCredentialCache(vault.look_up, CacheAges, world.clock, at_once))
     for _ in range(60):

@@ -15,8 +15,8 @@ from hooks.aruba.model.annotations import owner_tag
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, clients
 from hooks.fakes.aruba_cloud import Simulator
+from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
-from tests.support.loopback import Loopback
 from tests.unit.cli.installed import KINDS, Installed
 
 SECRET = "aruba-local-secret"

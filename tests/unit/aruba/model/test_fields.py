@@ -10,7 +10,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Action, Collection, Kind, Names, Put
 from hooks.aruba.model.marks import At, AtMeta, Ignored, Seen, To
 from hooks.aruba.model.schema import CommonSpec, CommonStatus, Ref, Schema
-from tests.kinds.data import data
+from tests.kinds.data import kind_data
 
 KINDS = {kind.names.kind: kind for kind in discover()}
 IGNORED = {"tenant"}
@@ -24,7 +24,7 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     placed = {kind.parent_field(word).name for word in kind.collection.placeholders}
     ignored = {f.name: f.ignored.why for f in kind.fields if f.ignored is not None}
     compared = {f.name for f in kind.fields if f.compared}
-    assert placed == set(data(name).in_path)
+    assert placed == set(kind_data(name).in_path)
     named = {f.name for f in kind.references if kind.collection.by_name and kind.collection.by_name.field == f.name}
     rotated = set(kind.rotation.fields if kind.rotation else ())
     named |= {"connectionSecret.name"} if kind.output else set()

@@ -11,8 +11,8 @@ from hooks.common.parsing.files import read_files
 from hooks.component.render import parser as of_worker
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pipeline import combine_values
-from tests.support.forms import HEAD
-from tests.support.rendering import job_of
+from tests.support.rendering import build_render_job
+from tests.support.yaml_forms import HEAD
 
 BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 40))
 
@@ -89,7 +89,7 @@ def test_every_unicode_encoding_is_read(encoding):
 
 def test_a_component_names_all_faulty_values_and_takes_a_repeated_entry_last():
     def job(*entries):
-        return job_of({})._replace(values_from=entries)
+        return build_render_job({})._replace(values_from=entries)
 
     assert combine_values(job(("a", b"x: 1"), ("b", b"x: 2"), ("a", b"x: 1")), ()) == {"x": 1}
     with pytest.raises(BadInput, match=r"^file, near line 2: .* a tab, .*; secret: this is not a valid YAML object$"):

@@ -11,7 +11,7 @@ from hooks.common.parsing import parser as of_commands
 from hooks.common.parsing.documents import read_objects
 from hooks.component.render import parser as of_worker
 from hooks.component.render.sandbox import kubectl_path
-from tests.support.forms import MANIFESTS
+from tests.support.yaml_forms import MANIFESTS
 
 END = {"apiVersion": "example.com/v1", "kind": "End", "metadata": {"name": "end"}}
 

@@ -21,7 +21,7 @@ from hooks.common.settings import SettingsWatcher
 from hooks.fakes.aruba_cloud import load_timings
 from hooks.kube.connection import BearerToken
 from hooks.kube.kubeconfig import parse_untrusted, read_kubeconfig
-from tests.support.rendering import chart, objects_of, showing
+from tests.support.rendering import chart, config_map_template, render_objects
 from tests.support.time import EPOCH
 
 CA = trustme.CA().cert_pem.bytes().decode()
@@ -89,21 +89,29 @@ def test_journals(file, tmp_path):
 
 
 SOURCES = {
-    "folder": {"a.yaml": showing('"caffè"'), ".component-ignore": "b.yaml\n", "b.yaml": "[", "c.json": "{}"},
-    "settings": {"a.yaml.t": showing(".a"), ".component-config.yaml": "templateSuffix: .t\nvalues: {a: 1}\n"},
+    "folder": {
+        "a.yaml": config_map_template('"caffè"'),
+        ".component-ignore": "b.yaml\n",
+        "b.yaml": "[",
+        "c.json": "{}",
+    },
+    "settings": {
+        "a.yaml.t": config_map_template(".a"),
+        ".component-config.yaml": "templateSuffix: .t\nvalues: {a: 1}\n",
+    },
     "kustomization": {
         "kustomization.yaml": "resources: [a.yaml, b.yaml]\npatches: [{path: p.yaml}]\nnamePrefix: a-\n",
-        "a.yaml": showing("1"),
+        "a.yaml": config_map_template("1"),
         "b.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n",
         "p.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\ndata: {a: è}\n",
     },
-    "chart": chart(a=showing(".Values.a"))
+    "chart": chart(a=config_map_template(".Values.a"))
     | {"values.yaml": "a: è\n", "values.schema.json": "{}", ".helmignore": "b\n", "templates/b": "["},
 }
 
 
 @pytest.mark.parametrize("name", SOURCES)
 def test_sources(name, saved):
-    expected = objects_of(SOURCES[name])
+    expected = render_objects(SOURCES[name])
     assert expected
-    assert objects_of({path: saved(text) for path, text in SOURCES[name].items()}) == expected
+    assert render_objects({path: saved(text) for path, text in SOURCES[name].items()}) == expected

@@ -67,7 +67,7 @@ async def test_an_equal_object_is_accepted() -> None:
     ],
 )
 async def test_different_metadata_is_stale(more: Object) -> None:
-    """Case 19: a forged generation or creation time must not end a backoff, or decide which object keeps a resource."""
+    """A forged generation or creation time must not end a backoff, or decide which object keeps a resource."""
     assert isinstance(await check(with_change("metadata", **more)), Stale)
 
 
@@ -95,5 +95,5 @@ async def test_different_values_are_stale(shown: Object) -> None:
     ],
 )
 async def test_missing_or_additional_fields_mean_another_schema(shown: Object) -> None:
-    """Case 113: the live object is used instead."""
+    """The live object is used instead."""
     assert await check(shown) == SchemaChanged(LIVE)

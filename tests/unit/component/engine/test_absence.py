@@ -18,13 +18,13 @@ from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME, V
 from hooks.component.model.status import Item
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
-from tests.support.component.cluster import KUBE, Cluster
+from tests.support.component.cluster import KUBE, FakeCluster
 from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, written
 
 WIDGET = manifest("Widget", "w", "x.io/v1", namespace="default")
 
 
-def deleted(cluster: Cluster, *items: Item) -> Component:
+def deleted(cluster: FakeCluster, *items: Item) -> Component:
     """Returns a Component that is being deleted and has these records."""
     now = cluster.clock.now().isoformat()
     meta = {"name": "app", "namespace": "default", "uid": "u", "deletionTimestamp": now}
@@ -34,14 +34,14 @@ def deleted(cluster: Cluster, *items: Item) -> Component:
     return found
 
 
-async def create(cluster: Cluster, path: str, body: Raw) -> None:
+async def create(cluster: FakeCluster, path: str, body: Raw) -> None:
     answer = await cluster.client.post(path, json=body)
     assert answer.status_code == 201, answer.text
 
 
-async def define_widgets(cluster: Cluster, kube: KubeClient) -> OwnerId:
+async def define_widgets(cluster: FakeCluster, kube: KubeClient) -> OwnerId:
     """Creates the definition as the Component `app` does. Returns the owner ID."""
-    uid = await kube.cluster_id(cluster.soon())
+    uid = await kube.cluster_id(cluster.deadline())
     assert isinstance(uid, str)
     owner = owner_id(uid, "default", "app")
     definition = written(read(crd())[0], owner)
@@ -57,7 +57,7 @@ async def define_widgets(cluster: Cluster, kube: KubeClient) -> OwnerId:
 
 async def test_a_read_that_began_too_early_proves_nothing() -> None:
     """While the answer is on its way, an abandoned pass can still create the object."""
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
 
     async def slow(scope: Any, receive: Any, send: Any) -> None:
         async def late(message: Any) -> None:
@@ -74,34 +74,34 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
         update={"since": cluster.clock.now() - timedelta(seconds=1)}
     )
     objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)
-    plan = await Rollout(objects, kube, cluster.soon(), "").apply_waves(deleted(cluster, record), {})
+    plan = await Rollout(objects, kube, cluster.deadline(), "").apply_waves(deleted(cluster, record), {})
     assert isinstance(plan, Plan)
     assert [item.name for item in plan.inventory] == ["a"]
 
 
 async def test_objects_of_a_kind_that_is_new_are_found() -> None:
     """Another replica has created them. This one still uses its list of the served kinds."""
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
-    await cluster.objects.resources(cluster.soon())
+    await cluster.objects.resources(cluster.deadline())
     owner = await define_widgets(cluster, kube)
     _, widget = read(crd(), WIDGET)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", written(widget, owner))
     since = cluster.clock.now() - SETTLE_TIME
     record = stored(widget).model_copy(update={"since": since})
-    plan = await Rollout(cluster.objects, kube, cluster.soon(), "").apply_waves(deleted(cluster, record), {})
+    plan = await Rollout(cluster.objects, kube, cluster.deadline(), "").apply_waves(deleted(cluster, record), {})
     assert isinstance(plan, Plan)
     assert (await cluster.client.get("/apis/x.io/v1/namespaces/default/widgets")).json()["items"] == []
 
 
 async def test_foreign_objects_of_a_kind_that_is_new_are_found() -> None:
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
-    await cluster.objects.resources(cluster.soon())
+    await cluster.objects.resources(cluster.deadline())
     await define_widgets(cluster, kube)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", WIDGET)
     component = deleted(cluster, stored(read(crd())[0]))
-    found = await find_foreign_instance(component, cluster.objects, kube, cluster.soon())
+    found = await find_foreign_instance(component, cluster.objects, kube, cluster.deadline())
     assert str(found).startswith("Widget default/w does not belong to this Component")

@@ -50,13 +50,15 @@ def test_different_values_have_different_digests(one, other):
     assert digest(one) != digest(other)
 
 
-def test_cs_59_an_object_that_is_written_once_has_one_digest():
+@pytest.mark.component_scenario(59)
+def test_an_object_that_is_written_once_has_one_digest():
     assert (
         object_digest(BODY, ReconcilePolicy.ONCE, "c1") == "__once__" == object_digest({}, ReconcilePolicy.ONCE, "c2")
     )
 
 
-def test_cs_60_the_component_counts_only_if_the_policy_says_so():
+@pytest.mark.component_scenario(60)
+def test_the_component_counts_only_if_the_policy_says_so():
     on_object, on_both = ReconcilePolicy.ON_OBJECT_CHANGE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE
     assert object_digest(BODY, on_object, "c1") == object_digest(BODY, on_object, "c2") == digest(BODY)
     assert object_digest(BODY, on_both, "c1") == f"{digest(BODY)}@c1"

@@ -43,7 +43,8 @@ def dependents():
     return found, [managed for dependent in found for managed in dependent.managed_types]
 
 
-def test_cs_46_47_instances_and_api_services_are_applied_last_in_their_wave():
+@pytest.mark.component_scenario(46, 47)
+def test_instances_and_api_services_are_applied_last_in_their_wave():
     found, managed = dependents()
     assert [dependent.key.kind for dependent in sorted(found, key=lambda each: apply_key(each, managed))] == [
         "ConfigMap",  # wave -1
@@ -103,7 +104,8 @@ def test_instances_are_deleted_first_in_their_wave():
         ("", "x.io", False),
     ],
 )
-def test_cs_73_wildcards_of_groups(pattern, group, matches):
+@pytest.mark.component_scenario(73)
+def test_wildcards_of_groups(pattern, group, matches):
     types = selected_types([TypeSelector(group=pattern, kind="*")])
     assert covers_kind(types, group, "v1", "Widget") is matches
 

@@ -20,7 +20,8 @@ def live(owner=None):
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "namespace": "home", **marks}}
 
 
-def test_cs_5_the_ids_of_an_owner():
+@pytest.mark.component_scenario(5)
+def test_the_ids_of_an_owner():
     assert OURS.text == "c1/team/shop"
     # A literal value: another hash would make all existing objects foreign.
     assert OURS.label == "yklsnfsmvfrpqp6ofw2ju5oqylhrkimua7mxubu2nqulx3pjtjeq"
@@ -42,12 +43,14 @@ def test_an_object_of_the_same_component_is_always_taken_over(policy):
 
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
-def test_cs_66_an_object_without_owner(policy):
+@pytest.mark.component_scenario(66)
+def test_an_object_without_owner(policy):
     assert refuses_adoption(live(), OURS, policy) is (policy is AdoptionPolicy.NEVER)
 
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
-def test_cs_67_an_object_of_another_component(policy):
+@pytest.mark.component_scenario(67)
+def test_an_object_of_another_component(policy):
     assert refuses_adoption(live(OTHER), OURS, policy) is (policy is not AdoptionPolicy.ALWAYS)
 
 
@@ -61,5 +64,6 @@ def test_an_owner_without_annotation_is_named_by_its_label():
     assert OTHER.label in conflict(found)
 
 
-def test_cs_68_components_of_one_name_in_two_clusters_are_two_owners():
+@pytest.mark.component_scenario(68)
+def test_components_of_one_name_in_two_clusters_are_two_owners():
     assert "Component team/shop of the cluster c2" in conflict(live(owner_id("c2", "team", "shop")))

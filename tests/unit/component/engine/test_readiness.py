@@ -10,7 +10,7 @@ from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.status_hints import HintFault, check_hints
 from hooks.component.model.names import STATUS_HINT
 from hooks.component.model.status import Readiness
-from tests.support.live import READY, live
+from tests.support.ready_objects import READY, ready_object
 
 CREATED = datetime(2026, 7, 1, 8, tzinfo=UTC)
 LATER = CREATED + timedelta(hours=1)
@@ -31,7 +31,7 @@ def checked(obj: dict[str, Any], hints: str | None = None) -> ReadinessResult:
 
 @pytest.mark.parametrize("kind", READY)
 def test_the_sample_of_each_kind_is_ready(kind: str) -> None:
-    assert checked(live(kind)) == ReadinessResult(CURRENT)
+    assert checked(ready_object(kind)) == ReadinessResult(CURRENT)
 
 
 @pytest.mark.parametrize(
@@ -71,7 +71,7 @@ def test_hints_and_generations(
     hints: str | None, observed: int | None, condition: tuple[Any, ...] | None, ready: bool
 ) -> None:
     """R#312. The generation of the object is 3. The third part of a condition is its own `observedGeneration`."""
-    obj = live("Ingress")
+    obj = ready_object("Ingress")
     names = ("type", "status", "observedGeneration")
     obj["status"] = {"conditions": [dict(zip(names, condition, strict=False))]} if condition else {}
     if observed is not None:
@@ -81,14 +81,17 @@ def test_hints_and_generations(
 
 def test_an_object_without_status_waits_for_what_the_hints_promise() -> None:
     fresh = {"status": ...}
-    assert checked(live("Certificate", fresh)).ready
-    assert checked(live("Certificate", fresh), OBSERVED).text == "its controller has not yet seen the latest change"
-    assert checked(live("Certificate", fresh), READY_CONDITION).text == "condition Ready is Unknown"
+    assert checked(ready_object("Certificate", fresh)).ready
+    assert (
+        checked(ready_object("Certificate", fresh), OBSERVED).text
+        == "its controller has not yet seen the latest change"
+    )
+    assert checked(ready_object("Certificate", fresh), READY_CONDITION).text == "condition Ready is Unknown"
 
 
 def test_all_conditions_of_the_hint_are_needed() -> None:
     healthy = {"type": "Healthy", "status": "True"}
-    obj = live("Certificate", {"status.conditions": [healthy]})
+    obj = ready_object("Certificate", {"status.conditions": [healthy]})
     assert checked(obj, "conditions=Healthy") == ReadinessResult(CURRENT)
     assert checked(obj, "conditions=Healthy;Synced") == ReadinessResult(WAITS, "condition Synced is not True")
     assert checked(obj, "conditions=Healthy,conditions=Synced") == ReadinessResult(
@@ -107,7 +110,9 @@ def test_valid_hints(text: str) -> None:
     "text", ["ready", "conditions", "conditions=", "conditions=;", f"{OBSERVED}=1", f"{READY_CONDITION}=", "=A"]
 )
 def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
-    fault = assess_readiness(live("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{text}"}}), LATER)
+    fault = assess_readiness(
+        ready_object("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{text}"}}), LATER
+    )
     assert fault == HintFault(
         f'the annotation component-operator.cs.sap.com/status-hint contains "{text}": expected a '
         "comma-separated list of has-observed-generation, has-ready-condition and conditions=A;B"
@@ -204,13 +209,13 @@ CHANGES: list[tuple[str, dict[str, Any], Readiness, str]] = [
 
 @pytest.mark.parametrize(("kind", "changes", "readiness", "text"), CHANGES)
 def test_what_an_object_waits_for(kind: str, changes: dict[str, Any], readiness: Readiness, text: str) -> None:
-    found = checked(live(kind, changes))
+    found = checked(ready_object(kind, changes))
     assert found.readiness is readiness
     assert text in found.text
 
 
 def test_a_new_pod_has_15_seconds_to_find_a_node() -> None:
-    pod = live("Pod", {PHASE: "Pending", STATUS_0: "False", REASON_0: "Unschedulable"})
+    pod = ready_object("Pod", {PHASE: "Pending", STATUS_0: "False", REASON_0: "Unschedulable"})
     early, late = (assess_readiness(pod, CREATED + timedelta(seconds=age)) for age in (14, 15))
     assert early == ReadinessResult(WAITS, "no node was found for it yet")
     assert late == ReadinessResult(FAILED, "no node can run it: condition PodScheduled is False (Unschedulable)")
@@ -219,5 +224,5 @@ def test_a_new_pod_has_15_seconds_to_find_a_node() -> None:
 @pytest.mark.parametrize("value", [None, 1, "text", [None], {"conditions": 1}, {"conditions": [1]}])
 @pytest.mark.parametrize("field", ["apiVersion", "kind", "metadata", "status"])
 def test_hints_on_a_malformed_object_raise_nothing(field: str, value: object) -> None:
-    obj = live("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{READY_CONDITION},{TEST}"}})
+    obj = ready_object("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{READY_CONDITION},{TEST}"}})
     assert isinstance(assess_readiness({**obj, field: value}, LATER), ReadinessResult)

@@ -40,7 +40,8 @@ def role(**fields):
 # Namespaces and scopes
 
 
-def test_cs_65_namespaces_are_completed_and_removed():
+@pytest.mark.component_scenario(65)
+def test_namespaces_are_completed_and_removed():
     absent, named, role_ = read(
         config_map(), config_map("b", namespace="shop"), role(namespace="shop"), namespace="apps"
     )
@@ -136,7 +137,8 @@ def test_orders():
 
 @pytest.mark.parametrize("order", ["40000", "-32769", "abc", "1.0", "1_0", "٣", "9" * 5000])
 @pytest.mark.parametrize("name", ["apply-order", "delete-order", "purge-order"])
-def test_cs_52_invalid_orders(order, name):
+@pytest.mark.component_scenario(52)
+def test_invalid_orders(order, name):
     (text,) = faults(config_map(**{name.replace("-", "_"): order})).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}{name} is "{order[:50]}')
     assert text.endswith(": expected an integer from -32768 to 32767")
@@ -159,13 +161,15 @@ def test_invalid_policies(name, expected):
     )
 
 
-def test_cs_49_unknown_status_hints():
+@pytest.mark.component_scenario(49)
+def test_unknown_status_hints():
     read(config_map(status_hint="has-ready-condition,conditions=Synced;Healthy"))
     (text,) = faults(config_map(status_hint="has-ready-condition,ready")).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}status-hint contains "ready": expected ')
 
 
-def test_cs_51_purge_orders_of_objects_that_others_need():
+@pytest.mark.component_scenario(51)
+def test_purge_orders_of_objects_that_others_need():
     assert read(config_map(purge_order="0"))[0].purge_order == 0
     for needed in (manifest("Namespace", "n", purge_order="0"), crd(purge_order="0"), api_service(purge_order="0")):
         (text,) = faults(needed).details
@@ -184,7 +188,8 @@ def test_the_reconcile_policy_decides_about_the_digest():
 # Several objects
 
 
-def test_cs_63_duplicate_objects():
+@pytest.mark.component_scenario(63)
+def test_duplicate_objects():
     # The second one has no Namespace, and the third one another version.
     found = faults(config_map(namespace="home"), config_map(), crd(), crd())
     assert found.details == (
@@ -214,7 +219,8 @@ def test_one_object_in_two_versions_is_a_duplicate():
         ),
     ],
 )
-def test_cs_48_orders_upside_down(needed, member, names):
+@pytest.mark.component_scenario(48)
+def test_orders_upside_down(needed, member, names):
     read(needed(apply_order="1", delete_order="1"), member(apply_order="1", delete_order="1"))
     read(needed(apply_order="0", delete_order="1"), member(apply_order="1", delete_order="0"))
     assert faults(needed(), member(apply_order="-1", delete_order="1")).details == (
@@ -336,7 +342,8 @@ def test_labels_and_annotations_without_value_are_empty():
     assert read(empty)[0].body["metadata"]["annotations"] == {}
 
 
-def test_cs_61_string_data_of_a_secret_is_folded_into_data():
+@pytest.mark.component_scenario(61)
+def test_string_data_of_a_secret_is_folded_into_data():
     plain = manifest("Secret", "s", stringData={"a": "ü", "b": "2"}, data={"b": "MQ==", "c": "MQ=="})
     folded = manifest("Secret", "s", data={"a": b64encode("ü".encode()).decode(), "b": "Mg==", "c": "MQ=="})
     before = copy.deepcopy(plain)

@@ -5,7 +5,16 @@ from __future__ import annotations
 import pytest
 
 from tests.support.artifacts import pack
-from tests.support.rendering import Files, chart, fault_of, inside, job_of, objects_of, run, showing
+from tests.support.rendering import (
+    Files,
+    build_render_job,
+    chart,
+    config_map_template,
+    in_folder,
+    render_error,
+    render_objects,
+    run_render_job,
+)
 
 CONFIG = ".component-config.yaml"
 HEAD = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n"
@@ -13,22 +22,24 @@ OVERLAY = {f"app/{CONFIG}": "includedKustomizations: [../base]", "app/kustomizat
 
 
 def texts(files: Files, **spec: object) -> list[str]:
-    return [obj["data"]["text"] for obj in objects_of(files, **spec)]
+    return [obj["data"]["text"] for obj in render_objects(files, **spec)]
 
 
 @pytest.mark.parametrize("start", ["\n  ", "  ---\n", "---", "------\n", "# a\n---\n  "])
 def test_a_document_of_a_chart_may_begin_untidily(start):
-    assert texts(chart(a=start + showing("1"))) == ["1"]
+    assert texts(chart(a=start + config_map_template("1"))) == ["1"]
 
 
 def test_blanks_before_a_separator_are_dropped_and_lines_keep_their_numbers():
     first = HEAD + "  text: |\n    a  \n      \n---\n"
     assert texts(chart(a=first)) == ["a\n"]
-    assert "near line 12" in fault_of(chart(a=f"\n{first}\na: b\nc: d: e"))
+    assert "near line 12" in render_error(chart(a=f"\n{first}\na: b\nc: d: e"))
 
 
 def test_helmignore_ignores_blanks_around_a_pattern():
-    assert texts(chart(a=showing('.Files.Get "a.txt"')) | {".helmignore": "  a.txt\t\n", "a.txt": "secret"}) == [""]
+    assert texts(
+        chart(a=config_map_template('.Files.Get "a.txt"')) | {".helmignore": "  a.txt\t\n", "a.txt": "secret"}
+    ) == [""]
 
 
 SORTED = "apiVersion: v2\nname: shop\nversion: 1.0.0\n"
@@ -48,23 +59,32 @@ WEB = {"httpRepository": {"url": "https://example.com/shop.tgz"}}
     ],
 )
 def test_helmignore_does_not_apply_to_a_packaged_chart(source, more, applied):
-    files = chart() | {".helmignore": "secrets.yaml"} | inside("charts/db", chart("db", secrets=showing("1")))
-    assert texts(inside("shop", files) | more, path="shop", sourceRef=source) == ["1"] * applied
+    files = (
+        chart()
+        | {".helmignore": "secrets.yaml"}
+        | in_folder("charts/db", chart("db", secrets=config_map_template("1")))
+    )
+    assert texts(in_folder("shop", files) | more, path="shop", sourceRef=source) == ["1"] * applied
 
 
 @pytest.mark.parametrize("rules", ["**/a.yaml", "templates/*\n!templates/b.yaml"])
 def test_a_helmignore_that_helm_cannot_use_is_read_as_git_reads_it(rules):
-    assert texts(chart(a=showing("1"), b=showing("2")) | {".helmignore": rules}) == ["2"]
+    assert texts(chart(a=config_map_template("1"), b=config_map_template("2")) | {".helmignore": rules}) == ["2"]
 
 
 def test_values_returns_the_entries_themselves():
     change = '{{ $d := dict "a" dict }}{{ range $i, $one := values $d }}{{ $_ := set $one "n" $i }}{{ end }}'
-    files = chart(a=change + showing("$d"), b=showing('values (dict "b" (values (dict "c" 2)) "a" 10000000)'))
+    files = chart(
+        a=change + config_map_template("$d"),
+        b=config_map_template('values (dict "b" (values (dict "c" 2)) "a" 10000000)'),
+    )
     assert texts(files) == ["map[a:map[n:0]]", "[10000000 [2]]"]
 
 
 def test_an_included_kustomization_keeps_its_own_defaults():
-    files = OVERLAY | inside("base", {CONFIG: "values: {a: base, b: base}", "a.yaml": showing("list .a .b")})
+    files = OVERLAY | in_folder(
+        "base", {CONFIG: "values: {a: base, b: base}", "a.yaml": config_map_template("list .a .b")}
+    )
     files[f"app/{CONFIG}"] += "\nvalues: {a: app, b: app}"
     assert texts(files, path="app", values={"b": "given"}) == ["[base given]"]
 
@@ -85,14 +105,17 @@ def test_the_version_of_kubernetes_is_printed_as_text():
 def test_the_notes_can_refuse_values_but_not_an_upgrade():
     """The original operator does not read them. Helm renders a.yaml before them, and B.yaml after them."""
     notes = '{{ if or .Release.IsUpgrade .Values.bad }}{{ fail "give the password" }}{{ end -}}'
-    files = chart(a=showing(".Release.IsUpgrade"), B=showing(".Release.IsUpgrade", "b")) | {
+    files = chart(a=config_map_template(".Release.IsUpgrade"), B=config_map_template(".Release.IsUpgrade", "b")) | {
         "templates/NOTES.txt": notes
     }
-    assert [obj["data"]["text"] for obj in run(job_of(files)._replace(release=2)).objects] == ["true", "true"]
-    assert "NOTES.txt, line 1: give the password" in fault_of(files, values={"bad": True})
+    assert [obj["data"]["text"] for obj in run_render_job(build_render_job(files)._replace(release=2)).objects] == [
+        "true",
+        "true",
+    ]
+    assert "NOTES.txt, line 1: give the password" in render_error(files, values={"bad": True})
 
 
 def test_packed_subcharts_count_towards_the_limit_of_a_folder():
-    subchart = pack(inside("db", chart("db") | {"big": bytes(33 << 20)}))
-    fault = fault_of(inside("shop", chart() | {"charts/a.tgz": subchart, "charts/b.tgz": subchart}), path="shop")
+    subchart = pack(in_folder("db", chart("db") | {"big": bytes(33 << 20)}))
+    fault = render_error(in_folder("shop", chart() | {"charts/a.tgz": subchart, "charts/b.tgz": subchart}), path="shop")
     assert fault.startswith("shop/charts/b.tgz: together with its packed subcharts, the chart has more than 64 MiB")

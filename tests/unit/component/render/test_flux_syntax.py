@@ -9,8 +9,8 @@ import pytest
 from hooks.component.model.names import FLUX_SUBSTITUTE
 from hooks.component.render.fault import BadInput
 from hooks.component.render.flux_substitution import substitute_as_flux
-from tests.support.component.user import definition
-from tests.support.rendering import chart, fault_of, job_of, objects_of, run
+from tests.support.component.user import crd_manifest
+from tests.support.rendering import build_render_job, chart, render_error, render_objects, run_render_job
 
 K = "kustomization.yaml"
 FLUX = {"syntax": "Flux"}
@@ -25,7 +25,7 @@ def manifest(name="a", text="plain", **meta):
 
 
 def texts(files, **post_build):
-    objects = objects_of(files, skipTemplates=True, postBuild=post_build)
+    objects = render_objects(files, skipTemplates=True, postBuild=post_build)
     return {obj["metadata"]["name"]: obj["data"]["text"] for obj in objects}
 
 
@@ -106,7 +106,7 @@ def test_patches_and_images_join_those_of_the_kustomization():
         "patches": [{"target": {"name": "p"}, "patch": "- {op: add, path: /spec/hostname, value: patched}"}],
         "images": [{"name": "a", "newTag": "2"}, {"name": "b", "newName": "other"}, {"name": "c", "newTag": "3"}],
     }
-    (built,) = objects_of(files, postBuild=changes | FLUX)
+    (built,) = render_objects(files, postBuild=changes | FLUX)
     assert [container["image"] for container in built["spec"]["containers"]] == ["own:2", "other:7", "c:3"]
     assert built["spec"]["hostname"] == "patched"
 
@@ -126,21 +126,21 @@ def test_a_folder_without_a_kustomization_is_read_as_flux_reads_it():
 
 @pytest.mark.parametrize("files", [{"README.md": "text"}, {K: "resources: []"}])
 def test_a_folder_may_be_empty(files):
-    assert objects_of(files, postBuild=FLUX) == []
+    assert render_objects(files, postBuild=FLUX) == []
 
 
 def test_a_kustomization_without_resources_marks_the_origin_of_its_objects():
-    (generated,) = objects_of({K: "configMapGenerator: [{name: a}]"}, postBuild=FLUX)
+    (generated,) = render_objects({K: "configMapGenerator: [{name: a}]"}, postBuild=FLUX)
     assert "config.kubernetes.io/origin" in generated["metadata"]["annotations"]
 
 
 def test_a_subfolder_cannot_name_a_remote_base():
-    assert "is a remote address" in fault_of({f"sub/{K}": "resources: [https://127.0.0.1:1/a]"}, postBuild=FLUX)
+    assert "is a remote address" in render_error({f"sub/{K}": "resources: [https://127.0.0.1:1/a]"}, postBuild=FLUX)
 
 
 def test_only_the_syntax_flux_changes_the_digest_of_the_inputs():
     def inputs(**post_build):
-        return run(job_of({"a.yaml": manifest()}, postBuild=post_build)).inputs
+        return run_render_job(build_render_job({"a.yaml": manifest()}, postBuild=post_build)).inputs
 
     before_the_field_existed = "e149b6c764bed72b2f2f3112fa09cb8be38e635fa00f2bf6fc6bdd434a5dc793"
     assert inputs() == inputs(syntax="SAP") == before_the_field_existed != inputs(**FLUX)
@@ -161,16 +161,16 @@ def test_only_the_syntax_flux_changes_the_digest_of_the_inputs():
     ],
 )
 def test_components_and_the_target_namespace_need_a_folder_in_the_source(files, post_build, fault):
-    assert fault in fault_of(files, postBuild=post_build)
+    assert fault in render_error(files, postBuild=post_build)
 
 
 def test_a_chart_gets_the_common_metadata():
     common = {"labels": {"a": "new"}, "annotations": {"b": "c"}}
-    (obj,) = objects_of(chart(a=manifest(labels={"a": "old", "own": "x"})), postBuild={"commonMetadata": common})
+    (obj,) = render_objects(chart(a=manifest(labels={"a": "old", "own": "x"})), postBuild={"commonMetadata": common})
     assert obj["metadata"] == {"name": "a", "labels": {"a": "new", "own": "x"}, "annotations": {"b": "c"}}
 
 
 def test_only_the_crds_among_the_templates_get_the_common_metadata():
-    files = chart(a=definition("example.org", "Rendered")) | {"crds/a.yaml": definition("example.org", "Plain")}
-    objects = objects_of(files, postBuild={"commonMetadata": {"labels": {"a": "b"}}})
+    files = chart(a=crd_manifest("example.org", "Rendered")) | {"crds/a.yaml": crd_manifest("example.org", "Plain")}
+    objects = render_objects(files, postBuild={"commonMetadata": {"labels": {"a": "b"}}})
     assert [obj["spec"]["names"]["kind"] for obj in objects if "labels" in obj["metadata"]] == ["Rendered"]

@@ -11,7 +11,15 @@ from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import TOO_SLOW, WorkerStopped
 from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
-from tests.support.rendering import chart, fault_of, inside, job_of, objects_of, run, showing
+from tests.support.rendering import (
+    build_render_job,
+    chart,
+    config_map_template,
+    in_folder,
+    render_error,
+    render_objects,
+    run_render_job,
+)
 
 K = "kustomization.yaml"
 LEGEND = "{{ .instance }} is down"
@@ -27,7 +35,7 @@ def config_map(name="a", text="plain"):
 
 
 def texts(files, **spec):
-    return {obj["metadata"]["name"]: obj["data"]["text"] for obj in objects_of(files, **spec)}
+    return {obj["metadata"]["name"]: obj["data"]["text"] for obj in render_objects(files, **spec)}
 
 
 BASE = {f"base/{K}": "resources: [a.yaml]", "base/a.yaml": config_map(text=LEGEND), "base/README.md": "{{"}
@@ -62,8 +70,8 @@ def test_a_kustomization_names_any_file_of_the_source(kustomization, more, expec
 
 def test_a_subfolder_with_a_kustomization_is_built_as_a_base():
     web = {K: "resources: [c.yaml, ../../base]\nnamePrefix: web-", "c.yaml": config_map("c"), "x.yaml": config_map("x")}
-    files = {"top.yaml": config_map("top"), **inside("web", web), f"web/inner/{K}": "resources: [../x.yaml]"}
-    assert texts(inside("app", files) | BASE, path="app").keys() == {"top", "web-c", "web-a"}
+    files = {"top.yaml": config_map("top"), **in_folder("web", web), f"web/inner/{K}": "resources: [../x.yaml]"}
+    assert texts(in_folder("app", files) | BASE, path="app").keys() == {"top", "web-c", "web-a"}
 
 
 @pytest.mark.parametrize(("name", "text"), [("Kustomization", "namePrefix: web-"), (K, "# empty")])
@@ -73,7 +81,7 @@ def test_a_kustomization_in_a_subfolder_that_was_never_read_stays_unused(name, t
 
 def test_only_named_files_count_as_inputs():
     def inputs(changed):
-        return run(job_of(files | changed, path="base/prod"), files | changed).inputs
+        return run_render_job(build_render_job(files | changed, path="base/prod"), files | changed).inputs
 
     files = BASE | {
         f"base/prod/{K}": "resources: [../a.yaml, ../../b]",
@@ -86,7 +94,7 @@ def test_only_named_files_count_as_inputs():
 
 def test_an_ignored_file_stays_out():
     files = {K: "resources: [a.yaml]", "a.yaml": config_map(), IGNORE_FILE: "a.yaml"}
-    assert f"or {IGNORE_FILE} leaves it out" in fault_of(files)
+    assert f"or {IGNORE_FILE} leaves it out" in render_error(files)
 
 
 @pytest.mark.parametrize(("path", "other", "entry"), [("a", "a/b", "b"), ("a/b", "a", "..")])
@@ -94,9 +102,9 @@ def test_an_included_folder_may_lie_inside_or_around(path, other, entry):
     files = {
         f"{path}/{CONFIG_FILE}": f"{{includedKustomizations: [{entry}], values: {{who: own}}}}",
         f"{path}/{K}": f"resources: [own.yaml, {entry}/other.yaml]",
-        f"{path}/own.yaml": showing(".who", "own"),
+        f"{path}/own.yaml": config_map_template(".who", "own"),
         f"{other}/{CONFIG_FILE}": "values: {who: other}",
-        f"{other}/other.yaml": showing(".who", "other"),
+        f"{other}/other.yaml": config_map_template(".who", "other"),
     }
     assert texts(files, path=path) == {"own": "own", "other": "other"}
 
@@ -109,23 +117,23 @@ def test_templates_can_be_switched_off():
         IGNORE_FILE: "c.*",
     }
     assert texts(files, skipTemplates=True) == {"a": LEGEND, "b": "{{ $labels.pod }}"}
-    assert fault_of(inside("app", files), path="app") == (
+    assert render_error(in_folder("app", files), path="app") == (
         'app/b.yaml, line 1: undefined variable "$labels". If this is not meant as a template, '
         f"set spec.skipTemplates to true, or leave the file out with app/{IGNORE_FILE}"
     )
-    assert texts(chart(a=showing("1")), skipTemplates=True) == {"shown": "1"}
+    assert texts(chart(a=config_map_template("1")), skipTemplates=True) == {"shown": "1"}
 
 
 @pytest.mark.parametrize("pipeline", ['fail "no"', 'mustLookup "v1" "Secret" "a" "b"'])
 def test_a_template_that_means_to_fail_gets_no_advice(pipeline):
-    said = fault_of({"checks.tpl": f"{{{{ {pipeline} }}}}", "README.md": "{{ .a }}"})
+    said = render_error({"checks.tpl": f"{{{{ {pipeline} }}}}", "README.md": "{{ .a }}"})
     assert said.startswith("checks.tpl, line 1: ")
     assert "skipTemplates" not in said
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/a.MD", ".github/workflows/ci.yml", ".gitlab-ci.yml"])
 def test_files_for_readers_and_other_tools_do_not_matter(name):
-    files = {"a.yaml": showing("randAlpha 9"), ".hidden/b.yaml": showing("name", "b")}
+    files = {"a.yaml": config_map_template("randAlpha 9"), ".hidden/b.yaml": config_map_template("name", "b")}
     assert texts(files | {name: WORKFLOW}) == texts(files)
     assert texts(files)["b"] == "app"
 
@@ -139,10 +147,10 @@ def test_a_document_that_is_used_stays_a_template():
     ("files", "message"),
     [
         (
-            inside("app", chart(a=showing(".Values.a")) | inside("charts/db", chart())),
+            in_folder("app", chart(a=config_map_template(".Values.a")) | in_folder("charts/db", chart())),
             "top/app has a Chart.yaml: set spec.path to top/app",
         ),
-        (inside("a/b", chart()), "top/a/b has a Chart.yaml: set spec.path to top/a/b"),
+        (in_folder("a/b", chart()), "top/a/b has a Chart.yaml: set spec.path to top/a/b"),
         (
             {f"a/{K}": "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}"},
             f"top/a has a {K}: set spec.path to top/a",
@@ -154,12 +162,12 @@ def test_a_document_that_is_used_stays_a_template():
     ],
 )
 def test_a_forgotten_path_is_named(files, message):
-    assert fault_of(inside("top", files), path="top").startswith(message)
+    assert render_error(in_folder("top", files), path="top").startswith(message)
 
 
 def test_another_mistake_is_no_forgotten_path():
-    assert "spec.path" not in fault_of(BASE | {K: "resources: [missing]"}, skipTemplates=True)
-    assert "spec.path" not in fault_of(BASE | {IGNORE_FILE: "base", "a.yaml": "5"})
+    assert "spec.path" not in render_error(BASE | {K: "resources: [missing]"}, skipTemplates=True)
+    assert "spec.path" not in render_error(BASE | {IGNORE_FILE: "base", "a.yaml": "5"})
 
 
 def pod(name):
@@ -183,10 +191,10 @@ def test_many_objects_are_patched_as_few_are(monkeypatch, patches, sizes):
 
     files = {"a.yaml": "\n---\n".join([config_map(), *map(pod, "edcba")])}
     changes = {"patches": patches, "images": [{"name": "old", "newName": "new"}]}
-    whole, changed, seen = objects_of(files, postBuild=changes), kustomize._patch_objects, []
+    whole, changed, seen = render_objects(files, postBuild=changes), kustomize._patch_objects, []
     monkeypatch.setattr(kustomize, "BATCH_SIZE", 2)
     monkeypatch.setattr(kustomize, "_patch_objects", counted)
-    assert objects_of(files, postBuild=changes) == whole
+    assert render_objects(files, postBuild=changes) == whole
     assert seen == sizes
 
 
@@ -201,10 +209,12 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
             return WorkerStopped(TOO_SLOW, place)
 
     monkeypatch.chdir(tmp_path)
-    run(job_of(BASE, path="base", skipTemplates=True)._replace(trace=True))
+    run_render_job(build_render_job(BASE, path="base", skipTemplates=True)._replace(trace=True))
     place = (tmp_path / TRACE_FILE).read_text()
     assert place == IN_KUSTOMIZE
-    assert "kustomize, which handles about 1,200 objects" in (await WorkerPool([Slow()]).run(job_of({}))).fault
+    assert (
+        "kustomize, which handles about 1,200 objects" in (await WorkerPool([Slow()]).run(build_render_job({}))).fault
+    )
 
 
 @pytest.mark.parametrize(
@@ -216,4 +226,4 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
     ],
 )
 def test_a_file_that_is_no_manifest_is_named_with_the_way_out(files, advice):
-    assert advice in fault_of(files)
+    assert advice in render_error(files)

@@ -15,10 +15,16 @@ from hooks.component.render.job import RenderJob
 from hooks.component.render.pool import ANSWER_WAIT, BORROW_SECONDS, WorkerPool
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerProcess, WorkerQuery, WorkerStopped
 from hooks.component.render.renderer import MAX_LOOKUPS, Renderer
-from tests.support.rendering import CHAINS, chained, job_of, next_link, showing
+from tests.support.rendering import (
+    CHAINS,
+    answer_chained_lookup,
+    build_render_job,
+    chained_lookups,
+    config_map_template,
+)
 
 PATIENCE = 120
-ONE = job_of({"a.yaml": showing('(lookup "v1" "ConfigMap" "a" "0").data.next')})
+ONE = build_render_job({"a.yaml": config_map_template('(lookup "v1" "ConfigMap" "a" "0").data.next')})
 
 
 class Counted(WorkerProcess):
@@ -37,7 +43,9 @@ async def test_all_allowed_lookups_need_one_run():
         renderer = Renderer(WorkerPool([worker], PATIENCE))
         for name in CHAINS:
             count = MAX_LOOKUPS if name == "chart" else 20
-            result = await renderer.render(name, job_of(chained(name, count))._replace(answers={}), next_link)
+            result = await renderer.render(
+                name, build_render_job(chained_lookups(name, count))._replace(answers={}), answer_chained_lookup
+            )
             assert [obj["data"]["text"] for obj in result.objects] == [str(count)], result.fault
         assert worker.jobs == len(CHAINS)
 
@@ -47,7 +55,7 @@ async def test_a_job_that_ends_at_a_question_leaves_a_usable_worker():
     async def killing(question):
         os.kill(worker._process.pid, signal.SIGKILL)
         await worker._process.wait()
-        return await next_link(question)
+        return await answer_chained_lookup(question)
 
     async def failing(question):
         return away
@@ -65,7 +73,7 @@ async def test_a_job_that_ends_at_a_question_leaves_a_usable_worker():
         rendering = asyncio.ensure_future(renderer.render("c", ONE, cancelling))
         with pytest.raises(asyncio.CancelledError):
             await rendering
-        assert (await renderer.render("d", ONE, next_link)).objects[0]["data"] == {"text": "1"}
+        assert (await renderer.render("d", ONE, answer_chained_lookup)).objects[0]["data"] == {"text": "1"}
         assert pool.restarts == 1
 
 
@@ -108,7 +116,7 @@ class Curious:
 
 
 def curious(links, work=0.0, home="red"):
-    return job_of({})._replace(values=links, revised=work, component_namespace=home)
+    return build_render_job({})._replace(values=links, revised=work, component_namespace=home)
 
 
 def cluster(seconds, asked=None):
@@ -116,7 +124,7 @@ def cluster(seconds, asked=None):
         if asked is not None:
             asked.append(question)
         await asyncio.sleep(seconds)
-        return await next_link(question)
+        return await answer_chained_lookup(question)
 
     return ask
 
@@ -154,10 +162,10 @@ async def test_quick_answers_do_not_start_a_job_again_while_others_wait():
 
 async def test_the_lookups_of_the_last_render_do_not_count_against_the_limit():
     async def elsewhere(question):
-        return ({"data": {"next": "1000"}}, "") if question[4] == "0" else await next_link(question)
+        return ({"data": {"next": "1000"}}, "") if question[4] == "0" else await answer_chained_lookup(question)
 
     renderer = Renderer(WorkerPool([Curious()]))
-    for ask in (next_link, next_link, elsewhere):
+    for ask in (answer_chained_lookup, answer_chained_lookup, elsewhere):
         assert not (await renderer.render("uid", curious(MAX_LOOKUPS), ask)).fault
     assert renderer.renders == 2
-    assert "look up fewer" in (await renderer.render("more", curious(MAX_LOOKUPS + 1), next_link)).fault
+    assert "look up fewer" in (await renderer.render("more", curious(MAX_LOOKUPS + 1), answer_chained_lookup)).fault

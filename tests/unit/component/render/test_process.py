@@ -16,13 +16,13 @@ import uvloop
 from hooks.component.render import process as module
 from hooks.component.render.pool import WorkerPool, _describe_stop
 from hooks.component.render.process import TOO_SLOW, WorkerProcess, WorkerStopped
-from tests.support.rendering import job_of
+from tests.support.rendering import build_render_job
 
 pytestmark = pytest.mark.real_time
 
 PATIENCE = 60
 THING = {"apiVersion": "v1", "kind": "Thing"}
-JOB = job_of({"a.yaml": str(THING)})
+JOB = build_render_job({"a.yaml": str(THING)})
 
 
 def ask(worker, job=JOB, seconds=PATIENCE):
@@ -33,7 +33,7 @@ async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
     async with aclosing(WorkerProcess()) as worker:
         assert (await ask(worker)).objects == [THING]
         first, scratch = worker._process.pid, Path(worker._scratch)
-        refused = await ask(worker, job_of({"a.yaml": "- 1"}))
+        refused = await ask(worker, build_render_job({"a.yaml": "- 1"}))
         assert refused.fault == "a.yaml, document 1: this is a list, but an object is needed"
         assert worker._process.pid == first
     assert not await asyncio.to_thread(scratch.exists)
@@ -90,7 +90,7 @@ async def test_an_abandoned_request_leaves_no_reply_behind():
         os.kill(worker._process.pid, signal.SIGSTOP)
         with pytest.raises(TimeoutError):
             async with asyncio.timeout(0.01):
-                await ask(worker, job_of({}))
+                await ask(worker, build_render_job({}))
         assert (await ask(worker)).objects == [THING]
 
 

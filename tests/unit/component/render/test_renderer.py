@@ -14,7 +14,7 @@ from hooks.component.render.job import RenderJob
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerStopped
 from hooks.component.render.renderer import Renderer
-from tests.support.rendering import InProcess, fault_of, job_of, showing
+from tests.support.rendering import InProcessWorker, build_render_job, config_map_template, render_error
 
 
 def answering(value):
@@ -25,11 +25,11 @@ def answering(value):
 
 
 NOTHING = answering(None)
-LOOKING = job_of({"a.yaml": showing('(lookup "v1" "Secret" "a" "b").text')})
+LOOKING = build_render_job({"a.yaml": config_map_template('(lookup "v1" "Secret" "a" "b").text')})
 
 
 async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
-    one = Renderer(WorkerPool([InProcess()]))
+    one = Renderer(WorkerPool([InProcessWorker()]))
     first = await one.render("uid", LOOKING, answering({"text": "old"}))
     assert await one.render("uid", LOOKING, answering({"text": "old"})) is first
     changed = await one.render("uid", LOOKING, answering({"text": "new"}))
@@ -40,7 +40,7 @@ async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
 
 
 async def test_a_failed_lookup_never_counts_as_a_missing_object():
-    one, away = Renderer(WorkerPool([InProcess()])), KubeFailure("no answer")
+    one, away = Renderer(WorkerPool([InProcessWorker()])), KubeFailure("no answer")
     assert await one.render("uid", LOOKING, answering(away)) is away
     await one.render("uid", LOOKING, NOTHING)
     assert await one.render("uid", LOOKING, answering(away)) is away
@@ -49,18 +49,20 @@ async def test_a_failed_lookup_never_counts_as_a_missing_object():
 @pytest.mark.parametrize("limit", ["MAX_LOOKUPS", "MAX_ANSWER_BYTES"])
 async def test_lookups_are_limited(monkeypatch, limit):
     monkeypatch.setattr(renderer, limit, 5)
-    job = job_of({"a": '{{ range 10 }}{{ lookup "v1" "Secret" "a" (print .) }}{{ end }}'})
-    assert "look up fewer objects" in (await Renderer(WorkerPool([InProcess()])).render("uid", job, NOTHING)).fault
+    job = build_render_job({"a": '{{ range 10 }}{{ lookup "v1" "Secret" "a" (print .) }}{{ end }}'})
+    assert (
+        "look up fewer objects" in (await Renderer(WorkerPool([InProcessWorker()])).render("uid", job, NOTHING)).fault
+    )
 
 
 async def test_the_cache_is_bounded():
-    job = job_of({"a.yaml": showing('repeat 1000 "x"')})
-    one = Renderer(WorkerPool([InProcess()]), cache_bytes=24_000)  # room for two
+    job = build_render_job({"a.yaml": config_map_template('repeat 1000 "x"')})
+    one = Renderer(WorkerPool([InProcessWorker()]), cache_bytes=24_000)  # room for two
     for uid in "12121231":
         await one.render(uid, job, NOTHING)
     assert one.renders == 4
     for _ in range(2):
-        await one.render("large", job_of({"a.yaml": showing('repeat 9000 "x"')}), NOTHING)
+        await one.render("large", build_render_job({"a.yaml": config_map_template('repeat 9000 "x"')}), NOTHING)
     assert one.renders == 6
 
 
@@ -85,10 +87,10 @@ class Scripted:
 
 async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
     one, clock = Renderer(WorkerPool([Scripted(), Scripted()])), asyncio.get_running_loop().time
-    job = job_of({}, name="endless")
+    job = build_render_job({}, name="endless")
     endless = asyncio.ensure_future(one.render("endless", job, NOTHING))
     await asyncio.sleep(1)
-    await asyncio.gather(*(one.render(uid, job_of({}), NOTHING) for uid in "abc"))
+    await asyncio.gather(*(one.render(uid, build_render_job({}), NOTHING) for uid in "abc"))
     assert clock() == 2.5
     assert (await endless).fault.startswith("rendering took longer than 10 s, and stopped near a.yaml, line 3")
     await one.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), NOTHING)
@@ -101,12 +103,12 @@ def test_a_set_that_is_too_large_is_refused(monkeypatch):
     monkeypatch.setattr(pipeline, "MAX_REPLY_BYTES", 2**20)
     text = json.dumps("x" * 2**18)
     repeated = f'{{"apiVersion": "v1", "kind": "Thing", "a": &a {text}, "b": [{", ".join(["*a"] * 7)}]}}'
-    assert fault_of({"a.yaml": repeated}) == (
+    assert render_error({"a.yaml": repeated}) == (
         "the objects take 2 MiB as JSON, but the limit for a Component is 1 MiB; divide them among several Components"
     )
 
 
 def test_a_reply_names_some_of_many_faults():
-    said = fault_of({f"{number}.yaml": "5" for number in range(8)})
+    said = render_error({f"{number}.yaml": "5" for number in range(8)})
     assert said.count("; ") == 5
     assert said.endswith("; and 3 more")

@@ -21,7 +21,7 @@ from hooks.component.monitoring.collectors import sandbox_warning
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import COMMAND, WorkerProcess
 from hooks.component.render.sandbox import LANDLOCK_WITH_PORTS, landlock_version
-from tests.support.rendering import chart, engine, fault_of, job_of, objects_of, showing
+from tests.support.rendering import build_render_job, chart, config_map_template, engine, render_error, render_objects
 from tests.support.sops import age_key, encrypted, pgp_key
 
 ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/token"
@@ -94,7 +94,7 @@ STOPPING = {
 @pytest.mark.parametrize("name", REFUSED)
 def test_the_operator_itself_refuses_it_without_landlock(name):
     files, message = REFUSED[name]
-    assert message in fault_of(files)
+    assert message in render_error(files)
 
 
 def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
@@ -107,21 +107,24 @@ def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
     }
     thing = "apiVersion: v1\nkind: Thing\nmetadata: {name: a}\n"
     files = kustomization("resources: [a]\ntransformers: [b]", a=thing, patch=thing + "patched: true", **plugins)
-    assert objects_of(files)[0]["patched"]
+    assert render_objects(files)[0]["patched"]
 
 
 @pytest.mark.sweep
 @pytest.mark.real_time
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because no other system limits the memory")
 async def test_the_workers_are_as_before_after_all_hostile_input():
-    workers, normal = [WorkerProcess(), WorkerProcess()], job_of(chart(a=showing("bitwiseOr 1 2")))
+    workers, normal = (
+        [WorkerProcess(), WorkerProcess()],
+        build_render_job(chart(a=config_map_template("bitwiseOr 1 2"))),
+    )
     async with aclosing(WorkerPool(workers, seconds=120, trace=120)) as pool:
         before = await pool.run(normal)
         memory = sum(worker.resident_bytes() for worker in workers)
         for name, (files, message) in (REFUSED | STOPPING).items():
             # Only the endless one must run out of time.
             hurried = name == "endless"
-            result = await (WorkerPool(workers, 1, trace=10) if hurried else pool).run(job_of(files))
+            result = await (WorkerPool(workers, 1, trace=10) if hurried else pool).run(build_render_job(files))
             assert message in result.fault, name
             assert await pool.run(normal) == before, name
         assert pool.running == 1
@@ -132,10 +135,13 @@ async def test_the_workers_are_as_before_after_all_hostile_input():
 async def test_all_libraries_and_kustomize_work_inside_the_sandbox():
     age, pgp = age_key(), pgp_key()
     files = kustomization("resources: [a.yaml]", a=encrypted("a", "age", age), b=encrypted("b", "pgp", pgp))
-    files |= {".component-ignore": "c", "a.yaml": showing('cat (readFile "a") (readFile "b") (len (bcrypt "a"))')}
+    files |= {
+        ".component-ignore": "c",
+        "a.yaml": config_map_template('cat (readFile "a") (readFile "b") (len (bcrypt "a"))'),
+    }
     files |= {"d": '{{ genCAWithKey "ca" 1 (genPrivateKey "ecdsa") }}'}
     async with aclosing(WorkerPool([WorkerProcess()], seconds=120)) as pool:
-        result = await pool.run(job_of(files)._replace(keys={"a.agekey": age.private, "b.asc": pgp.private}))
+        result = await pool.run(build_render_job(files)._replace(keys={"a.agekey": age.private, "b.asc": pgp.private}))
     assert (result.fault, [item["data"] for item in result.objects]) == ("", [{"text": "age pgp 60"}])
 
 
@@ -159,7 +165,7 @@ async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped
 def test_a_schema_reads_no_other_document(tmp_path):
     (tmp_path / "schema.json").write_text("false")
     schema = {"$schema": URL, "allOf": [{"$ref": (tmp_path / "schema.json").as_uri()}, {"$ref": URL}]}
-    assert objects_of(chart() | {"values.schema.json": json.dumps(schema)}) == []
+    assert render_objects(chart() | {"values.schema.json": json.dumps(schema)}) == []
 
 
 def test_the_gateway_answers_only_with_its_secret():

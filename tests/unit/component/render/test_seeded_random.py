@@ -11,7 +11,7 @@ import pytest
 from cryptography import x509
 from cryptography.x509.verification import PolicyBuilder, Store
 
-from tests.support.rendering import chart, fault_of, job_of, run, showing
+from tests.support.rendering import build_render_job, chart, config_map_template, render_error, run_render_job
 from tests.support.time import EPOCH
 
 SHAPES = {
@@ -32,15 +32,15 @@ SHAPES = {
 
 
 def texts(files, seed=b"seed", **changes):
-    job = job_of(files)._replace(**changes)
+    job = build_render_job(files)._replace(**changes)
     job.answers["seed",] = (seed, "")
-    result = run(job)
+    result = run_render_job(job)
     assert not result.fault, result.fault
     return [item["data"]["text"] for item in result.objects]
 
 
 def text(pipeline, **changes):
-    return texts(chart(a=showing(pipeline)), **changes)[0]
+    return texts(chart(a=config_map_template(pipeline)), **changes)[0]
 
 
 @pytest.mark.parametrize("pipeline", SHAPES)
@@ -56,14 +56,21 @@ def test_a_new_release_of_the_operator_keeps_the_passwords():
 
 
 def test_each_call_has_its_own_result():
-    looping = "{{ range 3 }}\n---\n" + showing("randAlpha 9") + "{{ end }}\n---\n" + showing("randAlpha 9")
+    looping = (
+        "{{ range 3 }}\n---\n"
+        + config_map_template("randAlpha 9")
+        + "{{ end }}\n---\n"
+        + config_map_template("randAlpha 9")
+    )
     assert len(set(texts(chart(a=looping, b=looping)))) == 8
 
 
 def test_other_calls_and_lines_do_not_change_a_password():
     helper = '{{ define "password" }}{{ randAlpha 9 }}{{ end }}'
-    admin, guest = (showing(f'include "password" (dict "key" "{key}" "context" $)') for key in ("admin", "guest"))
-    checksum = showing('include "shop/templates/a.yaml" . | sha256sum')
+    admin, guest = (
+        config_map_template(f'include "password" (dict "key" "{key}" "context" $)') for key in ("admin", "guest")
+    )
+    checksum = config_map_template('include "shop/templates/a.yaml" . | sha256sum')
     assert (
         texts(chart(_h=helper, a=admin))[0] == texts(chart(_h="\n" + helper, a=f"{guest}---\n{admin}", z=checksum))[1]
     )
@@ -82,7 +89,7 @@ def test_time_and_the_order_of_maps_are_fixed():
 
 
 def test_a_certificate_is_renewed_in_time_and_the_old_ca_accepts_it():
-    both = showing('list $ca (genSignedCert "web" (list "10.0.0.1") (list "web.example") 30 $ca) | toJson')
+    both = config_map_template('list $ca (genSignedCert "web" (list "10.0.0.1") (list "web.example") 30 $ca) | toJson')
     files = chart(a='{{ $ca := genCA "ca" 30 }}' + both)
 
     def issued(days):
@@ -91,7 +98,7 @@ def test_a_certificate_is_renewed_in_time_and_the_old_ca_accepts_it():
     (old_ca, old), (_, new) = issued(0), issued(20)
     assert issued(19.9) == [old_ca, old]
     assert new["Key"] == old["Key"]
-    assert run(job_of(files)).expires == (EPOCH + timedelta(20)).timestamp()
+    assert run_render_job(build_render_job(files)).expires == (EPOCH + timedelta(20)).timestamp()
     ca, renewed = (x509.load_pem_x509_certificate(pair["Cert"].encode()) for pair in (old_ca, new))
     assert renewed.not_valid_after_utc == EPOCH + timedelta(50)
     policy = PolicyBuilder().store(Store([ca])).time(EPOCH + timedelta(20))
@@ -108,4 +115,4 @@ def test_a_certificate_is_renewed_in_time_and_the_old_ca_accepts_it():
     ],
 )
 def test_wrong_arguments_are_named(pipeline, message):
-    assert fault_of(chart(a=showing(pipeline))) == f"templates/a.yaml, line 5: {message}"
+    assert render_error(chart(a=config_map_template(pipeline))) == f"templates/a.yaml, line 5: {message}"

@@ -6,7 +6,15 @@ import json
 
 import pytest
 
-from tests.support.rendering import chart, fault_of, inside, job_of, objects_of, run, showing
+from tests.support.rendering import (
+    build_render_job,
+    chart,
+    config_map_template,
+    in_folder,
+    render_error,
+    render_objects,
+    run_render_job,
+)
 
 HELPER = '\n{{ define "h" }}\n{{ .a.b }}{{ end }}'
 NIL = "nil pointer evaluating interface {}.b"
@@ -17,16 +25,19 @@ CONFIG = ".component-config.yaml"
 @pytest.mark.parametrize(
     ("files", "message"),
     [
-        ({"a.yaml": showing("nope")}, 'app/a.yaml, line 5: function "nope" not defined'),
-        ({"a.yaml": showing('required "set x" .x')}, "app/a.yaml, line 5: set x"),
-        ({"a.yaml": showing('tpl "{{ .a.b }}" .')}, f"app/a.yaml, line 5: {NIL}"),
-        ({"a": showing('include "h" .'), "b/c": HELPER}, f"app/b/c, line 3: {NIL} (called from app/a, line 5)"),
+        ({"a.yaml": config_map_template("nope")}, 'app/a.yaml, line 5: function "nope" not defined'),
+        ({"a.yaml": config_map_template('required "set x" .x')}, "app/a.yaml, line 5: set x"),
+        ({"a.yaml": config_map_template('tpl "{{ .a.b }}" .')}, f"app/a.yaml, line 5: {NIL}"),
+        (
+            {"a": config_map_template('include "h" .'), "b/c": HELPER},
+            f"app/b/c, line 3: {NIL} (called from app/a, line 5)",
+        ),
         ({"a": "{{ name\n| quote }}\n{{ fromYaml `[` }}"}, "app/a, line 3: fromYaml: the string is not valid YAML"),
         ({"a": "{{ name"}, "app/a, line 1: unclosed action"),
         ({CONFIG: "suffix: x"}, f'app/{CONFIG}: the field "suffix" is unknown'),
         ({CONFIG: "values: [1]"}, f"app/{CONFIG}: values must be an object"),
         (
-            chart() | inside("charts/db", chart("db", a="\n{{ .a.b }}")),
+            chart() | in_folder("charts/db", chart("db", a="\n{{ .a.b }}")),
             f"app/charts/db/templates/a.yaml, line 2: {NIL}",
         ),
         (chart() | {"values.schema.json": SCHEMA, "values.yaml": "db: {port: x}"}, "at '/db/port': got string"),
@@ -35,7 +46,7 @@ CONFIG = ".component-config.yaml"
     ],
 )
 def test_an_error_names_its_place(files, message):
-    assert message in fault_of(inside("app", files), path="app")
+    assert message in render_error(in_folder("app", files), path="app")
 
 
 @pytest.mark.parametrize(
@@ -55,38 +66,40 @@ def test_an_error_names_its_place(files, message):
 def test_values_keep_their_types(pipeline, result):
     """A folder of templates can have default values (R#453)."""
     config = "{values: {number: 2}, includedFiles: [../shared]}"
-    files = inside("app", {"a.yaml": showing(pipeline), "binary": b"\0\xff{{", CONFIG: config}) | {"shared/a": "shared"}
-    assert objects_of(files, path="app")[0]["data"]["text"] == result
+    files = in_folder("app", {"a.yaml": config_map_template(pipeline), "binary": b"\0\xff{{", CONFIG: config}) | {
+        "shared/a": "shared"
+    }
+    assert render_objects(files, path="app")[0]["data"]["text"] == result
 
 
 def test_only_files_with_the_suffix_are_templates():
     files = {
         CONFIG: "templateSuffix: .tpl",
-        "a.yaml.tpl": showing("name"),
+        "a.yaml.tpl": config_map_template("name"),
         "b.yaml": "{apiVersion: a, kind: '{{ x }}'}",
     }
-    first, second = objects_of(files)
+    first, second = render_objects(files)
     assert (first["data"]["text"], second["kind"]) == ("app", "{{ x }}")
 
 
 def test_a_large_plain_file_may_stand_beside_templates():
-    assert objects_of({"a.yaml": showing("name"), "large.txt": "x" * 6 * 2**20})
+    assert render_objects({"a.yaml": config_map_template("name"), "large.txt": "x" * 6 * 2**20})
 
 
 def test_json_may_be_indented_with_tabs():
     item = {"apiVersion": "v1", "kind": "Thing", "a": [1]}
-    assert objects_of({"a.yaml": json.dumps(item, indent="\t")}) == [item]
+    assert render_objects({"a.yaml": json.dumps(item, indent="\t")}) == [item]
 
 
 def test_wrong_values_are_named_but_not_shown():
-    job = job_of({})._replace(values_from=(("Secret default/a, key values", b"password: *hunter2"),))
-    assert run(job).fault == "Secret default/a, key values: this is not a valid YAML object"
-    assert fault_of({}, values=[1]) == "spec.values must be an object with names and values"
+    job = build_render_job({})._replace(values_from=(("Secret default/a, key values", b"password: *hunter2"),))
+    assert run_render_job(job).fault == "Secret default/a, key values: this is not a valid YAML object"
+    assert render_error({}, values=[1]) == "spec.values must be an object with names and values"
 
 
 def test_an_error_of_kustomize_does_not_show_the_object():
     files = {"a.yaml": 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {a: hunter2, b: "\\x7f"}'}
-    fault = fault_of(files, postBuild={"images": [{"name": "a", "newTag": "b"}]})
+    fault = render_error(files, postBuild={"images": [{"name": "a", "newTag": "b"}]})
     assert fault == "spec.postBuild: …: yaml: control characters are not allowed"
 
 
@@ -98,5 +111,5 @@ def test_patches_change_nothing_else():
         {"patch": head + "{z: z}"},
         {"patch": "- {op: add, path: /data/z, value: z}", "target": {"name": "a"}},
     ):
-        [patched] = objects_of({"a.yaml": head + text}, postBuild={"patches": [patch]})
+        [patched] = render_objects({"a.yaml": head + text}, postBuild={"patches": [patch]})
         assert patched["data"] == data | {"z": "z"}

@@ -11,7 +11,15 @@ from hooks.component.controllers.desired.lookups import api_resources
 from hooks.component.render.templates import CONFIG_FILE
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.user import blueprint
-from tests.support.rendering import chart, fault_of, inside, job_of, objects_of, run, showing
+from tests.support.rendering import (
+    build_render_job,
+    chart,
+    config_map_template,
+    in_folder,
+    render_error,
+    render_objects,
+    run_render_job,
+)
 
 A, B = (f"apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\n" for name in "ab")
 LIST = "apiVersion: v1\nkind: List\nitems:\n"
@@ -26,7 +34,7 @@ def item(text: str, first: str = "- ") -> str:
 
 
 def names(files: dict[str, str]) -> list[str]:
-    return [obj["metadata"]["name"] for obj in objects_of(files)]
+    return [obj["metadata"]["name"] for obj in render_objects(files)]
 
 
 TOGETHER = {
@@ -52,7 +60,7 @@ SOURCES = {
 @pytest.mark.parametrize("case", TOGETHER)
 def test_objects_that_run_together(case: str, source: str) -> None:
     text, line = TOGETHER[case]
-    fault = fault_of(SOURCES[source](text))
+    fault = render_error(SOURCES[source](text))
     if (case, source) == ("indented", "chart"):  # Helm removes the blanks before the first line
         assert fault
         return
@@ -79,7 +87,7 @@ def test_no_marker_is_overlooked(text: str) -> None:
 
 
 def test_a_list_that_is_cut_off() -> None:
-    assert "has no items field" in fault_of({"a.yaml": LIST.removesuffix("items:\n")})
+    assert "has no items field" in render_error({"a.yaml": LIST.removesuffix("items:\n")})
 
 
 def test_json_and_endings_in_any_case() -> None:
@@ -87,13 +95,14 @@ def test_json_and_endings_in_any_case() -> None:
     assert names(files) == list("abcde")
     base = {"app/kustomization.yaml": "resources: [../base]", f"app/{CONFIG_FILE}": "includedKustomizations: [../base]"}
     assert (
-        len(objects_of(base | inside("base", {"a.YAML": A, "c.json": as_json("c"), "x.json": "{}"}), path="app")) == 2
+        len(render_objects(base | in_folder("base", {"a.YAML": A, "c.json": as_json("c"), "x.json": "{}"}), path="app"))
+        == 2
     )
 
 
 def test_the_escapes_of_json() -> None:
     text = as_json("a", data={"a": "😀 / \\"}).replace("/", "\\/")
-    assert objects_of({"a.json": text})[0]["data"] == {"a": "😀 / \\"}
+    assert render_objects({"a.json": text})[0]["data"] == {"a": "😀 / \\"}
 
 
 @pytest.mark.parametrize(
@@ -101,7 +110,7 @@ def test_the_escapes_of_json() -> None:
     [as_json("a")[:-2], as_json("a")[:25], as_json("a").replace(",", "", 1), as_json("a").replace("kind", "knd")],
 )
 def test_a_damaged_json_manifest_is_not_skipped(text: str) -> None:
-    assert fault_of({"a.json": text}).startswith("a.json")
+    assert render_error({"a.json": text}).startswith("a.json")
 
 
 @pytest.mark.parametrize(
@@ -125,11 +134,11 @@ def test_files_of_other_tools_are_skipped(name: str, text: str) -> None:
 
 def test_the_documents_of_values_are_merged() -> None:
     text = "---\na: {b: 1, c: 1}\n---\n# nothing\n---\na: {c: 2}\n"
-    files = chart(a=showing("toJson .Values.a"))
-    job = job_of(files)._replace(values_from=(("Secret", text.encode()),))
-    assert run(job).objects[0]["data"]["text"] == '{"b":1,"c":2}'
-    assert objects_of(files | {"values.yaml": text})[0]["data"]["text"] == '{"b":1,"c":2}'
-    broken = run(job._replace(values_from=(("Secret", f"{text}---\na: b: c".encode()),)))
+    files = chart(a=config_map_template("toJson .Values.a"))
+    job = build_render_job(files)._replace(values_from=(("Secret", text.encode()),))
+    assert run_render_job(job).objects[0]["data"]["text"] == '{"b":1,"c":2}'
+    assert render_objects(files | {"values.yaml": text})[0]["data"]["text"] == '{"b":1,"c":2}'
+    broken = run_render_job(job._replace(values_from=(("Secret", f"{text}---\na: b: c".encode()),)))
     assert broken.fault == "Secret, near line 8: this is not a valid YAML object"
 
 
@@ -153,7 +162,7 @@ HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n"
     ],
 )
 def test_ciphertext_is_refused(rest: str, keys: dict[str, bytes] | None) -> None:
-    fault = run(job_of({"a.yaml": HEAD + rest})._replace(keys=keys, variables={"WORD": ENC})).fault
+    fault = run_render_job(build_render_job({"a.yaml": HEAD + rest})._replace(keys=keys, variables={"WORD": ENC})).fault
     assert fault.startswith("Secret a: ")
     assert ".word is still encrypted with SOPS" in fault
     assert "ENC[" not in fault
@@ -161,8 +170,8 @@ def test_ciphertext_is_refused(rest: str, keys: dict[str, bytes] | None) -> None
 
 @pytest.mark.parametrize("end", ["", METADATA])
 def test_ciphertext_in_values_is_refused_also_behind_a_hash(end: str) -> None:
-    job = job_of(chart(a=showing("sha256sum .Values.db.word")))
-    fault = run(job._replace(values_from=(("Secret", f"db:\n  word: {ENC}\n{end}".encode()),))).fault
+    job = build_render_job(chart(a=config_map_template("sha256sum .Values.db.word")))
+    fault = run_render_job(job._replace(values_from=(("Secret", f"db:\n  word: {ENC}\n{end}".encode()),))).fault
     assert fault.startswith("the value db.word is still encrypted with SOPS")
 
 
@@ -178,13 +187,13 @@ def test_ciphertext_in_values_is_refused_also_behind_a_hash(end: str) -> None:
     ],
 )
 def test_objects_may_carry_encrypted_files(text: str) -> None:
-    assert len(objects_of({"a.yaml": text}, values={"word": ENC})) == 1
+    assert len(render_objects({"a.yaml": text}, values={"word": ENC})) == 1
 
 
 def while_down(files: dict[str, str]):
-    job = job_of(files)
+    job = build_render_job(files)
     job.answers["resources",] = (api_resources([SECRET], ["down.example"]), "")
-    return run(job)
+    return run_render_job(job)
 
 
 @pytest.mark.parametrize(
@@ -196,22 +205,22 @@ def while_down(files: dict[str, str]):
     ],
 )
 def test_a_question_about_a_group_that_is_down(asked: str) -> None:
-    assert "the API group down.example is down" in while_down(chart(a=showing(asked))).fault
+    assert "the API group down.example is down" in while_down(chart(a=config_map_template(asked))).fault
 
 
 def test_other_groups_are_answered_while_one_is_down() -> None:
     asked = 'cat (.Capabilities.APIVersions.Has "v1/Secret") (.Capabilities.APIVersions.Has "a.example/v1")'
-    result = while_down(chart(a=showing(asked)))
+    result = while_down(chart(a=config_map_template(asked)))
     assert (result.objects[0]["data"]["text"], result.unavailable) == ("true false", ())
 
 
 @pytest.mark.parametrize(
     "files",
     [
-        {"a.yaml": showing("len apiResources")},
-        chart(a=showing("len .Capabilities.APIVersions")),
-        chart(a=showing('tpl (print "{{ len .Capabilities.API" "Versions }}") .')),
-        chart(a=showing("toJson .Capabilities")),
+        {"a.yaml": config_map_template("len apiResources")},
+        chart(a=config_map_template("len .Capabilities.APIVersions")),
+        chart(a=config_map_template('tpl (print "{{ len .Capabilities.API" "Versions }}") .')),
+        chart(a=config_map_template("toJson .Capabilities")),
     ],
 )
 def test_the_whole_list_is_marked_as_incomplete(files: dict[str, str]) -> None:

@@ -13,7 +13,7 @@ from hooks.component.model.faults import FaultCause
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.source import FetchedSource
-from tests.support.component.cluster import KUBE, Cluster
+from tests.support.component.cluster import KUBE, FakeCluster
 
 
 def spec(blueprint="web", **more):
@@ -22,12 +22,12 @@ def spec(blueprint="web", **more):
 
 
 async def look(cluster, wanted=None, **more):
-    return await cluster.sources.resolve("default", wanted or spec(), cluster.soon(), **more)
+    return await cluster.sources.resolve("default", wanted or spec(), cluster.deadline(), **more)
 
 
 async def test_the_files_and_what_identifies_them():
     """A Blueprint is a source that needs no repository (O#93)."""
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="one: 1\n", b="ü: 2\n")
     source = await look(cluster)
     assert source.files == {"a.yaml": "one: 1\n", "b.yaml": "ü: 2\n"}
@@ -46,7 +46,7 @@ async def test_the_files_and_what_identifies_them():
 
 
 async def test_the_same_content_again_has_a_new_revision_but_the_same_version():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     seen = []
     for text in ("1", "2", "1"):
         await cluster.blueprint("web", a=text)
@@ -58,7 +58,7 @@ async def test_the_same_content_again_has_a_new_revision_but_the_same_version():
 
 
 async def test_a_second_pass_writes_nothing():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     first = await look(cluster)
     before = await cluster.list(BLUEPRINT_VERSION)
@@ -68,7 +68,7 @@ async def test_a_second_pass_writes_nothing():
 
 
 async def test_two_components_can_store_a_version_at_once():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     cluster.net.latency = 0.01
     await cluster.blueprint("web", a="1")
     one, other = await asyncio.gather(look(cluster), look(cluster))
@@ -78,35 +78,35 @@ async def test_two_components_can_store_a_version_at_once():
 
 
 async def test_a_changed_version_is_repaired():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     source = await look(cluster)
     (version,) = await cluster.list(BLUEPRINT_VERSION)
     version["spec"]["files"]["a.yaml"] = "forged"
-    await cluster.objects.replace(BLUEPRINT_VERSION, version, cluster.soon())
+    await cluster.objects.replace(BLUEPRINT_VERSION, version, cluster.deadline())
     assert await look(cluster, keep=source.status) == source
     assert await cluster.versions() == ["1"]
 
 
 async def test_a_blueprint_without_files_is_an_empty_source():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {})
     assert (await look(cluster)).files == {}
 
 
 async def test_binary_files_are_part_of_the_source_and_of_its_version():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     live = await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": {"b.gz": "H4sA\n/w==\n"}})
     first = await look(cluster)
     assert first.files == {"a.yaml": "1", "b.gz": b"\x1f\x8b\x00\xff"}
-    await cluster.objects.patch(BLUEPRINT, live, {"spec": {"binaryFiles": {"b.gz": "AA=="}}}, cluster.soon())
+    await cluster.objects.patch(BLUEPRINT, live, {"spec": {"binaryFiles": {"b.gz": "AA=="}}}, cluster.deadline())
     assert (await look(cluster)).status.artifact.digest != first.status.artifact.digest
     assert await look(cluster, keep=first.status) == first
 
 
 @pytest.mark.parametrize("more", [{}, {"binaryFiles": {}}])
 async def test_without_binary_files_the_digest_is_that_of_earlier_releases(more):
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, **more})
     assert (await look(cluster)).status.artifact.digest == sha256(b'[{"files":{"a.yaml":"1"}}]').hexdigest()
 
@@ -122,7 +122,7 @@ async def test_without_binary_files_the_digest_is_that_of_earlier_releases(more)
     ],
 )
 async def test_wrong_binary_files_are_refused(binary, said):
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": binary})
     fault = await look(cluster)
     assert fault.cause is FaultCause.REFUSED
@@ -130,7 +130,7 @@ async def test_wrong_binary_files_are_refused(binary, said):
 
 
 async def test_a_blueprint_in_another_namespace():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}}, namespace="kube-system")
     wanted = spec({"name": "web", "namespace": "kube-system"})
     assert (await look(cluster, wanted)).files == {"a.yaml": "1"}
@@ -140,7 +140,7 @@ async def test_a_blueprint_in_another_namespace():
 
 
 async def test_a_missing_blueprint_is_waited_for():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     missing = await look(cluster)
     assert missing.cause is FaultCause.MISSING
     assert "Blueprint default/web does not exist" in missing.text
@@ -149,9 +149,9 @@ async def test_a_missing_blueprint_is_waited_for():
 
 
 async def test_a_blueprint_that_is_being_deleted_is_no_source():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     live = await cluster.blueprint("web", a="1")
-    await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.soon())
+    await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.deadline())
     await cluster.delete(BLUEPRINT, "web")
     missing = await look(cluster)
     assert missing.cause is FaultCause.MISSING
@@ -160,8 +160,9 @@ async def test_a_blueprint_that_is_being_deleted_is_no_source():
 
 
 @pytest.mark.parametrize(("field", "found"), [("revision", "generation:1"), ("digest", "")])
-async def test_cs_15_and_16_a_pin_waits_for_its_version_and_names_both(field, found):
-    cluster = await Cluster().prepare()
+@pytest.mark.component_scenario(15, 16)
+async def test_a_pin_waits_for_its_version_and_names_both(field, found):
+    cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     missing = await look(cluster, spec(**{field: "another"}))
     assert missing.cause is FaultCause.MISSING
@@ -172,7 +173,7 @@ async def test_cs_15_and_16_a_pin_waits_for_its_version_and_names_both(field, fo
 
 
 async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_is_gone():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     first = await look(cluster)
     await cluster.blueprint("web", a="2")
@@ -184,7 +185,7 @@ async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_i
 
 
 async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_deletion():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     first = await look(cluster)
     keep = first.status
@@ -199,7 +200,7 @@ async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_d
 
 @pytest.mark.parametrize("path", ["../a", "/a", "a//b", "a/./b", "a/../b", "", ".", "a/", "a\0"])
 async def test_a_path_outside_of_the_source_is_refused(path):
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"good/a.yaml": "1", path: "2"}})
     refused = await look(cluster)
     assert refused.cause is FaultCause.REFUSED
@@ -207,7 +208,7 @@ async def test_a_path_outside_of_the_source_is_refused(path):
 
 
 async def test_a_file_cannot_be_a_folder():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a": "1", "a/b/c": "2"}})
     refused = await look(cluster)
     assert refused.cause is FaultCause.REFUSED
@@ -237,7 +238,7 @@ def refusing(app, code, message):
     ],
 )
 async def test_without_a_stored_version_no_files_are_handed_out(code, message, result, told):
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     cluster.net.hosts[KUBE] = refusing(cluster.api.app, code, message)
     answer = await look(cluster)
@@ -249,7 +250,7 @@ async def test_without_a_stored_version_no_files_are_handed_out(code, message, r
 
 
 async def test_long_names_of_blueprints():
-    cluster = await Cluster().prepare()
+    cluster = await FakeCluster().prepare()
     names = ["a" * 169 + "." + "b" * length for length in (17, 18, 60, 83)]
     for name in names:
         await cluster.blueprint(name, a="1")

@@ -16,8 +16,8 @@ from hooks.component.sources import download, unpacker
 from hooks.component.sources.cache import ArchiveCache
 from hooks.component.sources.download import ArchiveAddress, Downloader
 from hooks.component.sources.unpacker import IDLE_TTL, REFUSAL_TTL, Unpacker
-from tests.support.artifacts import Artifacts, digest_of, listening, pack
-from tests.support.loopback import Loopback
+from hooks.fakes.loopback import Loopback
+from tests.support.artifacts import ArtifactServer, digest_of, pack, serving_artifacts
 from tests.support.time import LoopClock
 
 FILES = {"a": bytes(10_000)}
@@ -25,7 +25,7 @@ DATA = pack(FILES)
 DIGEST = digest_of(DATA)
 
 
-class Server(Artifacts):
+class Server(ArtifactServer):
     def __init__(self, size=archive.MAX_UNPACKED_BYTES):
         net = Loopback({})
         super().__init__(net)
@@ -45,7 +45,7 @@ class Server(Artifacts):
 
 @pytest.mark.real_time
 async def test_a_real_socket_and_a_server_that_calls_the_gzip_an_encoding():
-    async with listening() as artifacts, clients.outbound_client() as client:
+    async with serving_artifacts() as artifacts, clients.outbound_client() as client:
         url = artifacts.put("/a", DATA, **{"content-encoding": "gzip", "set-cookie": "a=b"})
         assert (await Downloader(client, Unpacker(LoopClock())).download(ArchiveAddress(url, DIGEST))).files == FILES
         assert not client.cookies

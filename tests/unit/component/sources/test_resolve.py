@@ -12,27 +12,27 @@ from hooks.component.model.faults import FaultCause
 from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import Staleness
-from tests.support.artifacts import GROUP, Artifacts, Flux, Repository, minimal_definition, pack
+from tests.support.artifacts import GROUP, ArtifactServer, FakeSourceController, Repository, minimal_crd, pack
 from tests.support.component.app import AppUser
-from tests.support.component.cluster import KUBE, Cluster
+from tests.support.component.cluster import KUBE, FakeCluster
 
 ONE, TWO = pack({"a": "1"}), pack({"a": "2"})
 URL = "http://artifacts.test/a"
 
 
-class World(Cluster):
+class World(FakeCluster):
     def __init__(self):
         super().__init__()
-        self.server = Artifacts(self.net)
+        self.server = ArtifactServer(self.net)
         self.user = AppUser(self.client, self.clock, str, self.restart)
-        self.flux = Flux(self.user, self.server, [minimal_definition("GitRepository")])
+        self.flux = FakeSourceController(self.user, self.server, [minimal_crd("GitRepository")])
 
     async def restart(self):
         self.sources = SourceResolver(self.objects, self.client, self.clock, lambda: True)
 
     async def look(self, ref, keep=None, last=None, **pins):
         spec = ComponentSpec.model_validate({"sourceRef": ref, **pins})
-        return await self.sources.resolve("default", spec, self.soon(), keep, last)
+        return await self.sources.resolve("default", spec, self.deadline(), keep, last)
 
 
 async def silent(*_):
@@ -47,7 +47,7 @@ async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
     """Sources of Flux are read in the version that the cluster serves (O#96)."""
     world, ref = World(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
     assert await world.sources.watch_rules("default", ref) == []
-    await world.user.apply(minimal_definition("Bucket").replace("name: v1", "name: v1beta2"))
+    await world.user.apply(minimal_crd("Bucket").replace("name: v1", "name: v1beta2"))
     await asyncio.sleep(1)
     (rule,) = await world.sources.watch_rules("default", ref)
     assert (rule.apiVersion, rule.resource, rule.namespace) == (f"{GROUP}/v1beta2", "buckets", "default")

@@ -9,19 +9,19 @@ import pytest
 from hooks.component.model.faults import FaultCause
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.secrets import SECRET, read_secrets
-from tests.support.component.cluster import Cluster
+from tests.support.component.cluster import FakeCluster
 
 A, B = {"name": "a"}, {"name": "b"}
 
 
 async def read(secrets, **fields):
-    cluster = Cluster()
+    cluster = FakeCluster()
     for name, data in secrets.items():
         encoded = {key: b64encode(value).decode() for key, value in data.items()}
         made = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "default"}}
-        await cluster.objects.create(SECRET, {**made, "data": encoded}, cluster.soon())
+        await cluster.objects.create(SECRET, {**made, "data": encoded}, cluster.deadline())
     spec = ComponentSpec.model_validate({"sourceRef": {}, **fields})
-    return await read_secrets("default", spec, cluster.objects, cluster.soon())
+    return await read_secrets("default", spec, cluster.objects, cluster.deadline())
 
 
 async def test_keys_and_their_order():

@@ -77,7 +77,8 @@ DOUBTS = {
 
 
 @pytest.mark.parametrize("word", DOUBTS)
-async def test_case_14_what_is_visible_decides_whether_a_404_is_accepted(word: str) -> None:
+@pytest.mark.field_case(14)
+async def test_what_is_visible_decides_whether_a_404_is_accepted(word: str) -> None:
     item, around, expected = DOUBTS[word]
     assert await reason_for_doubt(item, around) == expected
 
@@ -152,7 +153,8 @@ NEIGHBOURS = [
 
 
 @pytest.mark.parametrize(("cidr", "state", "stands"), NEIGHBOURS)
-async def test_case_27_a_subnet_that_overlaps_an_existing_one(cidr: Any, state: str, stands: bool) -> None:
+@pytest.mark.field_case(27)
+async def test_a_subnet_that_overlaps_an_existing_one(cidr: Any, state: str, stands: bool) -> None:
     known, other = new("Subnet").context(), subnet(cidr, state=state)
     found = await check_before_create(known, f"{VPC}/subnets", [subnet("10.99.0.0/24"), other], FakeCloud(), DEADLINE)
     text = f"spec.cidr 10.20.1.0/24 overlaps {cidr} of subnet 'other-a' (other-a-id) in the same VPC"

@@ -1,4 +1,4 @@
-"""Lookups before a write: resources that other servers use, and snapshots of a volume (cases 31, 45)."""
+"""Lookups before a write: resources that other servers use, and snapshots of a volume."""
 
 from __future__ import annotations
 
@@ -56,7 +56,8 @@ async def test_only_resources_that_the_call_attaches_are_looked_up() -> None:
 @pytest.mark.parametrize(
     ("path", "what"), [(DISK, "BlockStorage default/disk-a"), (ADDRESS, "ElasticIP default/addr-a")]
 )
-async def test_case_45_the_message_names_the_server_that_uses_the_resource(path: str, what: str) -> None:
+@pytest.mark.field_case(45)
+async def test_the_message_names_the_server_that_uses_the_resource(path: str, what: str) -> None:
     cloud = FakeCloud(items={path: linked(f"{SERVERS}/Other-Id"), f"{SERVERS}/Other-Id": live(name="srv-b")})
     text = f"{what} is in use by cloudServers 'srv-b' (other-id)"
     assert await find_user(cloud, path.rsplit("/", 1)[1]) == in_use(text)
@@ -128,7 +129,8 @@ async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing()
 
 
 @pytest.mark.parametrize("state", ["Active", "InCreation", "Deleting", "Failed", ""])
-async def test_case_31_a_snapshot_in_any_state_blocks_the_deletion(state: str) -> None:
+@pytest.mark.field_case(31)
+async def test_a_snapshot_in_any_state_blocks_the_deletion(state: str) -> None:
     text = "it still has snapshots: 'snap-a' (snap-a-id)"
     expected = Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason="SnapshotsExist")
     found = await check_with(snapshot("snap-x", of="disk-x"), snapshot("snap-a", of="DISK-A/", state=state))

@@ -1,4 +1,4 @@
-"""Validation rules and their messages. Only values that the next call sends are checked (cases 17, 27, 68)."""
+"""Validation rules and their messages. Only values that the next call sends are checked."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The status keeps whether the cloud accepted the DELETE, even if later lookups fail (cases 14)."""
+"""The status keeps whether the cloud accepted the DELETE, even if later lookups fail."""
 
 from __future__ import annotations
 

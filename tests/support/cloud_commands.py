@@ -15,7 +15,7 @@ from hooks.common.http import Response
 from hooks.common.kube_types.results import KubeFailure
 from tests.support.system import System
 
-Before = Callable[[str, dict[str, Any]], Awaitable[Response | None]]
+BeforeWrite = Callable[[str, dict[str, Any]], Awaitable[Response | None]]
 
 ENTRY_POINTS = {
     "test": "run_tests",
@@ -32,10 +32,10 @@ ENTRY_POINTS = {
 }
 
 
-async def command(system: System, line: str, before: Before | None = None) -> int:
+async def run_command(system: System, line: str, before: BeforeWrite | None = None) -> int:
     """Returns the exit code. `before` sees method and arguments of each write, and may answer in the server's place."""
 
-    class Disturbed(ApiClient):
+    class InterceptingClient(ApiClient):
         async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
             answer = await before(method, options) if before and method != "GET" else None
             return answer or await super().request(method, path, **options)
@@ -45,7 +45,7 @@ async def command(system: System, line: str, before: Before | None = None) -> in
     usage_of(name).add_arguments(parser)
     args = parser.parse_args(words)
     await system.clock.sleep(0.01)
-    objects = ObjectClient(Disturbed(system.kube, system.clock), discover(), getattr(args, "timeout", 0.0))
+    objects = ObjectClient(InterceptingClient(system.kube, system.clock), discover(), getattr(args, "timeout", 0.0))
     return await entry_point(name)(objects, "" if args.all_namespaces else args.namespace or "default", args)
 
 

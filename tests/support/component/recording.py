@@ -15,7 +15,7 @@ COMPONENTS = f"/apis/{API_VERSION}/namespaces/default/components"
 
 
 @asynccontextmanager
-async def watched(client: AsyncClient) -> AsyncIterator[list[Object]]:
+async def recording_components(client: AsyncClient) -> AsyncIterator[list[Object]]:
     """Yields a list that grows with each change of a Component."""
     seen: list[Object] = []
     started = asyncio.Event()

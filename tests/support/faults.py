@@ -13,18 +13,18 @@ from typing import Any, NamedTuple
 from urllib.parse import parse_qs
 
 from hooks.fakes.lean_client import LeanClient
-from tests.support.loopback import App
+from hooks.fakes.loopback import App
 from tests.support.system import KUBE, System
 
-BEHIND_KUBE, OF_HOOKS = "behind.kube.test", "kube-of-hooks.test"
+DIRECT_KUBE, KUBE_FOR_HOOKS = "behind.kube.test", "kube-of-hooks.test"
 Scope = dict[str, Any]
-Trouble = Callable[[App, Scope, Any, Any], Awaitable[None]]
+Fault = Callable[[App, Scope, Any, Any], Awaitable[None]]
 WRITES, READS = frozenset({"POST", "PUT", "PATCH", "DELETE"}), frozenset({"GET"})
 LATENCY = 1 / 256
 """Seconds that each request takes, so that a loop without a pause takes time at all."""
 
 
-class Asked(NamedTuple):
+class RecordedRequest(NamedTuple):
     """One request, with its virtual time in seconds."""
 
     at: float
@@ -40,7 +40,7 @@ class Asked(NamedTuple):
         return place.split("/")[2] if place.count("/") >= 2 else ""
 
 
-class LostError(Exception):
+class DroppedConnectionError(Exception):
     """Breaks the connection. The caller sees a network error."""
 
 
@@ -48,24 +48,24 @@ class FaultyKubernetes:
     """Replaces the Kubernetes API for everybody who uses this host name."""
 
     def __init__(self, system: System, host: str = KUBE) -> None:
-        self.asked: list[Asked] = []
-        self.trouble: Trouble | None = None
+        self.asked: list[RecordedRequest] = []
+        self.trouble: Fault | None = None
         self._system = system
         self._host = host
         self._app = system.kubernetes.app
-        system.net.hosts[BEHIND_KUBE] = self._app
+        system.net.hosts[DIRECT_KUBE] = self._app
         system.net.hosts[host] = self
-        system.kube = LeanClient(transport=system.net, base_url=f"http://{BEHIND_KUBE}", timeout=30)
+        system.kube = LeanClient(transport=system.net, base_url=f"http://{DIRECT_KUBE}", timeout=30)
         self.drop()
 
     async def __call__(self, scope: Scope, receive: Any, send: Any) -> None:
         at, further = self._system.clock.monotonic(), "continue" in query(scope)
-        self.asked.append(Asked(at, scope["method"], scope["path"], is_watch(scope), further))
+        self.asked.append(RecordedRequest(at, scope["method"], scope["path"], is_watch(scope), further))
         await asyncio.sleep(LATENCY)
-        handle = self.trouble or straight
+        handle = self.trouble or pass_through
         await handle(self._app, scope, receive, send)
 
-    def begin(self, trouble: Trouble) -> None:
+    def begin(self, trouble: Fault) -> None:
         """Starts a fault and drops open connections, watches in particular."""
         self.trouble = trouble
         self.drop()
@@ -78,7 +78,7 @@ class FaultyKubernetes:
         for exchange in list(self._system.net.running.get(self._host, ())):
             exchange.cut()
 
-    def busiest(self, since: float, span: float = 60.0) -> int:
+    def peak_requests(self, since: float, span: float = 60.0) -> int:
         """Returns the highest number of requests within any `span` of seconds."""
         times = [asked.at for asked in self.asked if asked.at >= since]
         return max((sum(at <= other < at + span for other in times) for at in times), default=0)
@@ -92,28 +92,28 @@ def is_watch(scope: Scope) -> bool:
     return query(scope).get("watch") == ["true"]
 
 
-async def straight(app: App, scope: Scope, receive: Any, send: Any) -> None:
+async def pass_through(app: App, scope: Scope, receive: Any, send: Any) -> None:
     await app(scope, receive, send)
 
 
-async def lost(app: App, scope: Scope, receive: Any, send: Any) -> None:
-    raise LostError
+async def drop_connection(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    raise DroppedConnectionError
 
 
-async def silent(app: App, scope: Scope, receive: Any, send: Any) -> None:
+async def never_respond(app: App, scope: Scope, receive: Any, send: Any) -> None:
     """Does not answer until the caller gives up."""
     while (await receive())["type"] != "http.disconnect":
         pass
 
 
-async def done_and_lost(app: App, scope: Scope, receive: Any, send: Any) -> None:
+async def lose_response(app: App, scope: Scope, receive: Any, send: Any) -> None:
     """Performs the request and loses the response."""
     if not is_watch(scope):
-        await app(scope, receive, _nothing)
-    raise LostError
+        await app(scope, receive, _discard)
+    raise DroppedConnectionError
 
 
-def late(seconds: float) -> Trouble:
+def delay_request(seconds: float) -> Fault:
     """Performs the request after a delay, even if the caller has given up."""
 
     async def handle(app: App, scope: Scope, receive: Any, send: Any) -> None:
@@ -123,19 +123,19 @@ def late(seconds: float) -> Trouble:
     return handle
 
 
-def refused(
+def respond_with_status(
     code: int,
     reason: str,
     methods: frozenset[str] = WRITES | READS,
     *,
     text: str = "",
-    said: str = "in trouble",
-    work: bool = False,
+    message: str = "in trouble",
+    is_performed: bool = False,
     retry_after: str = "",
-) -> Trouble:
-    """Answers with a Status that has the message `said`, or with a proxy's text. `work`: the request is performed."""
+) -> Fault:
+    """Responds with a Status that has `message`, or with the `text` of a proxy, to requests with these methods."""
     status = {"kind": "Status", "apiVersion": "v1", "status": "Failure", "code": code, "reason": reason, "details": {}}
-    body = (text or json.dumps({**status, "message": said})).encode()
+    body = (text or json.dumps({**status, "message": message})).encode()
     headers = [(b"content-type", b"text/html" if text else b"application/json")]
     headers += [(b"retry-after", retry_after.encode())] if retry_after else []
 
@@ -143,31 +143,31 @@ def refused(
         if scope["method"] not in methods:
             await app(scope, receive, send)
             return
-        if work and not is_watch(scope):
-            await app(scope, receive, _nothing)
+        if is_performed and not is_watch(scope):
+            await app(scope, receive, _discard)
         await send({"type": "http.response.start", "status": code, "headers": headers})
         await send({"type": "http.response.body", "body": body})
 
     return handle
 
 
-async def _nothing(message: Any) -> None:
+async def _discard(message: Any) -> None:
     """Drops the response."""
 
 
-async def expired(app: App, scope: Scope, receive: Any, send: Any) -> None:
+async def expire_versions(app: App, scope: Scope, receive: Any, send: Any) -> None:
     """Rejects every watch and every further page because the version has expired."""
-    late = is_watch(scope) or "continue" in query(scope)
-    await (refused(410, "Expired") if late else straight)(app, scope, receive, send)
+    is_affected = is_watch(scope) or "continue" in query(scope)
+    await (respond_with_status(410, "Expired") if is_affected else pass_through)(app, scope, receive, send)
 
 
-async def no_more_pages(app: App, scope: Scope, receive: Any, send: Any) -> None:
+async def fail_later_pages(app: App, scope: Scope, receive: Any, send: Any) -> None:
     """Returns the first page of a list and fails for all others."""
     further = "continue" in query(scope)
-    await (refused(500, "InternalError") if further else straight)(app, scope, receive, send)
+    await (respond_with_status(500, "InternalError") if further else pass_through)(app, scope, receive, send)
 
 
-async def no_watch(app: App, scope: Scope, receive: Any, send: Any) -> None:
+async def end_watches(app: App, scope: Scope, receive: Any, send: Any) -> None:
     """Ends watches as soon as they start: caches see no changes, while everything else works."""
     if not is_watch(scope):
         await app(scope, receive, send)
@@ -176,21 +176,21 @@ async def no_watch(app: App, scope: Scope, receive: Any, send: Any) -> None:
     await send({"type": "http.response.body", "body": b""})
 
 
-async def dumb_watch(app: App, scope: Scope, receive: Any, send: Any) -> None:
+async def stall_watches(app: App, scope: Scope, receive: Any, send: Any) -> None:
     """Accepts watches and sends no events: caches become older and older without an error."""
     if not is_watch(scope):
         await app(scope, receive, send)
         return
     await send({"type": "http.response.start", "status": 200, "headers": []})
-    await silent(app, scope, receive, send)
+    await never_respond(app, scope, receive, send)
 
 
-def refuse(system: System, refuses: Callable[[Scope], bool]) -> App:
+def forbid(system: System, refuses: Callable[[Scope], bool]) -> App:
     """Makes the Kubernetes API answer matching requests with 403 `may not`. Returns the API as it was before."""
-    api, deny = system.net.hosts[KUBE], refused(403, "Forbidden", said="may not")
+    api, deny = system.net.hosts[KUBE], respond_with_status(403, "Forbidden", message="may not")
 
     async def handle(scope: Scope, receive: Any, send: Any) -> None:
-        await (deny if refuses(scope) else straight)(api, scope, receive, send)
+        await (deny if refuses(scope) else pass_through)(api, scope, receive, send)
 
     system.net.hosts[KUBE] = handle
     return api

@@ -11,7 +11,7 @@ GROUP = "rbac.authorization.k8s.io"
 WRITE = "get list create patch update delete"
 
 
-def named(kind: str, name: str, namespace: str = "", api_version: str = "v1") -> Object:
+def bare_object(kind: str, name: str, namespace: str = "", api_version: str = "v1") -> Object:
     metadata = {"name": name, "namespace": namespace} if namespace else {"name": name}
     return {"apiVersion": api_version, "kind": kind, "metadata": metadata}
 
@@ -22,12 +22,12 @@ def rule(resources: str, verbs: str = WRITE, group: str = "") -> Object:
 
 def role(name: str, namespace: str, *rules: Object) -> Object:
     """Returns a Role or, without a Namespace, a ClusterRole."""
-    return named("Role" if namespace else "ClusterRole", name, namespace, f"{GROUP}/v1") | {"rules": list(rules)}
+    return bare_object("Role" if namespace else "ClusterRole", name, namespace, f"{GROUP}/v1") | {"rules": list(rules)}
 
 
 def binding(account: str, namespace: str, cluster_role: str = "", kind: str = "ServiceAccount") -> Object:
     """Binds an account of the Namespace `default` to a ClusterRole, or else to the Role with the account's name."""
-    return named("RoleBinding" if namespace else "ClusterRoleBinding", account, namespace, f"{GROUP}/v1") | {
+    return bare_object("RoleBinding" if namespace else "ClusterRoleBinding", account, namespace, f"{GROUP}/v1") | {
         "roleRef": {
             "apiGroup": GROUP,
             "kind": "ClusterRole" if cluster_role else "Role",
@@ -41,7 +41,7 @@ def username(account: str, namespace: str = "default") -> str:
     return f"system:serviceaccount:{namespace}:{account}"
 
 
-async def answers_of_rbac(user: User) -> None:
+async def check_rbac_responses(user: User) -> None:
     """The requests are dry runs. The Namespace `rbac` stays."""
     me, core, roles = username("probe"), "/api/v1/namespaces/rbac", f"/apis/{GROUP}/v1/namespaces/rbac"
 
@@ -62,13 +62,15 @@ async def answers_of_rbac(user: User) -> None:
 
     rules = rule("configmaps", "patch"), rule("secrets", "get") | {"resourceNames": ["one"]}, rule("*", "create", GROUP)
     viewers = binding("system:serviceaccounts:default", "rbac", "view", "Group")
-    await user.apply(named("Namespace", "rbac"), named("ConfigMap", "one", "rbac"), named("Secret", "one", "rbac"))
+    await user.apply(
+        bare_object("Namespace", "rbac"), bare_object("ConfigMap", "one", "rbac"), bare_object("Secret", "one", "rbac")
+    )
     await user.apply(role("probe", "rbac", *rules), binding("probe", "rbac"), viewers)
     await user.until(granted)
 
     assert not await ask("GET", "/apis")
     assert not await ask("GET", core)
-    assert not await ask("PATCH", f"{core}/configmaps/one", named("ConfigMap", "one"))
+    assert not await ask("PATCH", f"{core}/configmaps/one", bare_object("ConfigMap", "one"))
     assert not await ask("POST", f"{roles}/roles", role("less", "rbac", rules[0]))
     assert not await ask("POST", f"{roles}/rolebindings", binding("friend", "rbac", "view"))
     everywhere = "at the cluster scope"
@@ -80,7 +82,7 @@ async def answers_of_rbac(user: User) -> None:
         await ask("GET", "/apis/no.example/v1/things"),
         await ask("DELETE", f"{core}/configmaps"),
         await ask("PUT", "/apis/apps/v1/namespaces/rbac/deployments/a/status"),
-        await ask("PATCH", f"{core}/configmaps/two", named("ConfigMap", "two")),
+        await ask("PATCH", f"{core}/configmaps/two", bare_object("ConfigMap", "two")),
         await ask("POST", f"{roles}/rolebindings", binding("me", "rbac", "missing")),
         await ask("POST", f"{roles}/roles", role("more", "rbac", rule("secrets configmaps", "get list"))),
     ]

@@ -6,18 +6,18 @@ import asyncio
 import json
 from typing import Any
 
-from tests.support.manifests import make, project, ref
+from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import CLOUD, System
 
-CROWD, OTHER = "crowd", "other"
+NOISY_NAMESPACE, OTHER_NAMESPACE = "crowd", "other"
 """The two Namespaces."""
 
 
 def address(name: str, namespace: str, project_name: str) -> dict[str, Any]:
-    return make("ElasticIP", name, {"tenant": "t-100", "projectReference": ref(project_name)}, namespace)
+    return cloud_object("ElasticIP", name, {"tenant": "t-100", "projectReference": ref(project_name)}, namespace)
 
 
-class Crowding:
+class NoisyNeighbor:
     """Stands in front of the cloud. While `failing`, it answers each create of the crowd with 503, after `delay`."""
 
     def __init__(self, system: System, *, failing: bool = True, delay: float = 0.0) -> None:
@@ -53,11 +53,13 @@ class Crowding:
         await asyncio.sleep(1)  # these requests must not count for the next address
         return usual
 
-    async def arrive(self, number: int) -> None:
+    async def apply_addresses(self, number: int) -> None:
         names = self._projects
-        await self.system.apply(*(address(f"crowd-{at}", CROWD, names[at % len(names)]) for at in range(number)))
+        await self.system.apply(
+            *(address(f"crowd-{at}", NOISY_NAMESPACE, names[at % len(names)]) for at in range(number))
+        )
 
-    async def time_to_active(self, namespace: str = OTHER, project_name: str = "prj-other") -> float:
+    async def time_to_active(self, namespace: str = OTHER_NAMESPACE, project_name: str = "prj-other") -> float:
         self._timed += 1
         name = f"timed-{self._timed}"
         await self.system.apply(address(name, namespace, project_name))

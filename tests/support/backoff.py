@@ -14,7 +14,7 @@ def times_of(calls: list[dict[str, Any]]) -> list[float]:
     return [datetime.fromisoformat(call["time"]).timestamp() for call in calls]
 
 
-def paced_as_invalid(times: list[float], attempts: int) -> None:
+def assert_invalid_request_backoff(times: list[float], attempts: int) -> None:
     """Checks the number of attempts and each pause.
 
     A pause is as long as the time since the first refusal, but at least 15 seconds. It is at most 50 seconds in the

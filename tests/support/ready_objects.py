@@ -114,7 +114,7 @@ READY = {
 }
 
 
-def live(kind: str, changes: Raw | None = None) -> Raw:
+def ready_object(kind: str, changes: Raw | None = None) -> Raw:
     """Returns a ready object with other values for some paths, such as `status.conditions.0.status`.
 
     The value `...` removes the field.

@@ -7,7 +7,7 @@ from hooks.aruba.kinds import discover
 CATALOG = discover()
 
 
-def changed(kind, change):
+def changed_sample(kind, change):
     spec = {name: value for name, value in {**CATALOG[kind].sample, **change}.items() if value is not None}
     return {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {"name": "sample"}, "spec": spec}
 
