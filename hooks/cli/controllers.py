@@ -9,7 +9,7 @@ from pathlib import Path
 from urllib.parse import quote, urlsplit
 
 from hooks.cli.shared.formatting import print_stderr
-from hooks.cli.shared.operators import import_operator_module
+from hooks.cli.shared.operators import CHARTS, import_operator_module
 from hooks.cli.usage.controllers import TOKEN_KEY
 from hooks.common.http.tls import authority_context
 from hooks.common.parsing.errors import InvalidFileError
@@ -46,7 +46,7 @@ def run(args: Namespace) -> int:
 
 
 def _validate_arguments(args: Namespace, base_url: str, default_url: str) -> str:
-    if args.kind_groups and args.operator != "aruba":
+    if args.kind_groups and not CHARTS[args.operator].has_kind_groups:
         return "--kind-groups is only for --operator aruba"
     parts = urlsplit(base_url)
     if parts.scheme not in ("http", "https") or not parts.hostname or parts.query or parts.fragment:

@@ -4,40 +4,15 @@ import sys
 from argparse import Namespace
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
-from types import MappingProxyType
 
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.installation import PACKAGE, data_root
-from hooks.cli.shared.operators import OPERATORS
+from hooks.cli.shared.operators import OPERATORS, OperatorInfo
 from hooks.cli.usage.manifests import IMAGE_PART
 from hooks.cli.usage.options import BOTH
 from hooks.common.text import list_first
 
 SHOP_EXAMPLE = "examples/shop"
-PRINTED_FILES = MappingProxyType(
-    {
-        "crds": {"aruba": "crds/*.yaml", "component": "component-operator/crds/*.yaml"},
-        "controllers": {"aruba": "metacontroller/*.yaml", "component": "component-operator/metacontroller/*.yaml"},
-        "examples": {"aruba": "hooks/cli/first-steps.yaml", "component": "hooks/cli/first-component.yaml"},
-    }
-)
-"""The files of each part and operator, by their path in a checkout."""
-WRITTEN_FILES = MappingProxyType(
-    {
-        "crds": {"aruba": "crds/**/*.yaml", "component": PRINTED_FILES["crds"]["component"]},
-        "controllers": {
-            "aruba": "metacontroller/**/*",
-            "component": "component-operator/metacontroller/* component-operator/overlay/*",
-        },
-        "charts": {"aruba": "helm/aruba-cloud-operator/**/*", "component": "helm/component-operator/**/*"},
-        "examples": {
-            "aruba": "hooks/cli/first-steps.yaml hooks/cli/demo/shop.yaml docs/reference/samples/*",
-            "component": "hooks/cli/first-component.yaml hooks/cli/demo/environment.yaml hooks/cli/demo/component.yaml "
-            "hooks/cli/demo/platform.yaml hooks/cli/demo/wordpress.yaml "
-            f"hooks/cli/demo/chart/**/* docs/reference/component-operator/samples/* {SHOP_EXAMPLE}/**/*",
-        },
-    }
-)
 _IMAGE_FILES = (
     "Containerfile .dockerignore pyproject.toml README.md LICENSE hooks/**/* "
     "requirements/build.txt requirements/runtime.txt requirements/runtime-component.txt"
@@ -46,15 +21,16 @@ _IMAGE_FILES = (
 
 def run(args: Namespace) -> int:
     """Returns 0, 1 if a file cannot be written, or 2 if the arguments do not fit."""
-    operators = tuple(OPERATORS) if args.operator == BOTH else (args.operator,)
+    operators = [info for name, info in OPERATORS.items() if args.operator in (name, BOTH)]
     if args.to:
         return _write_files(dict(find_packaged_files(_part_patterns(args.part, operators))), args.to, args.force)
-    if args.part not in PRINTED_FILES:
-        parts = ", ".join(PRINTED_FILES)
+    if args.part not in operators[0].printed_files:
+        parts = ", ".join(operators[0].printed_files)
         print_stderr("manifests", f"specify a part to print ({parts}), or write files with --to DIR")
         return 2
-    grouped = _group_patterns(args.part, args.kind_groups) if "aruba" in operators else []
-    for _, file in find_packaged_files((*(PRINTED_FILES[args.part][operator] for operator in operators), *grouped)):
+    groups = args.kind_groups if any(info.chart.has_kind_groups for info in operators) else ()
+    grouped = _group_patterns(args.part, groups)
+    for _, file in find_packaged_files((*(info.printed_files[args.part] for info in operators), *grouped)):
         if file.name != "kustomization.yaml":
             sys.stdout.buffer.write(b"---\n" + file.read_bytes())
     return 0
@@ -66,12 +42,12 @@ def _group_patterns(part: str, groups: Sequence[str]) -> list[str]:
     return [f"crds/{group}/*.yaml" for group in groups if part == "crds"]
 
 
-def _part_patterns(part: str | None, operators: Sequence[str]) -> list[str]:
+def _part_patterns(part: str | None, operators: Sequence[OperatorInfo]) -> list[str]:
     if part and part != IMAGE_PART:
-        return [WRITTEN_FILES[part][operator] for operator in operators]
+        return [info.written_files[part] for info in operators]
     if part is None and len(operators) == 1:
-        return [files[operators[0]] for files in WRITTEN_FILES.values()]
-    return [_IMAGE_FILES, *(patterns for files in WRITTEN_FILES.values() for patterns in files.values())]
+        return list(operators[0].written_files.values())
+    return [_IMAGE_FILES, *(patterns for info in OPERATORS.values() for patterns in info.written_files.values())]
 
 
 def find_packaged_files(patterns: Iterable[str]) -> Iterator[tuple[str, Path]]:

@@ -10,7 +10,7 @@ from argparse import Namespace
 
 import uvloop
 
-from hooks.cli.shared.operators import check_installed, import_operator_module
+from hooks.cli.shared.operators import CHARTS, check_installed, import_operator_module
 from hooks.cli.usage.serve import COMPONENT_FLAGS
 from hooks.common.clock import SystemClock
 from hooks.common.settings import SettingsWatcher
@@ -29,7 +29,7 @@ def run(args: Namespace) -> int:
         print(f"serve: {problem}", file=sys.stderr)
         return 2
     flags = {key: value for key in COMPONENT_FLAGS if (value := getattr(args, key))}
-    if flags and args.operator != "component":
+    if flags and CHARTS[args.operator].has_settings_map:
         print(f"serve: --{min(flags)} needs --operator component", file=sys.stderr)
         return 2
     settings_class = import_operator_module(args.operator, "settings").Settings

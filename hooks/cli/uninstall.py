@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
 from hooks.cli.install import api, requested_charts, run_with_helm
 from hooks.cli.install.values import has_metacontroller
-from hooks.cli.shared.charts import ARUBA, CHARTS
 from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, cluster_access, dig, meta, with_cluster
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import CHARTS
 from hooks.cli.shared.setup.remedies import KEEP_EXTRA_OBJECTS
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
@@ -22,14 +22,6 @@ if TYPE_CHECKING:
     from hooks.cli.install.installations import ChartInstallation
 
 _CONTROLLER_KINDS = ("CompositeController", "DecoratorController")
-_KEPT_FOR_ARUBA = (
-    "all cloud resources, which are still billed, and their objects and CRDs",
-    "the Namespace {namespace}, with the API key and the token",
-)
-_KEPT_FOR_COMPONENTS = (
-    "all applications, and their Components, Blueprints and CRDs",
-    "the Namespace {namespace}, with the token and the key of the generated passwords",
-)
 
 
 def run(args: Namespace) -> int:
@@ -97,8 +89,8 @@ async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
 
 def _describe(item: ChartInstallation, heading: str) -> None:
     print_message(heading.format(what=item.chart.title + " and Metacontroller" * _has_metacontroller(item)))
-    for text in _KEPT_FOR_ARUBA if item.chart is ARUBA else _KEPT_FOR_COMPONENTS:
-        print_message(f"  - {text.format(namespace=item.namespace)}")
+    print_message(f"  - {item.chart.kept_objects}")
+    print_message(f"  - the Namespace {item.namespace}, with {item.chart.kept_secrets}")
     print_message(f"  - the chart's values, in the Secret {item.namespace}/{item.values_secret}")
 
 

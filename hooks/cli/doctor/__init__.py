@@ -11,37 +11,27 @@ import sys
 from argparse import Namespace
 from collections import Counter
 from collections.abc import AsyncIterator, Mapping
+from importlib import import_module
 from pathlib import Path
+from typing import Protocol
 
-from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crds as aruba_crds
-from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import GROUPS
-from hooks.aruba.names import operator_names
-from hooks.cli.doctor import component
-from hooks.cli.doctor.aruba_objects import check_go_operator, check_objects
-from hooks.cli.doctor.aruba_settings import check_aruba_settings
 from hooks.cli.doctor.downgrade import check_downgrade, shares_any_crd
-from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, Level, skip, warn
-from hooks.cli.doctor.installation import check_any_is_installed, check_installation
-from hooks.cli.doctor.kind_groups import check_kind_groups, find_enabled_kinds
-from hooks.cli.doctor.permissions import permissions_in
-from hooks.cli.shared.charts import ARUBA, CHARTS, COMPONENT
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, with_cluster
+from hooks.cli.doctor.installation import check_any_is_installed
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.inputs import read_named_files
+from hooks.cli.shared.operators import CHARTS
 from hooks.cli.shared.setup import InstallMethod, find_setup
+from hooks.cli.usage.options import DEFAULT_OPERATOR
 from hooks.common.advice.details import advice_as_json
 from hooks.common.http import AsyncClient
 from hooks.common.http.clients import outbound_client
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
-from hooks.component.manifests.kinds import crds as component_crds
-from hooks.component.model.names import API_VERSION
 from hooks.kube.transport import path_of
-from hooks.manifests import metacontroller_rbac, webhooks_rbac
 
 CRD_FOLDERS = ("crds", "component-operator/crds")
 """Where a checkout has the CRDs of each operator."""
@@ -84,10 +74,10 @@ async def _run_all_checks(
 ) -> AsyncIterator[tuple[str, Finding]]:
     """Yields each finding with its operator. In the text, a heading precedes the findings of each operator."""
     if absent:
-        yield args.operator or "aruba", absent
+        yield args.operator or DEFAULT_OPERATOR, absent
         return
     seen: set[Finding] = set()
-    operators, left_out = ([args.operator], []) if args.operator else await find_installed_operators(cluster)
+    operators, left_out = ([args.operator], {}) if args.operator else await find_installed_operators(cluster)
     async with outbound_client(timeout=10.0) as http:
         for name in operators:
             if args.output == "text" and len(operators) > 1:
@@ -96,8 +86,8 @@ async def _run_all_checks(
                 if finding not in seen or finding.level in (Level.OK, Level.SKIP):  # both may share a Metacontroller
                     yield name, finding
                 seen.add(finding)
-    for finding in left_out:
-        yield "component", finding
+    for name, finding in left_out.items():
+        yield name, finding
 
 
 def for_selected_cluster(finding: Finding, args: Namespace) -> Finding:
@@ -112,7 +102,8 @@ def _as_json(finding: Finding) -> Raw:
 
 async def check_operators(cluster: ApiClient, operators: list[str]) -> list[Finding]:
     async with outbound_client(timeout=10.0) as http:
-        return [finding for name in operators async for finding in _check_operator(name, cluster, http, "")]
+        checks = (_import_checks(name).check_operator(cluster, http) for name in operators)
+        return [finding for findings in checks async for finding in findings]
 
 
 def print_problems(findings: list[Finding]) -> bool:
@@ -142,20 +133,14 @@ def _run_checks(
 ) -> AsyncIterator[Finding]:
     if args.back_to:
         return _check_operator_downgrade(operator, operators, cluster, older_crds)
-    return _check_operator(operator, cluster, http, args.namespace)
-
-
-def _check_operator(operator: str, cluster: ApiClient, http: AsyncClient, namespace: str) -> AsyncIterator[Finding]:
-    if operator == "aruba":
-        return check_aruba(cluster, http, discover(), namespace)
-    return component.check_component_operator(cluster, http, namespace)
+    return _import_checks(operator).check_operator(cluster, http, args.namespace)
 
 
 async def _check_operator_downgrade(
     operator: str, operators: list[str], cluster: ApiClient, older_crds: list[Raw]
 ) -> AsyncIterator[Finding]:
     """Checks the downgrade of one operator. It is no failure if the path has only the other operator's CRDs."""
-    current = {name: aruba_crds(discover()) if name == "aruba" else component_crds() for name in operators}
+    current = {name: _import_checks(name).current_crds() for name in operators}
     if not shares_any_crd(current[operator], older_crds) and any(
         shares_any_crd(crds, older_crds) for crds in current.values()
     ):
@@ -166,47 +151,25 @@ async def _check_operator_downgrade(
         yield finding
 
 
-async def find_installed_operators(cluster: ApiClient) -> tuple[list[str], list[Finding]]:
-    """Returns the operators whose kinds the cluster serves, or else the Aruba operator, and why one is left out."""
-    found = []
-    for name, path, kind in (("aruba", ARUBA_API, ""), ("component", f"/apis/{API_VERSION}", "Component")):
-        # Other operators of SAP have kinds in the same group.
-        if any(kind in ("", dig(resource, "kind")) for resource in dig(await cluster.get(path), "resources") or ()):
-            found.append(name)
-    if len(found) > 1 and (await find_setup(cluster, COMPONENT)).method is InstallMethod.NONE:
-        cause = "it is not installed, so its CRDs are those of SAP's operator, or are left over"
-        return ["aruba"], [skip(f"Component operator not checked: {cause}")]
-    return found or ["aruba"], []
+async def find_installed_operators(cluster: ApiClient) -> tuple[list[str], dict[str, Finding]]:
+    """Returns the operators whose kinds the cluster serves, or else the default, and why any are left out."""
+    found = [name for name in CHARTS if await _import_checks(name).serves_kinds(cluster)]
+    cause = "it is not installed, so its CRDs are those of SAP's operator, or are left over"
+    left_out = {
+        name: skip(f"{CHARTS[name].title} not checked: {cause}")
+        for name in found[1:]
+        if (await find_setup(cluster, CHARTS[name])).method is InstallMethod.NONE
+    }
+    return [name for name in found if name not in left_out] or [DEFAULT_OPERATOR], left_out
 
 
-async def check_aruba(
-    cluster: ApiClient, http: AsyncClient, catalog: Catalog, namespace: str = ""
-) -> AsyncIterator[Finding]:
-    """Runs all checks of the Aruba operator. `http` sends requests to URLs outside the cluster's API."""
-    all_kinds, catalog = catalog, await find_enabled_kinds(cluster, catalog)
-    names = operator_names(catalog)
-    expected = ExpectedManifests(ARUBA, names, aruba_crds(catalog), catalog.groups)
-    findings, operator = await check_installation(cluster, http, expected, namespace)
-    for finding in findings:
-        yield finding
-    if operator is None:
-        return
-    for finding in await operator.check_rbac(
-        cluster, permissions_in(webhooks_rbac(names)), permissions_in(metacontroller_rbac(names))
-    ):
-        yield finding
-    async for finding in check_kind_groups(cluster, all_kinds, catalog.groups, operator):
-        yield finding
-    if operator.setup.method is InstallMethod.LOCAL and operator.workload is None:
-        yield skip("settings not checked: local mode uses its own settings")
-    else:
-        for finding in await check_aruba_settings(cluster, http, operator.namespace, operator.setup, operator.peers):
-            yield finding
-    objects = await check_objects(cluster, catalog)
-    go_findings = check_go_operator(operator.workloads, objects.with_go_finalizer, operator.controllers.base_urls)
-    for finding in (
-        *go_findings,
-        *operator.explain_progress(objects.findings),
-        *operator.check_rate_limits(objects.counts),
-    ):
-        yield finding
+class _OperatorChecks(Protocol):
+    """The module of this package that has the name of an operator."""
+
+    async def serves_kinds(self, cluster: ApiClient) -> bool: ...
+    def current_crds(self) -> list[Raw]: ...
+    def check_operator(self, cluster: ApiClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]: ...
+
+
+def _import_checks(operator: str) -> _OperatorChecks:
+    return import_module(f"{__name__}.{operator}")

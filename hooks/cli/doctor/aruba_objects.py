@@ -8,9 +8,10 @@ from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.doctor.progress import check_progress
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.setup.steps import scale
-from hooks.cli.shared.workloads import Workload, find_go_operators
+from hooks.cli.shared.workloads import Workload, find_predecessors
 from hooks.common.advice import Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
@@ -71,7 +72,9 @@ def check_go_operator(
 ) -> list[Finding]:
     """Reports a running Go operator. With two active operators, both create and delete resources."""
     findings = []
-    running = [item for item in find_go_operators(workloads) if item.replicas] if isinstance(workloads, list) else []
+    running = (
+        [item for item in find_predecessors(ARUBA, workloads) if item.replicas] if isinstance(workloads, list) else []
+    )
     for workload in running:
         message = f"the Go operator is running ({workload})"
         if any(base_urls):

@@ -10,8 +10,8 @@ from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.installation import InstalledOperator, check_installation
 from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in, review_access
 from hooks.cli.doctor.teams import check_teams
-from hooks.cli.shared.charts import COMPONENT
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.setup import OperatorSetup, Step
 from hooks.cli.shared.setup.steps import as_list
 from hooks.common.http import AsyncClient
@@ -19,18 +19,22 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.manifests import crds
+from hooks.component.manifests import crds as current_crds
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, narrow_rules
 from hooks.component.model.names import API_VERSION, OBJECT_NAME
 from hooks.component.names import KEY_SECRET, operator_names
 from hooks.component.settings import Settings
 
 
-async def check_component_operator(
-    cluster: ApiClient, http: AsyncClient, namespace: str = ""
-) -> AsyncIterator[Finding]:
+async def serves_kinds(cluster: ApiClient) -> bool:
+    """Other operators of SAP have kinds in the same API group."""
+    resources = dig(await cluster.get(f"/apis/{API_VERSION}"), "resources") or ()
+    return any(dig(resource, "kind") == "Component" for resource in resources)
+
+
+async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]:
     """Runs all checks. `http` sends requests to URLs outside the cluster's API."""
-    expected = ExpectedManifests(COMPONENT, operator_names(), crds())
+    expected = ExpectedManifests(COMPONENT, operator_names(), current_crds())
     findings, installed = await check_installation(cluster, http, expected, namespace)
     for finding in findings:
         yield finding

@@ -1,14 +1,14 @@
 """Checks for Components that are stuck, and for SAP's operator, which serves the same kinds."""
 
-import re
 from datetime import datetime, timedelta
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.progress import check_progress
 from hooks.cli.shared.cluster import dig, meta, path_name
+from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.setup.steps import scale
-from hooks.cli.shared.workloads import Workload
+from hooks.cli.shared.workloads import Workload, find_predecessors
 from hooks.common.advice import Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
@@ -19,7 +19,6 @@ from hooks.component.engine.read.sap_status import is_from_sap
 from hooks.component.model.status import Reason, State
 
 STUCK_AFTER = timedelta(minutes=10)
-_SAP_IMAGE = re.compile(r"(^|/)sap/component-operator($|[:@])")
 
 
 def check_components(items: list[Raw], now: datetime) -> list[Finding]:
@@ -50,17 +49,12 @@ def _check_stuck(item: Raw, now: datetime) -> Finding | None:
     return warn(message, EXPLAIN.advise(Subject.of("", "Component", meta(item)), plugin="component"))
 
 
-def find_sap_operators(workloads: list[Workload]) -> list[Workload]:
-    """Returns the workloads of SAP's operator, including those scaled to 0."""
-    return [workload for workload in workloads if any(map(_SAP_IMAGE.search, workload.images))]
-
-
 def check_sap_operator(workloads: list[Workload] | KubeFailure | None, items: list[Raw], active: bool) -> list[Finding]:
     """Reports SAP's operator by its image, or else by its status. `active`: this operator writes dependents."""
     if not isinstance(workloads, list):
         return [not_checked("SAP's operator", workloads)]
     findings = []
-    for workload in find_sap_operators(workloads):
+    for workload in find_predecessors(COMPONENT, workloads):
         if workload.replicas or workload.ready_replicas:
             message = f"SAP's operator is running ({workload})"
             if active:

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from hooks.cli.shared.charts import OperatorChart
+from hooks.cli.shared.operators import OperatorChart
 from hooks.common.kube_types.objects import Raw
 from hooks.manifests import OperatorNames
 

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.cli.doctor import progress
-from hooks.cli.doctor.component_objects import find_sap_operators
 from hooks.cli.doctor.controllers import ControllerReport, check_controllers
 from hooks.cli.doctor.crds import check_crds
 from hooks.cli.doctor.expected import ExpectedManifests
@@ -14,13 +13,13 @@ from hooks.cli.doctor.metacontroller import MetacontrollerReport, check_metacont
 from hooks.cli.doctor.permissions import Permission, check_permissions
 from hooks.cli.doctor.rate_limits import KindLoad, check_limits
 from hooks.cli.doctor.webhook_server import ServerReport, check_server
-from hooks.cli.shared.charts import ARUBA, OperatorChart
 from hooks.cli.shared.cluster import ApiClient, dig, meta
+from hooks.cli.shared.operators import OperatorChart
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step, find_setup
 from hooks.cli.shared.setup.detection import PART_OF
 from hooks.cli.shared.setup.remedies import RESTART
 from hooks.cli.shared.setup.steps import install, read_log
-from hooks.cli.shared.workloads import Workload, find_go_operators, list_workloads
+from hooks.cli.shared.workloads import Workload, find_predecessors, list_workloads
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.results import KubeFailure
 
@@ -136,7 +135,7 @@ def _is_absent(setup: OperatorSetup, workloads: list[Workload] | KubeFailure | N
     """Whether neither the operator nor the one that it replaces is there. `install` would refuse the latter."""
     if setup.method is not InstallMethod.NONE or isinstance(workloads, KubeFailure):
         return False
-    others = (find_go_operators if setup.chart is ARUBA else find_sap_operators)(workloads or [])
+    others = find_predecessors(setup.chart, workloads or [])
     return not others and not any(_runs_webhooks(workload, setup) for workload in workloads or ())
 
 

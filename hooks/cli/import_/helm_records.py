@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from hooks.cli.shared.charts import CHARTS
 from hooks.cli.shared.cluster import ApiClient, dig, path_name
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import CHARTS
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE

@@ -17,12 +17,12 @@ from hooks.cli.doctor.finding import Finding
 from hooks.cli.install.api_key import read_offered_key
 from hooks.cli.install.values import Choices, choose_values, split_choices
 from hooks.cli.shared.arguments import report_errors
-from hooks.cli.shared.charts import CHARTS, OperatorChart
 from hooks.cli.shared.cluster import ApiClient, cluster_access, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message, print_stderr
 from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import CHARTS, OperatorChart
 from hooks.cli.usage.options import BOTH
 from hooks.common.advice import Message
 from hooks.common.parsing.errors import InvalidFileError
@@ -35,10 +35,11 @@ def uses_cluster(args: Namespace) -> bool:
 
 def run(args: Namespace) -> int:
     """Returns 0 if the operators work, 1 if a step or a check failed, 2 for invalid input, and 130 after Ctrl-C."""
-    if args.restrict_to and args.operator == "aruba":
+    chart = CHARTS.get(args.operator)
+    if args.restrict_to and chart and not chart.has_team_accounts:
         print_stderr("install", "--restrict-to applies only to Components: remove it, or change --operator")
         return 2
-    if args.databases_in and args.operator == "component":
+    if args.databases_in and chart and not chart.has_kind_groups:
         print_stderr("install", "--databases-in applies only to the Aruba operator: remove it, or change --operator")
         return 2
     try:
@@ -73,11 +74,8 @@ def _install(args: Namespace, choices: Choices) -> int:
     from hooks.cli.install.helm import Helm  # noqa: PLC0415 - it needs the extra
     from hooks.cli.install.installer import Installer, Request  # noqa: PLC0415
 
-    key = (
-        None
-        if args.operator == "component"
-        else read_offered_key(args.client_id_file, args.client_secret_file, os.environ)
-    )
+    needs_key = any(chart.has_api_key for chart in requested_charts(args) or CHARTS.values())
+    key = read_offered_key(args.client_id_file, args.client_secret_file, os.environ) if needs_key else None
     request = Request(
         requested_charts(args), choices, args.namespace or "", key, args.timeout.total_seconds(), args.force_conflicts
     )

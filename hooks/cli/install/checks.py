@@ -3,14 +3,13 @@
 import asyncio
 from collections.abc import Iterable, Sequence
 
-from hooks.cli.doctor.component_objects import find_sap_operators
 from hooks.cli.doctor.teams import GUIDE, TeamOption
 from hooks.cli.install import api
 from hooks.cli.install.installations import ChartInstallation
-from hooks.cli.shared.charts import ARUBA, parse_version
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
 from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.workloads import Workload, find_go_operators
+from hooks.cli.shared.operators import parse_version
+from hooks.cli.shared.workloads import Workload, find_predecessors
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -72,8 +71,7 @@ def check_installation(
         )
     if release or not installation.has_crds:
         return
-    others = find_go_operators(workloads) if chart is ARUBA else find_sap_operators(workloads)
-    if running := [workload for workload in others if workload.replicas]:
+    if running := [workload for workload in find_predecessors(chart, workloads) if workload.replicas]:
         raise CommandError(f"another operator manages these kinds ({running[0]}). Follow {chart.migration_guide}")
     if dig(values, "crds", chart.crd_switch) and not installation.owns_crds:
         raise CommandError(

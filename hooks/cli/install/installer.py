@@ -29,9 +29,9 @@ from hooks.cli.install.values import (
     split_choices,
     with_closed,
 )
-from hooks.cli.shared.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.cluster import ApiClient, dig, path_name
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.setup import find_workload_setup
 from hooks.cli.shared.workloads import Workload, list_workloads
 from hooks.common.kube_types.objects import Raw
@@ -107,7 +107,7 @@ class Installer:
             ]
             if not chooses_metacontroller(choices.values):
                 values = await self._with_metacontroller(PlannedInstallation(item, values), others, workloads)
-            if item.chart is COMPONENT and request.choices.restrict_to:
+            if item.chart.has_team_accounts and request.choices.restrict_to:
                 values = await self._separate_teams(PlannedInstallation(item, values), found)
             targets.append(PlannedInstallation(item, values))
         objects = [
@@ -172,11 +172,11 @@ class Installer:
 
     async def _choose_api_key(self, target: PlannedInstallation) -> Credential | None:
         installation, values = target
-        if installation.chart is not ARUBA or not (name := api_key_secret(values)):
+        if not installation.chart.has_api_key or not (name := api_key_secret(values)):
             return None
         stored = from_secret(await api.read_secret(self._cluster, installation.namespace, name))
-        offered = self._request.api_key
-        return await choose_key(stored, offered, effective_values(ARUBA, values), self._cluster.clock, self._report)
+        offered, effective = self._request.api_key, effective_values(installation.chart, values)
+        return await choose_key(stored, offered, effective, self._cluster.clock, self._report)
 
     async def _prepare(self, target: PlannedInstallation, key: Credential | None) -> None:
         """Creates the Namespaces, Secrets and ServiceAccounts that are missing."""
@@ -192,14 +192,14 @@ class Installer:
         if key:
             await api.write_secret(self._cluster, namespace, api_key_secret(values), to_secret(key))
             self._report(f"Stored the API key in the Secret {namespace}/{api_key_secret(values)}")
-        if installation.chart is COMPONENT:
+        if installation.chart.has_team_accounts:
             await self._prepare_teams(target)
         elif self._request.choices.databases_in:
             await self._allow_secrets(target)
 
     async def _allow_secrets(self, target: PlannedInstallation) -> None:
         installation, values = target
-        rendered = render_chart(ARUBA, installation.name, installation.namespace, values)
+        rendered = render_chart(installation.chart, installation.name, installation.namespace, values)
         for item in secret_access.access_objects(self._request.choices.databases_in, installation.namespace, rendered):
             await self._create(item)
             if item["kind"] == "RoleBinding" and await secret_access.add_missing_subject(self._cluster, item):

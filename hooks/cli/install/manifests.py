@@ -18,9 +18,9 @@ from hooks.cli.install.values import (
     shared_metacontroller,
     with_closed,
 )
-from hooks.cli.shared.charts import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.objects import Raw
@@ -65,14 +65,14 @@ def export_manifests(
     protected = {chart.namespace for chart in CHARTS.values()}
     for chart, namespace, given in sorted(chosen, key=lambda item: not has_metacontroller(item[2])):
         values = given if chooses_metacontroller(given) else merge_values(given, {"metacontroller": metacontroller})
-        if chart is COMPONENT and restrict_to:
+        if chart.has_team_accounts and restrict_to:
             values = with_closed(values, missing_team_options(values))
         if has_metacontroller(values):
             objects += metacontroller_crds(chart)
             metacontroller = shared_metacontroller(namespace)
         rendered = render_chart(chart, chart.release, namespace, values)
         objects += [operator_namespace(namespace), *rendered]
-        if chart is ARUBA:
+        if chart.has_kind_groups:
             objects += access_objects(databases_in, namespace, rendered)
         commands += _secret_commands(chart, namespace, effective_values(chart, values))
         protected |= {namespace, dig(values, "metacontroller", "namespace")}
@@ -94,7 +94,7 @@ def export_manifests(
         commands
     ) + commands
     text = "".join(f"# {line}\n" for line in header) + "".join(f"---\n{to_yaml(item)}" for item in documents)
-    return text, _describe_teams(documents, has_cloud_kinds=any(chart is ARUBA for chart, _, _ in chosen))
+    return text, _describe_teams(documents, has_cloud_kinds=any(chart.has_api_key for chart, _, _ in chosen))
 
 
 def _describe_teams(objects: list[Raw], *, has_cloud_kinds: bool) -> list[Finding]:
@@ -133,5 +133,5 @@ def _secret_commands(chart: OperatorChart, namespace: str, values: Raw) -> Itera
     token = values["hookAuth"]["token"]
     if token["existingSecret"]:
         yield f'{create} {token["existingSecret"]} --from-literal={token["key"]}="$(openssl rand -hex 32)"'
-    if chart is ARUBA and (name := api_key_secret(values)):
+    if chart.has_api_key and (name := api_key_secret(values)):
         yield f"{create} {name} --from-file=client-id --from-file=client-secret"

@@ -5,9 +5,9 @@ from typing import NamedTuple
 
 from hooks.cli.doctor.memory import HEADROOM, MemoryEstimate
 from hooks.cli.doctor.teams import TEAM_OPTIONS, TeamOption
-from hooks.cli.shared.charts import API_KEY_SECRET, ARUBA, CHARTS, COMPONENT, DEPLOYER, OperatorChart
 from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import API_KEY_SECRET, CHARTS, DEPLOYER, OperatorChart
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import merge_values
 from hooks.component.engine.read.workloads import parse_quantity
@@ -31,7 +31,7 @@ class Choices(NamedTuple):
 
 def split_choices(choices: Choices, charts: Sequence[OperatorChart]) -> list[Choices]:
     """Returns the choices for each chart. Values for only one of them are below the keys `aruba` and `component`."""
-    keys = [key for chart in charts for key in CHARTS if CHARTS[key] is chart]
+    keys = [chart.operator for chart in charts]
     shared = {key: value for key, value in choices.values.items() if key in _SHARED_VALUES}
     values = {key: value for key, value in choices.values.items() if key not in shared}
     if values.keys() <= set(keys) and all(isinstance(part, dict) for part in values.values()):
@@ -57,9 +57,9 @@ def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, inst
         image = {"registry": "", "repository": f"{choices.registry.rstrip('/')}/{chart.name}", "tag": "", "digest": ""}
         values = merge_values(values, {"image": image})
     values = merge_values(values, choices.values)
-    if choices.restrict_to and chart is COMPONENT:
+    if choices.restrict_to and chart.has_team_accounts:
         values = _restrict(values, choices.restrict_to)
-    if choices.databases_in and chart is ARUBA:
+    if choices.databases_in and chart.has_kind_groups:
         values = merge_values(values, {"enableGroups": dict.fromkeys(_DATABASE_GROUPS, True)})
     return values if installed else _with_default_secrets(chart, values)
 
@@ -112,7 +112,7 @@ def _with_default_secrets(chart: OperatorChart, values: Raw) -> Raw:
     defaults: Raw = {}
     if dig(values, "hookAuth", "mode") != "none" and not dig(values, "hookAuth", "clientCertificate", "existingSecret"):
         defaults["hookAuth"] = {"token": {"existingSecret": chart.token_secret}}
-    if chart is ARUBA and not _has_other_credentials(values):
+    if chart.has_api_key and not _has_other_credentials(values):
         defaults["config"] = {"existingSecret": API_KEY_SECRET}
     return merge_values(defaults, values)
 

@@ -11,8 +11,8 @@ from hooks.cli.manifests import SHOP_EXAMPLE, find_packaged_files
 from hooks.cli.shared.cluster_guard import ForeignClusterError
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
-from hooks.cli.shared.operators import check_installed
-from hooks.cli.usage.options import BOTH
+from hooks.cli.shared.operators import check_installed, operator_info
+from hooks.cli.usage.options import BOTH, DEFAULT_OPERATOR
 from hooks.kube import KubeconfigError
 
 
@@ -22,7 +22,7 @@ def run(args: Namespace) -> int:
         args.operator = args.operator or BOTH
     if args.operator is None and args.state_dir is None and (problem := check_installed(BOTH)):
         print_stderr("local", f"note: only the Aruba operator runs, because {problem}")
-    operator = args.operator or ("aruba" if args.state_dir or check_installed(BOTH) else BOTH)
+    operator = args.operator or (DEFAULT_OPERATOR if args.state_dir or check_installed(BOTH) else BOTH)
     if problem := check_installed(operator):
         print_stderr("local", problem)
         return 2
@@ -44,7 +44,7 @@ def _prepare_repository(args: Namespace) -> Path | None:
     folder: Path | None = args.repository or args.example
     if folder is None:
         return None
-    if args.operator == "aruba":
+    if not operator_info(args.operator).reads_repositories:
         raise ValueError("--repository and --example need the Component operator: remove --operator")
     if args.example and not (folder.exists() and any(folder.iterdir())):
         for name, file in find_packaged_files([f"{SHOP_EXAMPLE}/**/*"]):

@@ -17,7 +17,7 @@ import uvloop
 
 from hooks.cli.local.stack import LocalOptions, publish_endpoints
 from hooks.cli.shared.local_cluster import Variables, default_state_dir
-from hooks.cli.shared.operators import BOTH_INFO, OPERATORS, OperatorInfo
+from hooks.cli.shared.operators import OperatorInfo, operator_info
 from hooks.cli.usage.options import BOTH
 from hooks.common.clock import SystemClock
 from hooks.kube import connect
@@ -136,7 +136,7 @@ def _first_steps(info: OperatorInfo, repository: Path | None) -> list[str]:
 def _format_welcome(
     operator: str, endpoints: dict[str, Any], state: Path, is_default_dir: bool, repository: Path | None = None
 ) -> str:
-    info = BOTH_INFO if operator == BOTH else OPERATORS[operator]
+    info = operator_info(operator)
     page = f"Live page:        {endpoints['dashboard']}\n" if "dashboard" in endpoints else LIVE_PAGE_HINT
     return WELCOME.format(
         env=quote(str(state / "env")),

@@ -8,9 +8,10 @@ from hooks.aruba.model.phases import GROUP
 from hooks.cli.release import remedies
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
 from hooks.cli.shared.cluster_guard import SESSION_ANNOTATION
+from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import Step
 from hooks.cli.shared.setup.steps import scale
-from hooks.cli.shared.workloads import find_go_operators, list_workloads
+from hooks.cli.shared.workloads import find_predecessors, list_workloads
 from hooks.common.advice import Message, Subject, Tool
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
@@ -75,7 +76,7 @@ async def _find_go_operators(cluster: ApiClient) -> list[ActiveOperator]:
                 f"a possible Go operator (lookup failed: {found.text})", "make sure that the Go operator is stopped"
             )
         ]
-    running = [workload for workload in find_go_operators(found or []) if workload.replicas]
+    running = [workload for workload in find_predecessors(ARUBA, found or []) if workload.replicas]
     return [
         ActiveOperator(f"the Go operator ({workload})", scale(workload, 0, "To stop the Go operator"))
         for workload in running

@@ -1,14 +1,13 @@
 """Reads all Deployments and StatefulSets of the cluster."""
 
+import re
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.operators import OperatorChart
 from hooks.common.advice import Subject
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-
-GO_LABEL, GO_IMAGE = ("control-plane", "controller-manager"), "arubacloud-resource-operator"
-"""Pod label and image of the Go operator's Deployment."""
 
 
 class Workload(NamedTuple):
@@ -83,10 +82,10 @@ async def list_workloads(cluster: ApiClient) -> list[Workload] | KubeFailure | N
     return found
 
 
-def find_go_operators(workloads: list[Workload]) -> list[Workload]:
-    """Returns the Deployments of the Go operator, including those scaled to 0."""
-    label, value = GO_LABEL
-    found = [
-        item for item in workloads if value in (item.labels.get(label), dig(item.raw, "metadata", "labels", label))
-    ]
-    return [workload for workload in found if any(GO_IMAGE in image for image in workload.images)]
+def find_predecessors(chart: OperatorChart, workloads: list[Workload]) -> list[Workload]:
+    """Returns the workloads of the operator that this chart replaces, including those scaled to 0."""
+    found = [item for item in workloads if any(re.search(chart.predecessor_image, image) for image in item.images)]
+    if chart.predecessor_label is None:
+        return found
+    label, value = chart.predecessor_label
+    return [item for item in found if value in (item.labels.get(label), dig(item.raw, "metadata", "labels", label))]

@@ -10,6 +10,7 @@ from hooks.common.times import parse_duration
 NAME_FORMS = "NAME, KIND/NAME or KIND NAME"
 COMPONENT_NAME_FORMS = "NAME, component/NAME or component NAME"
 OPERATORS = ("aruba", "component")
+DEFAULT_OPERATOR = OPERATORS[0]
 BOTH = "both"
 """The two operators in one cluster."""
 
@@ -61,7 +62,7 @@ def add_selection(parser: ArgumentParser) -> None:
 
 def add_operator(parser: ArgumentParser, *extra: str) -> None:
     help_text = "operator to use (default: %(default)s)"
-    parser.add_argument("--operator", choices=(*OPERATORS, *extra), default="aruba", help=help_text)
+    parser.add_argument("--operator", choices=(*OPERATORS, *extra), default=DEFAULT_OPERATOR, help=help_text)
 
 
 def add_kind_groups(parser: ArgumentParser) -> None:

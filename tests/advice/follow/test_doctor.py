@@ -13,8 +13,8 @@ import yaml
 from hooks.cli import doctor
 from hooks.cli.doctor import remedies as own
 from hooks.cli.install.helm import metacontroller_crds
-from hooks.cli.shared.charts import ARUBA, CHARTS
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.operators import ARUBA, CHARTS
 from hooks.cli.shared.setup import remedies
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from hooks.common.clock import seeded_random

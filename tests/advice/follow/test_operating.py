@@ -22,8 +22,8 @@ from hooks.cli.doctor.downgrade import check_downgrade
 from hooks.cli.install.helm import metacontroller_crds
 from hooks.cli.probe.remedies import CLEAN_UP
 from hooks.cli.release.remedies import STOP_CONTROLLERS
-from hooks.cli.shared.charts import ARUBA
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.usage import usage_of
 from hooks.common.advice import Message, Tool

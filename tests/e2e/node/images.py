@@ -11,7 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from hooks import __version__
-from hooks.cli.shared.charts import CHARTS
+from hooks.cli.shared.operators import CHARTS
 from tests.e2e import debian
 from tests.e2e.controlplane.children import die_with_us
 from tests.e2e.node.disks import cached, write_disk

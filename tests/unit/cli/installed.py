@@ -10,7 +10,7 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import operator_names
-from hooks.cli.doctor import check_aruba
+from hooks.cli.doctor.aruba import check_operator
 from hooks.cli.doctor.finding import Finding
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
@@ -68,7 +68,7 @@ class Installed(AsyncBaseTransport):
         async with AsyncClient(transport=self, base_url="http://kube.test") as client:
             async with AsyncClient(transport=self) as direct:
                 cluster = ApiClient(client, LoopClock())
-                return [finding async for finding in check_aruba(cluster, direct, discover(), namespace)]
+                return [finding async for finding in check_operator(cluster, direct, namespace)]
 
 
 def _paths(groups: tuple[str, ...]) -> dict[str, Any]:

@@ -7,11 +7,11 @@ from datetime import timedelta
 import pytest
 
 from hooks.cli.doctor import find_installed_operators
-from hooks.cli.doctor.component import check_component_operator
+from hooks.cli.doctor.component import check_operator
 from hooks.cli.doctor.component_objects import check_components
 from hooks.cli.doctor.component_settings import check_settings, read_installed_settings
-from hooks.cli.shared.charts import COMPONENT
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.http import AsyncClient
@@ -66,9 +66,7 @@ class Site(usual.Installed):
         self.cluster = ApiClient(self.client, LoopClock())
 
     async def problems(self) -> str:
-        return "\n".join(
-            [str(item) async for item in check_component_operator(self.cluster, self.client) if item.level != "ok"]
-        )
+        return "\n".join([str(item) async for item in check_operator(self.cluster, self.client) if item.level != "ok"])
 
 
 async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older():
@@ -207,7 +205,8 @@ async def test_operators_and_settings_are_found():
     assert (await find_installed_operators(site.cluster))[0] == ["component"]
     site.paths[usual.KINDS] = {"resources": [{"kind": "VPC"}]}
     controllers, site.paths[usual.COMPOSITES] = site.paths[usual.COMPOSITES], {"items": []}
-    operators, (skipped,) = await find_installed_operators(site.cluster)
+    operators, left_out = await find_installed_operators(site.cluster)
+    (skipped,) = left_out.values()
     assert (operators, "Component operator not checked" in skipped.what) == (["aruba"], True)
     site.paths[usual.COMPOSITES] = controllers
     assert (await find_installed_operators(site.cluster))[0] == ["aruba", "component"]

@@ -3,7 +3,7 @@
 import pytest
 
 from hooks.cli.doctor.memory import SAMPLE_SIZE, check_memory
-from hooks.cli.shared.charts import ARUBA
+from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure

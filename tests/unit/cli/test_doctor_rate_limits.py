@@ -6,7 +6,7 @@ import pytest
 
 from hooks.cli.doctor.finding import Finding, Level
 from hooks.cli.doctor.rate_limits import KindLoad, check_limits, parse_flags
-from hooks.cli.shared.charts import ARUBA
+from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from tests.unit.cli import installed

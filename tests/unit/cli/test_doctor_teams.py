@@ -1,7 +1,7 @@
 """`doctor` and `install` say how far teams are separated, from what the cluster has."""
 
 from hooks.cli.doctor.teams import TeamSetup, describe_teams
-from hooks.cli.shared.charts import COMPONENT
+from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.component.settings import Settings
 

@@ -21,8 +21,8 @@ from hooks.cli.install.installations import ChartInstallation, find_installation
 from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
 from hooks.cli.install.values import Choices, choose_values, raise_memory
-from hooks.cli.shared.charts import ARUBA, COMPONENT
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import ARUBA, COMPONENT
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure, Patched

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 
@@ -9,7 +10,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.shared.installation import install_command
+from hooks.cli.shared.installation import PACKAGE, install_command
 from hooks.cli.shared.operators import OPERATORS, import_operator_module
 
 PARTS = {
@@ -58,3 +59,10 @@ def test_controllers_of_the_chosen_operator(capsys):
     ]
     url = items[0]["spec"]["hooks"]["sync"]["webhook"]["url"]
     assert url == "http://component-operator-hooks.component-system.svc:8080/v2/components/sync"
+
+
+def test_no_command_compares_with_a_particular_operator():
+    """What differs between the operators belongs in their table, or in a module with the operator's name."""
+    comparison = re.compile(r'[=!]= "(aruba|component)"|"(aruba|component)" (not )?in |is (not )?(ARUBA|COMPONENT)\b')
+    files = (PACKAGE / "cli").rglob("*.py")
+    assert [f"{file.name}: {found[0]}" for file in files if (found := comparison.search(file.read_text()))] == []

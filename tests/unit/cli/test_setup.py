@@ -9,9 +9,9 @@ import pytest
 
 from hooks import __version__
 from hooks.cli.doctor.finding import Level, fail
-from hooks.cli.shared.charts import ARUBA, INSTALL_LABELS
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import with_cluster_flags
+from hooks.cli.shared.operators import ARUBA, INSTALL_LABELS
 from hooks.cli.shared.setup import OperatorSetup, find_setup
 from hooks.common.http import AsyncClient
 from tests.support.time import LoopClock

@@ -10,8 +10,8 @@ from typing import NamedTuple
 from pydantic.alias_generators import to_camel
 
 from hooks import __version__
-from hooks.cli.shared.charts import ARUBA, OperatorChart, parse_version
 from hooks.cli.shared.cluster import dig
+from hooks.cli.shared.operators import OperatorChart, parse_version
 from hooks.cli.shared.setup import remedies
 from hooks.cli.shared.workloads import Workload
 from hooks.common.advice import Advice, Applier, ObjectName, Subject, Tool
@@ -130,7 +130,7 @@ class OperatorSetup(NamedTuple):
 
     def change_settings(self, purpose: str, settings: Mapping[str, str]) -> Step:
         """Returns the step that changes settings of the operator. A list is written as `{a,b}`."""
-        if self.chart is ARUBA:
+        if self.chart.has_settings_map:
             pairs = " and ".join(f"{key}: {value}" for key, value in settings.items())
             edit = f"set {pairs} for {self._config_map or 'the operator'}"
             if self._has_own_config_map:
