@@ -13,9 +13,8 @@ from hooks.common.advice.details import read_message
 from tests.advice.harness import Case
 from tests.advice.shell import run_line
 from tests.support import kinds
-from tests.support.shop import MERGE
 from tests.support.system import SERVER_KINDS, System, running_system
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 MARKS = {
     Tool.HAND: {},
@@ -145,7 +144,9 @@ class CloudProblem:
         return f"{self.system.path({'kind': key.kind, 'metadata': {'namespace': key.namespace}})}/{key.name}"
 
     async def _patch(self, key: ObjectName, metadata: Object) -> None:
-        (await self.system.kube.patch(self._path(key), json={"metadata": metadata}, headers=MERGE)).raise_for_status()
+        (
+            await self.system.kube.patch(self._path(key), json={"metadata": metadata}, headers=MERGE_PATCH_HEADERS)
+        ).raise_for_status()
 
 
 def _merge_metadata(item: Object, marks: Object) -> Object:

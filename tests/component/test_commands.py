@@ -21,7 +21,6 @@ from hooks.cli.shared.object_client import CommandError
 from tests.component.test_environment import both
 from tests.component.test_other_clusters import REMOTE, add_cluster, kubeconfig
 from tests.component.test_rollback import rolled_back, text_of, version, with_versions
-from tests.support.cloud_commands import annotate
 from tests.support.component import pod_states
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands
@@ -30,7 +29,7 @@ from tests.support.component.runs import hook_job, running_with_recorder
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.rendering import chart
-from tests.support.shop import MERGE
+from tests.support.types import MERGE_PATCH_HEADERS
 
 CLOUD = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]
 
@@ -88,7 +87,7 @@ async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again() 
         spec = {"nodeName": "one", "containers": [{"name": "main", "image": pod_states.IMAGE}]}
         await user.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
         status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(3)))
-        path, headers = "/api/v1/namespaces/default/pods/run/status", {"Content-Type": "application/merge-patch+json"}
+        path, headers = "/api/v1/namespaces/default/pods/run/status", MERGE_PATCH_HEADERS
         (await user.client.patch(path, json={"status": status}, headers=headers)).raise_for_status()
         assert (
             "  because Job default/migrate is Failed (BackoffLimitExceeded)\n"
@@ -242,7 +241,7 @@ async def test_a_deleting_component_shows_its_cause_and_is_undeleted_as_a_whole(
         kubectl = Commands(user)
         await user.apply(blueprint("app", yaml.safe_dump(project()), yaml.safe_dump(vpc())), component("app"))
         await user.until_state("Ready", "app")
-        await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await system.annotate("VPC", "net-a", deletion_protection="true")
         await system.delete("VPC", "net-a")
         await user.delete("Component", "app")
         await asyncio.sleep(20)
@@ -271,7 +270,9 @@ async def test_why_needs_no_details_from_an_older_operator() -> None:
         cluster.net.cut(HOOKS)
         for name, cause in (("app", "Job/migrate"), ("base", "Component/user"), ("lost", "Blueprint/lost")):
             path = f"{component_path('default', name)}/status"
-            await user.client.patch(path, json={"status": {"details": None, "waits": None}}, headers=MERGE)
+            await user.client.patch(
+                path, json={"status": {"details": None, "waits": None}}, headers=MERGE_PATCH_HEADERS
+            )
             assert list(await kubectl.root_causes(f"component why {name}")) == [cause]
         assert await user.message() in " ".join((await kubectl("component why app")).split())
 
@@ -309,7 +310,7 @@ async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_pat
             await user.apply(blueprint("app", *manifests), component("app", rollback={"history": 2}))
             await asyncio.sleep(30)
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))
-        await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await system.annotate("VPC", "net-a", deletion_protection="true")
         await system.delete("VPC", "net-a")
         await user.delete("Component", "app")
         await kubectl("component undelete app")

@@ -9,7 +9,7 @@ from tests.support.component.app import manifest
 from tests.support.component.running import running_user
 from tests.support.component.scenarios_ownership import finalizer_of_a_crd, foreign_instance
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
@@ -232,7 +232,7 @@ async def test_an_edited_status() -> None:
         await user.until_state("Ready", "app")
         (item,) = (await user.live("Component", "app"))["status"]["inventory"]
         for inventory in (None, [{**item, "name": "foreign"}]):
-            headers = {"Content-Type": "application/merge-patch+json"}
+            headers = MERGE_PATCH_HEADERS
             path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app/status"
             answer = await user.client.patch(path, json={"status": {"inventory": inventory}}, headers=headers)
             assert answer.status_code == 200, answer.text

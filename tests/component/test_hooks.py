@@ -21,6 +21,7 @@ from tests.support.component.runs import (
 from tests.support.component.scenarios_protection import uid
 from tests.support.component.user import config_map, crd_manifest
 from tests.support.rendering import chart, config_map_template
+from tests.support.types import MERGE_PATCH_HEADERS
 
 BOTH = "pre-install,pre-upgrade"
 AS_VALUES_SAY = "{{ .Values.takes }}"
@@ -107,7 +108,7 @@ async def test_a_pod_is_done_only_when_it_has_succeeded(phase: str) -> None:
     async with running_with_recorder() as (user, runs):
         await user.deploy_files(files)
         await asyncio.sleep(20)
-        path, merge = "/api/v1/namespaces/default/pods/work/status", {"Content-Type": "application/merge-patch+json"}
+        path, merge = "/api/v1/namespaces/default/pods/work/status", MERGE_PATCH_HEADERS
         await user.client.patch(path, json={"status": {"phase": "Running"}}, headers=merge)
         await user.until_status("Processing", "Pod default/work has not finished: its phase is Running")
         await user.client.patch(path, json={"status": {"phase": phase}}, headers=merge)
@@ -239,9 +240,7 @@ async def test_a_hook_that_hangs_gives_way_to_its_correction(starts: bool) -> No
         await user.until_live("Job", "migrate")
         if not starts:
             path = "/apis/batch/v1/namespaces/default/jobs/migrate/status"
-            await user.client.patch(
-                path, json={"status": {"ready": 0}}, headers={"Content-Type": "application/merge-patch+json"}
-            )
+            await user.client.patch(path, json={"status": {"ready": 0}}, headers=MERGE_PATCH_HEADERS)
         await user.deploy_files(files, values={"takes": "1s"}, timeout="5m")
         await user.until_ready(2, within=330 if starts else 10)
         assert runs.killed == ["migrate"]

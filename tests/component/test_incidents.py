@@ -22,9 +22,7 @@ from tests.support.component.running import running_components, running_user
 from tests.support.component.runs import hook_job
 from tests.support.component.user import component, config_map, secret
 from tests.support.rendering import chart
-from tests.support.types import Object
-
-MERGE = {"Content-Type": "application/merge-patch+json"}
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 
 def versioned(number: str, **templates: str) -> Object:
@@ -40,7 +38,7 @@ async def add_pod(user: AppUser, owner: Object, status: Object, labels: Object |
     spec |= {"nodeName": "one", "containers": [{"name": "main", "image": pod_states.IMAGE}]}
     await user.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
     path = "/api/v1/namespaces/default/pods/pod-0/status"
-    (await user.client.patch(path, json={"status": status}, headers=MERGE)).raise_for_status()
+    (await user.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)).raise_for_status()
 
 
 async def test_the_history_names_the_chart_and_what_changed_but_no_value() -> None:
@@ -151,7 +149,7 @@ async def test_why_names_a_pod_that_must_be_deleted(kind: str, strategy: str, re
         await user.until_status("Ready" if strategy == "OnDelete" else "Processing/Processing", "ready")
         status = {"desiredNumberScheduled": 2} if kind == "DaemonSet" else {"updateRevision": "new"}
         path = f"/apis/apps/v1/namespaces/default/{kind.lower()}s/web/status"
-        (await user.client.patch(path, json={"status": status}, headers=MERGE)).raise_for_status()
+        (await user.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)).raise_for_status()
         await add_pod(user, await user.live(kind, "web"), pod_states.BAD_IMAGE, {"controller-revision-hash": revision})
         assert ("kubectl delete pod/pod-0 -n default" in await Commands(user)("component why app")) == advised
 

@@ -15,6 +15,7 @@ from tests.support.component.scenarios_rendering import until_text
 from tests.support.component.user import config_map, crd_manifest, custom_object
 from tests.support.rendering import chart, config_map_template, in_folder, render_objects
 from tests.support.time import EPOCH
+from tests.support.types import MERGE_PATCH_HEADERS
 
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
 OTHER = "example.com/somebody"
@@ -63,7 +64,7 @@ async def test_the_fields_of_helm_stay() -> None:
     async with running_user() as user:
         await user.apply(config_map("one"))
         await user.patch("ConfigMap", "one", {"data": {"kubectl": "x"}})
-        path, media = "/api/v1/namespaces/default/configmaps/one", {"Content-Type": "application/merge-patch+json"}
+        path, media = "/api/v1/namespaces/default/configmaps/one", MERGE_PATCH_HEADERS
         await user.client.patch(f"{path}?fieldManager=helm", json={"data": {"helm": "x"}}, headers=media)
         await user.deploy(config_map("one"))
         await user.until_ready()

@@ -49,7 +49,7 @@ async def fates(kubectl: Commands) -> dict[str, bool | None]:
 
 async def repairs(user: AppUser) -> list[str]:
     await asyncio.sleep(2)
-    events = (await user.client.get("/api/v1/namespaces/default/events")).json()["items"]
+    events = await user.events()
     return sorted(event["message"] for event in events if event["reason"] in ("EditReverted", "Recreated"))
 
 

@@ -10,6 +10,7 @@ from tests.support.component.plans import plan
 from tests.support.component.running import KUBE_FOR_HOOKS, running_components, running_user
 from tests.support.component.scenarios_protection import SCENARIOS, change_manifests, deploy, namespace, remove, uid
 from tests.support.component.user import blueprint, component, config_map
+from tests.support.types import MERGE_PATCH_HEADERS
 
 
 def claim(name: str, size: str = "1Gi", **annotations) -> str:
@@ -108,7 +109,7 @@ async def test_a_namespace_that_is_older_than_the_component_stays_without_the_fl
         (item,) = (await user.status())["inventory"]
         del item["adopted"]
         path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app/status"
-        headers = {"Content-Type": "application/merge-patch+json"}
+        headers = MERGE_PATCH_HEADERS
         assert (await user.client.patch(path, json={"status": {"inventory": [item]}}, headers=headers)).is_success
         await remove(user, "app")
         assert await uid(user, "Namespace", "shop")
@@ -196,4 +197,4 @@ async def test_without_the_right_to_leases_there_is_a_warning_and_no_deletion() 
         await user.delete("Component", "app")
         await user.until_status("Error", "check for --cascade=orphan")
         assert await uid(user, "ConfigMap", "data")
-        assert "NoLease" in {event["reason"] for event in (await user.client.get("/api/v1/events")).json()["items"]}
+        assert "NoLease" in {event["reason"] for event in await user.events()}

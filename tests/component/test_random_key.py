@@ -12,7 +12,7 @@ from tests.support.component.app import AppUser, confirm
 from tests.support.component.plans import plan
 from tests.support.component.running import running_components, running_user
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  word: a{{ randAlphaNum 20 }}\n"
 OTHER = b64encode(b"k" * 32).decode()
@@ -40,9 +40,7 @@ async def set_key(user: AppUser, key: str | None) -> str | None:
 
 async def set_status(user: AppUser, status: Object) -> None:
     path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
-    answer = await user.client.patch(
-        path, json={"status": status}, headers={"Content-Type": "application/merge-patch+json"}
-    )
+    answer = await user.client.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)
     assert answer.is_success, answer.text
 
 

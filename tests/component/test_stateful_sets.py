@@ -17,10 +17,9 @@ from tests.support.component.scenarios_transitions import delete_with, reapply, 
 from tests.support.component.upgrades import PVC, autoscaler, claim_spec, database, scale, size_of
 from tests.support.component.user import component, crd_manifest
 from tests.support.rbac import binding, role, rule
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 PATH = "/apis/apps/v1/namespaces/default/statefulsets/db"
-MERGE = {"Content-Type": "application/merge-patch+json"}
 SCALED = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
 
 
@@ -64,7 +63,9 @@ async def forget_record(user: AppUser, **fields: Object) -> None:
     """Makes the inventory look as if the previous release had written it."""
     path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
     item = {name: value for name, value in (await user.inventory_entry("db")).items() if name != "statefulSet"}
-    assert (await user.client.patch(path, json={"status": {"inventory": [item | fields]}}, headers=MERGE)).is_success
+    assert (
+        await user.client.patch(path, json={"status": {"inventory": [item | fields]}}, headers=MERGE_PATCH_HEADERS)
+    ).is_success
 
 
 REPLACEMENTS = {
@@ -181,7 +182,9 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
         await replace_unseen(user)
         await user.until_status("Ready")
         assert (await ordinals(user), await when_scaled()) == (range(3), "Retain")
-        assert (await user.client.patch(f"{PATH}/status", json={"status": {"replicas": 4}}, headers=MERGE)).is_success
+        assert (
+            await user.client.patch(f"{PATH}/status", json={"status": {"replicas": 4}}, headers=MERGE_PATCH_HEADERS)
+        ).is_success
         await user.patch("Component", "app", {"metadata": {"annotations": {RECONCILE_AT: "again"}}})
         await user.until_status("Processing", "keeps whenScaled: Retain")
         assert await when_scaled() == "Retain"
@@ -191,7 +194,9 @@ async def test_without_the_permission_to_list_the_claims_are_retained_until_surp
 async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(policy: str) -> None:
     async with running_user() as user:
         await deploy(user, "app", db(2), updatePolicy=policy)
-        await user.client.patch(f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE)
+        await user.client.patch(
+            f"{PATH}?fieldManager=kubectl-edit", json={"spec": {"replicas": 3}}, headers=MERGE_PATCH_HEADERS
+        )
         await leave(user, (0, 1, 2, 7))
         await change_manifests(user, "app", database(minReadySeconds=1, **SCALED))
         assert await ordinals(user) == range(3)

@@ -71,7 +71,7 @@ async def test_an_event_has_a_whole_command_or_none() -> None:
         await user.apply(*objects)
         await user.deploy(*objects, adoptionPolicy="Never")
         assert "kubectl patch" in await user.until_status("Error")
-        events = (await user.client.get("/api/v1/events")).json()["items"]
+        events = await user.events()
         assert [event["message"].endswith("use another name") for event in events if event["type"] == "Warning"] == [
             True
         ]

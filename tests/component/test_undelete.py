@@ -13,7 +13,6 @@ import yaml
 from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
 from tests.component.test_environment import both
-from tests.support.cloud_commands import annotate
 from tests.support.component.app import job, manifest
 from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both
 from tests.support.component.commands import Commands
@@ -21,6 +20,7 @@ from tests.support.component.runs import RunRecorder, hook_job, running_with_rec
 from tests.support.component.upgrades import PVC, claim_spec
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import project, vpc
+from tests.support.types import MERGE_PATCH_HEADERS
 
 GENERATED = """
 apiVersion: v1
@@ -148,7 +148,7 @@ async def test_a_deletion_that_an_older_operator_began_is_cancelled_too() -> Non
         await user.delete("Component", "app")
         await asyncio.sleep(5)
         path = "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/app/status"
-        merge = {"Content-Type": "application/merge-patch+json"}
+        merge = MERGE_PATCH_HEADERS
         await user.client.patch(path, json={"status": {"beforeDeletion": None}}, headers=merge)
         await Commands(user)("component undelete app")
         await user.patch("ConfigMap", "a", {"metadata": {"finalizers": None}})
@@ -219,7 +219,7 @@ async def test_a_parent_is_undeleted_with_its_child_and_their_cloud_objects() ->
         await user.apply(blueprint("parent", child), component("parent"))
         await user.until_state("Ready", "parent")
         writes = await system.writes()
-        await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await system.annotate("VPC", "net-a", deletion_protection="true")
         await system.delete("VPC", "net-a")
         await user.patch("Component", "app", {"metadata": {"annotations": {"poll": "now"}}})
         message = await user.until_state("Processing", "app", "is protected")
@@ -251,7 +251,7 @@ async def test_an_object_that_its_component_prunes_needs_its_manifest_first() ->
         kubectl, manifests = Commands(user), [yaml.safe_dump(project()), yaml.safe_dump(vpc())]
         await user.apply(blueprint("app", *manifests), component("app"))
         await user.until_state("Ready", "app")
-        await annotate(system, "VPC", "net-a", "deletion-protection", "true")
+        await system.annotate("VPC", "net-a", deletion_protection="true")
         await system.delete("VPC", "net-a")
         await user.apply(blueprint("app", manifests[0]))
         await asyncio.sleep(10)

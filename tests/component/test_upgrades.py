@@ -28,7 +28,7 @@ from tests.support.component.upgrades import (
 )
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, secret
 from tests.support.rendering import chart
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 RANDOM = "{{ randAlphaNum 8 | lower }}"
 PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {password: '{{ randAlphaNum 16 }}'}}"
@@ -48,7 +48,7 @@ async def template(user: AppUser) -> Object:
 
 async def as_begun_by_an_older_operator(user: AppUser) -> None:
     path = f"/apis/{API_VERSION}/namespaces/default/components/app/status"
-    headers = {"Content-Type": "application/merge-patch+json"}
+    headers = MERGE_PATCH_HEADERS
     answer = await user.client.patch(path, json={"status": {"operation": {"rulesVersion": None}}}, headers=headers)
     assert answer.is_success
 
@@ -174,7 +174,7 @@ async def with_scaled_database(user: AppUser, **spec: object) -> None:
     await scale(user, "statefulsets", "db", 2)
     path = "/apis/apps/v1/namespaces/default/statefulsets/db?fieldManager=reloader"
     restart = {"spec": {"template": {"metadata": {"annotations": {"restartedAt": "noon"}}}}}
-    await user.client.patch(path, json=restart, headers={"Content-Type": "application/merge-patch+json"})
+    await user.client.patch(path, json=restart, headers=MERGE_PATCH_HEADERS)
     for name in ("data-db-0", "data-db-1", "data-db-7", "data-db-other"):
         await create_owned_claim(user, name, await user.live("StatefulSet", "db"))
 

@@ -8,7 +8,6 @@ from tests.docs.situation import Play, Situation, Subject
 from tests.support import kinds
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System
-from tests.support.tenants import annotate_namespace
 from tests.support.vault import FakeVault, vault_options
 
 INVALID = "IntentionValidationFailed"
@@ -160,7 +159,7 @@ MISMATCHES = ("The tenant differs from the Project's", "Several errors at once")
 
 
 async def not_allowed(system: System) -> str:
-    await annotate_namespace(system, "default", tenants="t-200, t-300")
+    await system.annotate("Namespace", "default", tenants="t-200, t-300")
     await system.apply(kinds.subject("Project"))
     return "Project"
 

@@ -12,7 +12,6 @@ from tests.support import kinds
 from tests.support.empty_tenant import EMPTY_TENANT, another_project, faults_hiding_project
 from tests.support.faults import forbid, is_selection
 from tests.support.manual_calls import kill_operator, restart_operator
-from tests.support.shop import annotate
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
@@ -59,7 +58,7 @@ async def is_deleted_with_its_owner(system: System) -> str:
 
 async def is_deleted_with_its_source(system: System) -> str:
     await kinds.create_subject(system, "Backup")
-    await annotate(system, "BlockStorage", kinds.name("BlockStorage"), deletion_protection="true")
+    await system.annotate("BlockStorage", kinds.name("BlockStorage"), deletion_protection="true")
     await system.delete("BlockStorage", kinds.name("BlockStorage"))
     await system.delete("Backup", kinds.name("Backup"))
     return "Backup"

@@ -25,7 +25,7 @@ from tests.support.apply_and_delete import all_settled, delete_all
 from tests.support.impossible_values import CASES, changed_sample
 from tests.support.manifests import cloud_object, name_of
 from tests.support.system import API
-from tests.support.tenants import MERGE
+from tests.support.types import MERGE_PATCH_HEADERS
 from tools.charts import merge_values
 
 pytestmark = pytest.mark.real_time
@@ -65,7 +65,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
         assert warned(answer) == 2
         for tags, count in ((["a b", "more"], 0), (None, 0), (["web"], 1)):
             old = answer.json()
-            answer = await kube.patch(f"{PROJECTS}/db", json={"spec": {"tags": tags}}, headers=MERGE)
+            answer = await kube.patch(f"{PROJECTS}/db", json={"spec": {"tags": tags}}, headers=MERGE_PATCH_HEADERS)
             assert warned(answer, old) == count
         await _impossible_values(kube)
         for path in (f"{PROJECTS}/db", *(f"{path}/{POLICY}" for path in ADMISSION.values())):
@@ -80,7 +80,7 @@ async def _impossible_values(kube: AsyncClient) -> None:
     answer = await kube.post(url, json=changed_sample("BlockStorage", {}))
     for change, count in (({"billingPeriod": "Month"}, 1), ({"sizeGB": 50}, 0), ({"billingPeriod": "Hour"}, 0)):
         old = answer.json()
-        answer = await kube.patch(f"{url}/sample", json={"spec": change}, headers=MERGE)
+        answer = await kube.patch(f"{url}/sample", json={"spec": change}, headers=MERGE_PATCH_HEADERS)
         assert warned(answer, old) == count
     assert (await kube.delete(f"{url}/sample")).is_success
 
@@ -92,7 +92,7 @@ async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cl
         item = kinds.subject("KaaS", kubernetesVersion="1.9.5", highAvailability=True)
         assert (await kube.post(url, json=item)).is_success
         status = {"status": {"resourceID": "abc", "kubernetesVersion": "1.9.1"}}
-        assert (await kube.patch(f"{url}/shop/status", json=status, headers=MERGE)).is_success
+        assert (await kube.patch(f"{url}/shop/status", json=status, headers=MERGE_PATCH_HEADERS)).is_success
         for field, value, refusal in (
             ("kubernetesVersion", "1.10.0", ""),
             ("kubernetesVersion", "1.9.1", ""),
@@ -102,7 +102,9 @@ async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cl
             ("highAvailability", None, ""),
             ("nodePools", item["spec"]["nodePools"] * 2, "Duplicate value"),
         ):
-            answer = await kube.patch(f"{url}/shop", json={"spec": {field: value}}, headers=MERGE, params=DRY)
+            answer = await kube.patch(
+                f"{url}/shop", json={"spec": {field: value}}, headers=MERGE_PATCH_HEADERS, params=DRY
+            )
             assert (answer.is_success, refusal in answer.text) == (not refusal, True), answer.text
         assert (await kube.delete(f"{url}/shop")).is_success
 
@@ -113,7 +115,7 @@ async def test_the_schedule_of_a_job_is_checked(cluster: Cluster) -> None:
         await install(kube)
         assert (await kube.post(url, json=kinds.subject("ScheduledJob"))).is_success
         for spec, refusal in (*REFUSED, *((item, "") for item in ACCEPTED)):
-            answer = await kube.patch(f"{url}/shop", json={"spec": spec}, headers=MERGE, params=DRY)
+            answer = await kube.patch(f"{url}/shop", json={"spec": spec}, headers=MERGE_PATCH_HEADERS, params=DRY)
             assert (answer.is_success, refusal in answer.text) == (not refusal, True), answer.text
         assert (await kube.delete(f"{url}/shop")).is_success
 

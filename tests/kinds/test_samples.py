@@ -24,7 +24,7 @@ async def test_in_any_order_they_become_ready_and_go_with_their_project(seed, ti
         seeded_rng(seed).shuffle(items)
         await system.apply(*items)
         await system.until(lambda: all_settled(system), within=7200, every=1 if timings is FAST else 60)
-        assert [event for event in await system.events() if event["reason"] == "Timeout"] == []
+        assert await system.events(reason="Timeout") == []
         for project in await system.list("Project"):
             await system.delete("Project", project["metadata"]["name"])
         await system.until(system.all_gone, within=7200, every=1 if timings is FAST else 60)

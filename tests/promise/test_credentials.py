@@ -11,7 +11,7 @@ from tests.support.history import History, first_in_phase
 from tests.support.manifests import name_of, project, ref, vpc
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS, System, running_system
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.vault import FakeVault, vault_options
 
 SECRET = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
@@ -117,14 +117,14 @@ async def test_tenant_can_be_changed_except_on_a_project() -> None:
 async def _with_resource(system: System, item: Object) -> None:
     url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{name_of(item)}/status"
     patch = {"status": {"resourceID": "5da7", "phase": "Active"}}
-    answer = await system.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
+    answer = await system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
     assert answer.status_code == 200
 
 
 async def _change_tenant(system: System, item: Object, tenant: str) -> None:
     url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{name_of(item)}"
     patch = {"spec": {"tenant": tenant}}
-    answer = await system.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
+    answer = await system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
     if item["kind"] == "Project":
         assert answer.status_code == 422
         assert "spec.tenant" in answer.json()["message"]

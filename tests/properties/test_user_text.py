@@ -17,7 +17,7 @@ from hooks.common.clock import Random, seeded_random
 from hooks.common.times import MAX_DURATION, format_time, parse_duration, parse_time
 from tests.support import kinds
 from tests.support.system import System, running_system
-from tests.support.tenants import MERGE
+from tests.support.types import MERGE_PATCH_HEADERS
 
 CONSTANTS = [value for module in (annotations, tenancy) for value in vars(module).values() if isinstance(value, str)]
 KEYS = sorted({value for value in CONSTANTS if value.startswith("arubacloud.com/") and not value.endswith("-")})
@@ -63,9 +63,11 @@ async def scribble(system: System, chance: Random, keys: list[str]) -> None:
         label = chance.choice([f"{annotations.OWNER_LABEL}vpc", annotations.user_label(chance.choice(uids))])
         written = {annotations.RECONCILE_AT: str(chance.random())} | {key: text(meta["uid"]) for key in keys}
         patch = {"annotations": written, "labels": {label: chance.choice(["", "true", *uids])}}
-        await system.kube.patch(f"{system.path(item)}/{meta['name']}", json={"metadata": patch}, headers=MERGE)
+        await system.kube.patch(
+            f"{system.path(item)}/{meta['name']}", json={"metadata": patch}, headers=MERGE_PATCH_HEADERS
+        )
     patch = {"annotations": {key: text("") for key in keys}}
-    await system.kube.patch("/api/v1/namespaces/default", json={"metadata": patch}, headers=MERGE)
+    await system.kube.patch("/api/v1/namespaces/default", json={"metadata": patch}, headers=MERGE_PATCH_HEADERS)
     await asyncio.sleep(2)
 
 

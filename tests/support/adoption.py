@@ -149,18 +149,18 @@ async def create_foreign_resource(system: System, kind: str, tags: list[str]) ->
     """Creates a resource with the subject's name, in the place of the subject's, that the operator did not create."""
     project = (await system.status("Project", "shop")).get("resourceID", "")
     await allow_adoption(system, kind)
-    made = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
+    resource = {"kind": kind, "name": kinds.name(kind), "tags": tags, **({"projectId": project} if project else {})}
     if kind not in SERVER_KINDS or kind == "BlockStorage":  # the simulator has no defaults for these
-        made["properties"] = await properties_of(system, kind)
+        resource["properties"] = await properties_of(system, kind)
     if (owner := kinds.KINDS[kind].owner) is not None and owner.to.kind in ("VPC", "VPCPeering"):
-        made["parentId"] = (await system.status(owner.to.kind, "shop"))["resourceID"]
+        resource["parentId"] = (await system.status(owner.to.kind, "shop"))["resourceID"]
     if kind == "CloudServer":
         image = {"bootable": True, "image": "LU24-001", "sizeGb": 20, "billingPeriod": "Hour", "dataCenter": "ITBG-1"}
         disk = {"kind": "BlockStorage", "projectId": project, "name": "other-disk", "properties": image}
         boot = await system.admin("POST", "resources", disk)
-        made["properties"] = _server(await system.resources(), boot)
+        resource["properties"] = _server(await system.resources(), boot)
     if kind == "ContainerRegistry":
         for member, of in (("publicIp", "ElasticIP"), ("blockStorage", "BlockStorage")):
             own = await system.admin("POST", "resources", {"kind": of, "projectId": project, "name": "other"})
-            made["properties"][member] = {"uri": own["uri"]}
-    return str((await system.admin("POST", "resources", made))["id"])
+            resource["properties"][member] = {"uri": own["uri"]}
+    return str((await system.admin("POST", "resources", resource))["id"])

@@ -18,10 +18,10 @@ def seeded_rng(seed: int) -> Random:
     return seeded_random(seed)
 
 
-async def apply_all(system: System, items: list[Object], chance: Random, within: float = 300.0) -> float:
+async def apply_all(system: System, items: list[Object], rng: Random, within: float = 300.0) -> float:
     """Applies the objects in random order. Returns the seconds until all are Active and Ready."""
     shuffled = [*items]
-    chance.shuffle(shuffled)
+    rng.shuffle(shuffled)
     await system.apply(*shuffled)
     return await system.seconds_until(lambda: all_settled(system), within)
 
@@ -30,16 +30,17 @@ async def all_settled(system: System) -> bool:
     return all(is_settled(item) for item in await system.objects())
 
 
-async def delete_all(system: System, chance: Random, within: float = 180.0) -> float:
+async def delete_all(system: System, rng: Random, within: float = 180.0) -> float:
     """Deletes all objects in random order and checks that the cloud has no leftovers or duplicates."""
     items = await system.objects()
-    chance.shuffle(items)
+    rng.shuffle(items)
     for item in items:
         await system.delete(item["kind"], name_of(item), item["metadata"]["namespace"])
     return await until_all_deleted(system, within)
 
 
 async def until_all_deleted(system: System, within: float = 180.0) -> float:
+    """Waits until all objects are gone, and checks the cloud for leftovers and duplicates. Returns the seconds."""
     took = await system.seconds_until(system.all_gone, within)
     await assert_no_leftovers(system)
     await assert_no_duplicates(system)

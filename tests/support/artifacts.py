@@ -43,10 +43,11 @@ def pack(files: Mapping[str, str | bytes], *more: tarfile.TarInfo, form: Any = t
 
 
 def tar_entry(path: str, **fields: Any) -> tarfile.TarInfo:
-    made = tarfile.TarInfo(path)
+    """Returns the header of an archive member with these attributes."""
+    header = tarfile.TarInfo(path)
     for name, value in fields.items():
-        setattr(made, name, value)
-    return made
+        setattr(header, name, value)
+    return header
 
 
 def digest_of(data: bytes) -> str:
@@ -120,6 +121,7 @@ def tag_selection(kind: str, tag: str | None) -> Object:
 
 
 Meanwhile = Callable[[], Awaitable[Any]] | None
+"""What a test does between the two status writes of the source controller."""
 
 
 class FakeSourceController:
@@ -174,16 +176,16 @@ class FakeSourceController:
         live = await self.user.live(kind, name, namespace)
         generation, time = live["metadata"]["generation"], live["metadata"]["creationTimestamp"]
 
-        def condition(type_: str, status: str, message: str) -> Object:
-            told = {"type": type_, "status": status, "reason": "Played", "message": message}
-            return {**told, "observedGeneration": generation, "lastTransitionTime": time}
+        def condition(type_: str, status: str, text: str) -> Object:
+            fields = {"type": type_, "status": status, "reason": "Played", "message": text}
+            return {**fields, "observedGeneration": generation, "lastTransitionTime": time}
 
         rest: Object = {"observedGeneration": generation}
         if tag := self._available(source):
             revision, data = self.revision(source, tag), self.releases[source][tag]
-            told = f"stored artifact for revision '{revision}'"
-            told = f"pulled '{name}' chart with version '{revision}'" if kind == "HelmChart" else told
-            conditions = [condition("Ready", "True", told), condition("ArtifactInStorage", "True", told)]
+            message = f"stored artifact for revision '{revision}'"
+            message = f"pulled '{name}' chart with version '{revision}'" if kind == "HelmChart" else message
+            conditions = [condition("Ready", "True", message), condition("ArtifactInStorage", "True", message)]
             path = f"{kind.lower()}/{namespace}/{name}/{revision}.tar.gz"
             stored = {"url": self.artifacts.put(f"/{path}", data), "path": path, "digest": digest_of(data)}
             rest["artifact"] = {**stored, "revision": revision, "lastUpdateTime": time}
@@ -206,8 +208,8 @@ class FakeSourceController:
         self, name: str, kind: str = "GitRepository", namespace: str = "default", **status: Any
     ) -> None:
         path = f"/apis/{GROUP}/v1/namespaces/{namespace}/{KINDS[kind][1]}/{name}/status"
-        answer = await self.user.client.patch(path, json={"status": status}, headers={"Content-Type": MERGE_PATCH})
-        assert answer.is_success, answer.text
+        response = await self.user.client.patch(path, json={"status": status}, headers={"Content-Type": MERGE_PATCH})
+        assert response.is_success, response.text
 
     def _manifest(self, source: Repository, spec: Object) -> Object:
         named, spec = {"name": source.name, "namespace": source.namespace}, KINDS[source.kind][2] | spec

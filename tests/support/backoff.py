@@ -1,4 +1,4 @@
-"""Checks on the pauses with which the operator repeats a request that the cloud finds invalid (protocol §13)."""
+"""Checks the pauses with which the operator repeats a request that the cloud finds invalid."""
 
 from __future__ import annotations
 

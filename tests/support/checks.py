@@ -14,6 +14,7 @@ from tests.support.types import Object
 
 OWNER_TAG = re.compile(r"k8s-[a-z0-9]{16}")
 FOREVER = "9999"
+"""A year later than all others: the deletion time of a resource that still exists."""
 
 
 def owner_tags(row: Object) -> set[str]:

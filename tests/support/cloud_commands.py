@@ -37,8 +37,8 @@ async def run_command(system: System, line: str, before: BeforeWrite | None = No
 
     class InterceptingClient(ApiClient):
         async def request(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
-            answer = await before(method, options) if before and method != "GET" else None
-            return answer or await super().request(method, path, **options)
+            response = await before(method, options) if before and method != "GET" else None
+            return response or await super().request(method, path, **options)
 
     name, *words = line.split()
     parser = ArgumentParser()
@@ -47,10 +47,6 @@ async def run_command(system: System, line: str, before: BeforeWrite | None = No
     await system.clock.sleep(0.01)
     objects = ObjectClient(InterceptingClient(system.kube, system.clock), discover(), getattr(args, "timeout", 0.0))
     return await entry_point(name)(objects, "" if args.all_namespaces else args.namespace or "default", args)
-
-
-async def annotate(system: System, kind: str, name: str, key: str, value: str | None) -> None:
-    await system.patch(kind, name, {"metadata": {"annotations": {f"arubacloud.com/{key}": value}}})
 
 
 def entry_point(name: str):

@@ -20,8 +20,8 @@ async def call(system: System, method: str, path: str, body: Object) -> None:
     """Sends one request as the console does. It must succeed."""
     token = (await system.cloud.post(token_path(), data=TOKEN_FORM)).json()["access_token"]
     headers = {"authorization": f"Bearer {token}"}
-    answer = await system.cloud.request(method, path, json=body, headers=headers, params={"api-version": "1.0"})
-    assert answer.status_code < 300, answer.text
+    response = await system.cloud.request(method, path, json=body, headers=headers, params={"api-version": "1.0"})
+    assert response.status_code < 300, response.text
 
 
 async def stored_resource(system: System, kind: str, name: str) -> Object:

@@ -10,9 +10,10 @@ from hooks.aruba.model.marks import PASSWORD
 from tests.support import kinds
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 DBAAS_CHILD_KINDS = ("DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
+"""The kinds whose resources exist inside a DBaaS."""
 
 
 def valid_password(number: int = 1) -> str:
@@ -37,14 +38,14 @@ def grant(name: str = "shop", **spec: Any) -> Object:
 async def set_password(system: System, text: str, namespace: str = "default", kind: str = PASSWORD) -> None:
     path, data = f"/api/v1/namespaces/{namespace}/secrets", {"password": b64encode(text.encode()).decode()}
     body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password"}, "type": kind, "data": data}
-    answer = await system.kube.put(f"{path}/password", json=body)
-    if answer.status_code == 404:
-        answer = await system.kube.post(path, json=body)
-    assert answer.is_success, answer.text
+    response = await system.kube.put(f"{path}/password", json=body)
+    if response.status_code == 404:
+        response = await system.kube.post(path, json=body)
+    assert response.is_success, response.text
 
 
 async def allow_any_adoption(system: System) -> None:
-    change, merge = {"annotations": {ADOPTION_GRANTS: "*"}}, {"Content-Type": "application/merge-patch+json"}
+    change, merge = {"annotations": {ADOPTION_GRANTS: "*"}}, MERGE_PATCH_HEADERS
     await system.kube.patch("/api/v1/namespaces/default", json={"metadata": change}, headers=merge)
 
 
@@ -56,7 +57,7 @@ async def create_dbaas(system: System, *items: Object) -> None:
 
 
 async def create_in_console(system: System, kind: str, name: str = "shop", **properties: Any) -> Object:
-    """Creates a resource in the only DBaaS or database."""
+    """Creates a resource in the only DBaaS or database, without the operator."""
     [project] = await system.resources("Project")
     new = {"kind": kind, "name": name, "projectId": project["id"], "properties": properties}
     return await system.admin("POST", "resources", new)

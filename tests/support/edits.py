@@ -11,9 +11,8 @@ from tests.support import kinds
 from tests.support.checks import OWNER_TAG, is_settled
 from tests.support.manifests import TARGETS, cloud_object
 from tests.support.system import System
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-MERGE = {"Content-Type": "application/merge-patch+json"}
 MUTABLE_FIELDS = [(kind, field) for kind in kinds.ALL for field in sorted(kinds.KINDS[kind].mutable)]
 """Every field of every kind that a request can change."""
 EDITABLE_FIELDS = [(kind, field) for kind, field in MUTABLE_FIELDS if kind_data(kind).edits.get(field) != ()]
@@ -42,7 +41,7 @@ def initial_value(kind: str, field: str) -> Any:
 
 
 class Action(NamedTuple):
-    """A request that changes one list of a server (api §8.9)."""
+    """A request of the cloud API that changes a list of a server, and the members of its body that add and remove."""
 
     name: str
     add: str
@@ -59,6 +58,7 @@ ACTIONS = {
     ),
     "dataVolumeReferences": Action("attachDetachDataVolumes", "volumesToAttach", "volumesToDetach"),
 }
+"""The request that changes each list of references of a server."""
 
 
 def _disk() -> Object:
@@ -96,13 +96,14 @@ async def create_for_edits(system: System, kind: str, *fields: str) -> str:
 
 
 async def edit(system: System, kind: str, field: str, value: Any) -> None:
+    """Patches one dotted field of the subject's spec."""
     await system.patch(kind, kinds.name(kind), {"spec": nest_value(field, value)})
 
 
 async def try_patch(system: System, kind: str, spec: Object) -> Response:
     """Patches the subject's spec and returns the API server's response, also if it rejects the patch."""
     url = f"{system.path(kinds.subject(kind))}/{kinds.name(kind)}"
-    return await system.kube.patch(url, json={"spec": spec}, headers=MERGE)
+    return await system.kube.patch(url, json={"spec": spec}, headers=MERGE_PATCH_HEADERS)
 
 
 async def is_up_to_date(system: System, kind: str) -> bool:

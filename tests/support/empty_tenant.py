@@ -15,6 +15,7 @@ NOT_FOUND = {"status": 404, "body": PROBLEM, "headers": {"content-type": "applic
 HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></html>"}
 EMPTY = {"status": 200, "body": {"total": 0, "values": []}}
 ITEM = "/[0-9a-f]{24}$"
+"""A pattern for the path of a single resource, which ends with its ID."""
 EMPTY_TENANT: dict[str, list[Object]] = {
     "html": [{"match": {"path": "/projects"}, "then": HTML}],
     "problem": [{"match": {"path": "/projects"}, "then": NOT_FOUND}],
@@ -29,6 +30,7 @@ REASON = {"html": "ApiUnreachable", "problem": "TenantUnreadable", "bare": "Tena
 
 
 def expected_reason(variant: str) -> str:
+    """Returns the reason of the condition Ready for a variant of `EMPTY_TENANT`."""
     return REASON.get(variant, "TenantUnreadable")
 
 

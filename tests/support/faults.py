@@ -1,22 +1,27 @@
-"""A faulty Kubernetes API: an ASGI app in front of the simulated one that counts and disturbs requests.
+"""The one way to disturb or record the requests to a host of the simulated network.
 
-`FaultyKubernetes.trouble` handles every request while it is set. Webhooks and Metacontroller share the faulty API. The
-test itself reads the API behind it.
+A fault is a function that receives the host's ASGI app and a request, and may or may not pass the request on. `inject`
+puts a fault in front of a host. `FaultyKubernetes` does that for long outages of the Kubernetes API. The simulated
+cloud has fault rules of its own, for which `System.inject_faults` is shorter.
 """
 
 from __future__ import annotations
 
 import asyncio
 import json
+import re
 from collections.abc import Awaitable, Callable
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Self
 from urllib.parse import parse_qs
 
 from hooks.fakes.lean_client import LeanClient
-from hooks.fakes.loopback import App
+from hooks.fakes.loopback import App, Loopback
 from tests.support.system import KUBE, System
 
-DIRECT_KUBE, KUBE_FOR_HOOKS = "behind.kube.test", "kube-of-hooks.test"
+DIRECT_KUBE = "behind.kube.test"
+"""The host name at which the test reaches the Kubernetes API without the faults of `FaultyKubernetes`."""
+KUBE_FOR_HOOKS = "kube-of-hooks.test"
+"""A host name for a `FaultyKubernetes` that disturbs only the webhooks, and not Metacontroller."""
 Scope = dict[str, Any]
 Fault = Callable[[App, Scope, Any, Any], Awaitable[None]]
 WRITES, READS = frozenset({"POST", "PUT", "PATCH", "DELETE"}), frozenset({"GET"})
@@ -31,7 +36,12 @@ class RecordedRequest(NamedTuple):
     method: str
     path: str
     watch: bool
-    further: bool
+    is_later_page: bool
+
+    @classmethod
+    def from_scope(cls, scope: Scope) -> RecordedRequest:
+        now = asyncio.get_running_loop().time()
+        return cls(now, scope["method"], scope["path"], is_watch(scope), "continue" in query(scope))
 
     @property
     def name(self) -> str:
@@ -44,43 +54,85 @@ class DroppedConnectionError(Exception):
     """Breaks the connection. The caller sees a network error."""
 
 
+class Injection:
+    """A fault in front of a host. It lasts until `remove`, or until the end of a `with` block."""
+
+    def __init__(self, net: Loopback, host: str, fault: Fault, when: Callable[[Scope], object]) -> None:
+        self.requests: list[RecordedRequest] = []
+        """The requests that the fault has handled."""
+        self._net, self._host, self._fault, self._when = net, host, fault, when
+        self._app = net.hosts[host]
+
+    async def __call__(self, scope: Scope, receive: Any, send: Any) -> None:
+        if not self._when(scope):
+            await self._app(scope, receive, send)
+            return
+        self.requests.append(RecordedRequest.from_scope(scope))
+        await self._fault(self._app, scope, receive, send)
+
+    def remove(self) -> None:
+        self._net.hosts[self._host] = self._app
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.remove()
+
+
+def inject(net: Loopback, host: str, fault: Fault, when: Callable[[Scope], object] = bool) -> Injection:
+    """Lets `fault` handle the requests to a host for whose ASGI scope `when` is true. By default, that is all."""
+    net.hosts[host] = injection = Injection(net, host, fault, when)
+    return injection
+
+
+def record_requests(net: Loopback, host: str, when: Callable[[Scope], object] = bool) -> list[RecordedRequest]:
+    """Returns a list that grows with each request to a host for whose ASGI scope `when` is true."""
+    return inject(net, host, pass_through, when).requests
+
+
+def matching(method: str = "", path: str = "") -> Callable[[Scope], bool]:
+    """Returns a `when` for requests with this method, and with a path in which the regular expression is found."""
+    return lambda scope: method in ("", scope["method"]) and re.search(path, scope["path"]) is not None
+
+
 class FaultyKubernetes:
-    """Replaces the Kubernetes API for everybody who uses this host name."""
+    """Replaces the Kubernetes API for everybody who uses this host name. The test itself reads the API behind it."""
 
     def __init__(self, system: System, host: str = KUBE) -> None:
-        self.asked: list[RecordedRequest] = []
-        self.trouble: Fault | None = None
+        self.requests: list[RecordedRequest] = []
+        self.fault: Fault | None = None
         self._system = system
         self._host = host
         self._app = system.kubernetes.app
         system.net.hosts[DIRECT_KUBE] = self._app
         system.net.hosts[host] = self
         system.kube = LeanClient(transport=system.net, base_url=f"http://{DIRECT_KUBE}", timeout=30)
-        self.drop()
+        self.drop_connections()
 
     async def __call__(self, scope: Scope, receive: Any, send: Any) -> None:
-        at, further = self._system.clock.monotonic(), "continue" in query(scope)
-        self.asked.append(RecordedRequest(at, scope["method"], scope["path"], is_watch(scope), further))
+        self.requests.append(RecordedRequest.from_scope(scope))
         await asyncio.sleep(LATENCY)
-        handle = self.trouble or pass_through
+        handle = self.fault or pass_through
         await handle(self._app, scope, receive, send)
 
-    def begin(self, trouble: Fault) -> None:
+    def begin(self, fault: Fault) -> None:
         """Starts a fault and drops open connections, watches in particular."""
-        self.trouble = trouble
-        self.drop()
+        self.fault = fault
+        self.drop_connections()
 
     def end(self) -> None:
-        self.trouble = None
-        self.drop()
+        """Ends the fault and drops open connections."""
+        self.fault = None
+        self.drop_connections()
 
-    def drop(self) -> None:
+    def drop_connections(self) -> None:
         for exchange in list(self._system.net.running.get(self._host, ())):
             exchange.cut()
 
     def peak_requests(self, since: float, span: float = 60.0) -> int:
         """Returns the highest number of requests within any `span` of seconds."""
-        times = [asked.at for asked in self.asked if asked.at >= since]
+        times = [request.at for request in self.requests if request.at >= since]
         return max((sum(at <= other < at + span for other in times) for at in times), default=0)
 
 
@@ -156,15 +208,15 @@ async def _discard(message: Any) -> None:
 
 
 async def expire_versions(app: App, scope: Scope, receive: Any, send: Any) -> None:
-    """Rejects every watch and every further page because the version has expired."""
+    """Rejects every watch and every later page because the version has expired."""
     is_affected = is_watch(scope) or "continue" in query(scope)
     await (respond_with_status(410, "Expired") if is_affected else pass_through)(app, scope, receive, send)
 
 
 async def fail_later_pages(app: App, scope: Scope, receive: Any, send: Any) -> None:
     """Returns the first page of a list and fails for all others."""
-    further = "continue" in query(scope)
-    await (respond_with_status(500, "InternalError") if further else pass_through)(app, scope, receive, send)
+    is_later_page = "continue" in query(scope)
+    await (respond_with_status(500, "InternalError") if is_later_page else pass_through)(app, scope, receive, send)
 
 
 async def end_watches(app: App, scope: Scope, receive: Any, send: Any) -> None:
@@ -185,15 +237,19 @@ async def stall_watches(app: App, scope: Scope, receive: Any, send: Any) -> None
     await never_respond(app, scope, receive, send)
 
 
-def forbid(system: System, refuses: Callable[[Scope], bool]) -> App:
-    """Makes the Kubernetes API answer matching requests with 403 `may not`. Returns the API as it was before."""
-    api, deny = system.net.hosts[KUBE], respond_with_status(403, "Forbidden", message="may not")
+def respond_with(response: App) -> Fault:
+    """Sends this response, such as a Starlette `JSONResponse`, instead of performing the request."""
+    return lambda _app, *request: response(*request)
 
-    async def handle(scope: Scope, receive: Any, send: Any) -> None:
-        await (deny if refuses(scope) else pass_through)(api, scope, receive, send)
 
-    system.net.hosts[KUBE] = handle
-    return api
+async def without_permissions(app: App, scope: Scope, receive: Any, send: Any) -> None:
+    """Passes the request to the Kubernetes API in the name of a user who has no permissions."""
+    await app(scope | {"headers": [*scope["headers"], (b"impersonate-user", b"nobody")]}, receive, send)
+
+
+def forbid(system: System, when: Callable[[Scope], object]) -> Injection:
+    """Makes the Kubernetes API respond to these requests with 403 and the message `may not`."""
+    return inject(system.net, KUBE, respond_with_status(403, "Forbidden", message="may not"), when)
 
 
 def is_selection(scope: Scope) -> bool:

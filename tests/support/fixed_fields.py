@@ -15,7 +15,7 @@ from tests.support.system import System
 from tests.support.types import Object
 
 IGNORED = "tenant"
-"""Selects the credentials; other tests cover it (S13)."""
+"""This field selects the credentials. The tests of tenants cover it."""
 
 
 def supplied_fields(kind: str) -> list[str]:
@@ -46,7 +46,7 @@ def immutable_fields(kind: str) -> list[str]:
 
 
 def refused_fields(kind: str) -> list[str]:
-    """Returns those whose edit is refused. An edit of the others replaces the resource."""
+    """Returns the immutable fields whose edit is refused. An edit of the others replaces the resource."""
     return [field for field in immutable_fields(kind) if field not in kinds.KINDS[kind].replace.fields]
 
 

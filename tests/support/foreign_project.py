@@ -19,30 +19,30 @@ ANYWHERE = {"kind": "Ip", "value": "0.0.0.0/0"}
 
 
 class ForeignProject:
-    """`http` has the simulated cloud as its base URL. `made` holds the resources by kind and name."""
+    """`http` has the simulated cloud as its base URL. `resources` holds the resources by kind and name."""
 
     def __init__(self, http: AsyncClient) -> None:
         self.http = http
-        self.made: dict[tuple[str, str], Object] = {}
+        self.resources: dict[tuple[str, str], Object] = {}
         self.project = ""
 
     async def admin(self, method: str, path: str, body: Any = None) -> Any:
-        answer = await self.http.request(method, f"{ADMIN_PATH}/{path}", json=body)
-        assert answer.status_code == 200, answer.text
-        return answer.json()
+        response = await self.http.request(method, f"{ADMIN_PATH}/{path}", json=body)
+        assert response.status_code == 200, response.text
+        return response.json()
 
     async def make(self, kind: str, name: str, properties: Object | None = None, **more: Any) -> Object:
         body = {"kind": kind, "name": name, "properties": properties or {}, **more}
         if self.project:
             body["projectId"] = self.project
-        row = self.made[kind, name] = await self.admin("POST", "resources", body)
+        row = self.resources[kind, name] = await self.admin("POST", "resources", body)
         return row
 
     def uri(self, kind: str, name: str) -> Object:
-        return {"uri": self.made[kind, name]["uri"]}
+        return {"uri": self.resources[kind, name]["uri"]}
 
     def id(self, kind: str, name: str) -> str:
-        return str(self.made[kind, name]["id"])
+        return str(self.resources[kind, name]["id"])
 
     async def call(self, path: str, body: Object) -> None:
         """Sends a write through the public API."""
@@ -52,8 +52,8 @@ class ForeignProject:
             "client_secret": "aruba-local-secret",
         }
         token = (await self.http.post(token_path(), data=form)).json()["access_token"]
-        answer = await self.http.post(path, json=body, headers={"authorization": f"Bearer {token}"})
-        assert answer.status_code < 300, answer.text
+        response = await self.http.post(path, json=body, headers={"authorization": f"Bearer {token}"})
+        assert response.status_code < 300, response.text
 
 
 async def make_foreign_project(http: AsyncClient, *, server: bool = True) -> ForeignProject:
@@ -83,7 +83,7 @@ async def make_foreign_project(http: AsyncClient, *, server: bool = True) -> For
 
 async def _rules(project: ForeignProject) -> None:
     group = {"parentId": project.id("SecurityGroup", "Shop-Web")}
-    target = {"kind": "SecurityGroup", "value": project.made["SecurityGroup", "Shop-Db"]["uri"]}
+    target = {"kind": "SecurityGroup", "value": project.resources["SecurityGroup", "Shop-Db"]["uri"]}
     rules: dict[str, Object] = {
         "Any-Out": {"direction": "Egress", "protocol": "ANY", "target": ANYWHERE},
         "Ping-In": {"direction": "Ingress", "protocol": "ICMP", "target": ANYWHERE},

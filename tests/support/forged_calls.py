@@ -45,44 +45,44 @@ class HookCallRecorder:
 
 def mutated_calls(real: Sequence[HookCall], count: int, seed: int = 0) -> Iterator[HookCall]:
     """Yields calls with up to three changed values. Some have a broken text, or go to another hook."""
-    chance = Random(seed)  # noqa: S311 - test data
+    rng = Random(seed)  # noqa: S311 - test data
     newest = list({call.path: call for call in real if call.path.endswith("/sync")}.values())
     for _ in range(count):
-        path, text = chance.choice(chance.choice((real, newest)))  # an old call often ends early, as stale
+        path, text = rng.choice(rng.choice((real, newest)))  # an old call often ends early, as stale
         body = json.loads(text)
-        for _ in range(chance.choice((1, 1, 2, 3))):
-            _mutate(body, chance)
+        for _ in range(rng.choice((1, 1, 2, 3))):
+            _mutate(body, rng)
         text = json.dumps(body).encode()
-        match chance.randrange(30):
+        match rng.randrange(30):
             case 0:
-                text = text[: chance.randrange(len(text))]
+                text = text[: rng.randrange(len(text))]
             case 1:
-                at = chance.randrange(len(text))
-                text = text[:at] + chance.randbytes(1) + text[at + 1 :]
+                at = rng.randrange(len(text))
+                text = text[:at] + rng.randbytes(1) + text[at + 1 :]
             case 2 | 3:
-                path = f"{path.rpartition('/')[0]}/{chance.choice(('sync', 'finalize', 'customize'))}"
+                path = f"{path.rpartition('/')[0]}/{rng.choice(('sync', 'finalize', 'customize'))}"
             case 4:
                 text += b" " * 200_000  # large calls have their own parser
         yield HookCall(path, text)
 
 
-def _mutate(body: dict[str, Any], chance: Random) -> None:
-    part = body.get(chance.choice(("parent", "parent", "related", "all")))
+def _mutate(body: dict[str, Any], rng: Random) -> None:
+    part = body.get(rng.choice(("parent", "parent", "related", "all")))
     places = list(_places(part)) or list(_places(body))
     if not places:
         return
-    holder, key = chance.choice(places)
-    other, other_key = chance.choice(places)
-    match chance.randrange(8):
+    holder, key = rng.choice(places)
+    other, other_key = rng.choice(places)
+    match rng.randrange(8):
         case 0:
             del holder[key]
         case 1:
             holder[key] = json.loads(json.dumps(other[other_key]))
         case 2 | 3 | 4:
             alike = [value for value in VALUES if type(value) is type(holder[key])]
-            holder[key] = json.loads(json.dumps(chance.choice(alike)))
+            holder[key] = json.loads(json.dumps(rng.choice(alike)))
         case _:
-            holder[key] = json.loads(json.dumps(chance.choice(VALUES)))
+            holder[key] = json.loads(json.dumps(rng.choice(VALUES)))
 
 
 def _places(value: Any) -> Iterator[tuple[Any, Any]]:

@@ -1,4 +1,4 @@
-"""Helpers for the behaviours S1 to S24 of the Go operator: the subject's state, and faults for its requests."""
+"""Helpers that compare the operator with Aruba's Go operator: the subject's phase, and faults for its requests."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from tests.support.tag_in_name import metadata
 from tests.support.types import Object
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}
+"""An `environ` with which the operator reads the cloud every ten seconds."""
 REFUSAL = {
     "title": "One or more validation errors occurred.",
     "status": 400,
@@ -24,6 +25,8 @@ async def phase_and_reason(system: System, kind: str) -> str:
 
 
 async def until_phase(system: System, kind: str, wanted: str, within: float = 30) -> None:
+    """Waits until `phase_and_reason` returns the wanted text."""
+
     async def reached() -> bool:
         return await phase_and_reason(system, kind) == wanted
 

@@ -1,4 +1,4 @@
-"""The Go operator's sample manifests and the sets that its tests use (go §4.1). A test without them is skipped."""
+"""The Go operator's sample manifests and the sets that its tests use. A test without them is skipped."""
 
 from __future__ import annotations
 

@@ -62,7 +62,7 @@ class ObjectVersion(NamedTuple):
 
 @dataclass
 class History:
-    """`marks` are times noted by the recording test. `resources` include the deleted ones."""
+    """What was recorded. `marks` are times noted by the recording test. `resources` include the deleted ones."""
 
     frames: list[ObjectVersion] = field(default_factory=list)
     calls: list[Object] = field(default_factory=list)
@@ -84,6 +84,7 @@ class History:
         return (f for f in self.frames if f.status.get("conditions"))
 
     def sent(self, method: str, path: str = "") -> list[Object]:
+        """Returns the calls to the cloud with this method, and with this text in their path."""
         return [c for c in self.calls if c["method"] == method and path in c["path"]]
 
 
@@ -139,7 +140,7 @@ def _with_latency(cloud: App) -> App:
 
 
 async def _follow(system: System, plural: str, history: History) -> None:
-    async with system.kube.stream("GET", f"{API}/{plural}", params={"watch": "1"}, timeout=None) as answer:
-        async for line in answer.aiter_lines():
+    async with system.kube.stream("GET", f"{API}/{plural}", params={"watch": "1"}, timeout=None) as response:
+        async for line in response.aiter_lines():
             event = json.loads(line)
             history.frames.append(ObjectVersion(system.clock.now(), event["type"], event["object"]))

@@ -40,8 +40,8 @@ async def run_import(
     assert isinstance(seen, ProjectContents)
     chosen = [found for query in only for found in find_matching(seen.found, query)]
     objects = await system.objects() if only else []
-    made = build_import(catalog, seen.found, ImportTarget(namespace, take_over=take_over), objects, chosen)
-    return made, [item for item in yaml.safe_load_all(format_stream(made, seen, project)) if item]
+    result = build_import(catalog, seen.found, ImportTarget(namespace, take_over=take_over), objects, chosen)
+    return result, [item for item in yaml.safe_load_all(format_stream(result, seen, project)) if item]
 
 
 def by_id(rows: list[Object]) -> dict[str, Object]:

@@ -1,4 +1,4 @@
-"""Changes of the kinds' samples, each with the field that a warning at apply must name; none for a possible one."""
+"""Valid and invalid changes of the kinds' samples, for the tests of the warnings at apply."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ def changed_sample(kind, change):
 
 
 def _each(kind, field, wrong, right, change=None):
+    """Returns cases for wrong and right values of a field. `change` builds the change of the spec from a value."""
     change = change or (lambda value: {field: value})
     return [(kind, change(item), field) for item in wrong] + [(kind, change(item), "") for item in right]
 
@@ -111,3 +112,4 @@ CASES = [
     *_each("VPC", "projectReference", [_ref("")], []),
     *_each("KeyPair", "value", ["~/.ssh/id_rsa.pub", "AAAAC3Nz", "-----BEGIN"], ["ecdsa-sha2-nistp256 AAAAE2Vj\n"]),
 ]
+"""The kind, the change of its sample, and the field that the warning must name, which is empty for a valid change."""

@@ -17,9 +17,9 @@ from tests.support.types import Object
 
 KINDS = {kind.names.kind: kind for kind in discover()}
 CRD_COUNT = len(KINDS) + 1
-"""With BackupSchedule."""
+"""The kinds of cloud resources, and BackupSchedule."""
 BY_NAME = sorted(name for name, kind in KINDS.items() if kind.collection.by_name)
-"""Kinds without tags. tests/behaviour/databases has their tests."""
+"""Kinds whose resources have no tags and are found by their name. tests/behaviour/databases has their tests."""
 ALL = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and not kind.invocation)
 """Kinds with a resource that has an ID."""
 CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
@@ -68,6 +68,7 @@ def _referenced(item: Object) -> Iterator[Object]:
 
 
 def name(kind: str) -> str:
+    """Returns the name of the kind's subject."""
     return kind_data(kind).name
 
 

@@ -16,6 +16,7 @@ def ref(name: str, namespace: str = "default") -> Object:
 
 
 def cloud_object(kind: str, name: str, spec: Object, namespace: str = "default", **annotations: str) -> Object:
+    """Returns a manifest of the group arubacloud.com. `delete_policy=` becomes the annotation `delete-policy`."""
     metadata: Object = {"name": name, "namespace": namespace}
     if annotations:
         metadata["annotations"] = {f"arubacloud.com/{key.replace('_', '-')}": text for key, text in annotations.items()}

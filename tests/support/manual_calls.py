@@ -45,8 +45,8 @@ class HookCaller:
     async def call(self, hook: str, parent: Object, host: str = MANUAL_HOOKS) -> HookResponse:
         url = f"http://{host}/v2/{PLURALS[self.kind]}/{hook}"
         body = {"controller": {}, "parent": parent, "children": {}, "related": await self._related()}
-        answer = await self._hooks.post(url, json={**body, "finalizing": hook == "finalize"})
-        return HookResponse(answer.status_code, answer.json())
+        response = await self._hooks.post(url, json={**body, "finalizing": hook == "finalize"})
+        return HookResponse(response.status_code, response.json())
 
     async def sync(self, host: str = MANUAL_HOOKS) -> HookResponse:
         return await self.call("sync", await self.parent(), host)
@@ -54,17 +54,17 @@ class HookCaller:
     async def write_status(self, status: Object) -> None:
         """Writes a status as Metacontroller does."""
         live = await self.parent()
-        answer = await self.system.kube.put(f"{self._url}/status", json={**live, "status": status})
-        assert answer.status_code == 200, answer.text
+        response = await self.system.kube.put(f"{self._url}/status", json={**live, "status": status})
+        assert response.status_code == 200, response.text
 
     async def sync_until_create_pending(self, text: str) -> None:
         """Calls sync and stores the status until the create-pending annotation begins with `text`."""
         for _ in range(10):
             if str(self.create_pending(await self.parent())).startswith(text):
                 return
-            answer = await self.sync()
-            if answer.code == 200:
-                await self.write_status(answer.status)
+            response = await self.sync()
+            if response.code == 200:
+                await self.write_status(response.status)
         raise AssertionError(json.dumps(await self.parent()))
 
     @staticmethod

@@ -1,4 +1,4 @@
-"""A crowd of addresses that compete for one API key, and the time that another user's address needs beside them."""
+"""Many ElasticIPs of one Namespace that compete for an API key, and the time that another Namespace then needs."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def address(name: str, namespace: str, project_name: str) -> dict[str, Any]:
 
 
 class NoisyNeighbor:
-    """Stands in front of the cloud. While `failing`, it answers each create of the crowd with 503, after `delay`."""
+    """Stands in front of the cloud. While `failing`, each create of the noisy Namespace gets a 503 after `delay`."""
 
     def __init__(self, system: System, *, failing: bool = True, delay: float = 0.0) -> None:
         self.system = system
@@ -44,7 +44,7 @@ class NoisyNeighbor:
         await self.system.simulator.app(scope, again, send)
 
     async def prepare(self, projects: int = 1) -> float:
-        """Creates `prj-other`, and `prj-0`, `prj-1`, … for the crowd. Returns the usual time of an address."""
+        """Creates `prj-other`, and `prj-0`, `prj-1`, … for the noisy Namespace. Returns the usual time to Active."""
         self._projects = [f"prj-{at}" for at in range(projects)]
         await self.system.apply(*map(project, ("prj-other", *self._projects)))
         await self.system.until(self.system.all_active)
@@ -60,6 +60,7 @@ class NoisyNeighbor:
         )
 
     async def time_to_active(self, namespace: str = OTHER_NAMESPACE, project_name: str = "prj-other") -> float:
+        """Applies one more ElasticIP, and returns the seconds until it is Active."""
         self._timed += 1
         name = f"timed-{self._timed}"
         await self.system.apply(address(name, namespace, project_name))

@@ -1,4 +1,4 @@
-"""Roles and bindings for tests, and a scenario that holds the small Kubernetes API to the answers of a real one."""
+"""Roles and bindings for tests, and a check that the small Kubernetes API authorizes as a real API server does."""
 
 from __future__ import annotations
 
@@ -42,16 +42,16 @@ def username(account: str, namespace: str = "default") -> str:
 
 
 async def check_rbac_responses(user: User) -> None:
-    """The requests are dry runs. The Namespace `rbac` stays."""
+    """Compares the responses to a ServiceAccount's dry runs with those of Kubernetes. Leaves the Namespace `rbac`."""
     me, core, roles = username("probe"), "/api/v1/namespaces/rbac", f"/apis/{GROUP}/v1/namespaces/rbac"
 
     async def ask(method: str, path: str, body: Object | None = None) -> str:
         media = "application/apply-patch+yaml" if method == "PATCH" else "application/json"
         headers, query = {"Impersonate-User": me, "Content-Type": media}, {"dryRun": "All", "fieldManager": "probe"}
-        answer = await user.client.request(
+        response = await user.client.request(
             method, path, content=body and json.dumps(body), headers=headers, params=query
         )
-        return "" if answer.is_success else f"{answer.status_code} {answer.json()['message']}"
+        return "" if response.is_success else f"{response.status_code} {response.json()['message']}"
 
     def refusal(subject: str, verb: str, resource: str, group: str = "", scope: str = 'in the namespace "rbac"') -> str:
         why = f'User "{me}" cannot {verb} resource "{resource}" in API group "{group}" {scope}'
@@ -102,5 +102,5 @@ async def check_rbac_responses(user: User) -> None:
             'currently held:\n{APIGroups:[""], Resources:["secrets"], Verbs:["get" "list"]}'
         ),
     ]
-    assert answers == expected, [answer for answer in answers if answer not in expected]
+    assert answers == expected, [response for response in answers if response not in expected]
     assert "not currently held" in await ask("POST", f"{roles}/rolebindings", binding("me", "rbac", "cluster-admin"))

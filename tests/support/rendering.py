@@ -29,6 +29,7 @@ ANSWERS = {
     ),
     ("seed",): (b"seed", ""),
 }
+"""The answers to a template's queries about the cluster, by query. The second part of an answer is an error text."""
 
 
 @cache
@@ -39,9 +40,9 @@ def engine() -> HelmEngine:
 
 
 class InProcessWorker:
-    """Renders as the worker process does, also in virtual time, but ends a job at each question that it cannot answer.
+    """Renders as the worker process does, also in virtual time, but ends a job at each query that it cannot answer.
 
-    Use it as `Pool([InProcess()])`.
+    Use it as `WorkerPool([InProcessWorker()])`.
     """
 
     running = True
@@ -94,6 +95,7 @@ def render_objects(files: Files, **spec: Any) -> list[dict[str, Any]]:
 
 
 def render_error(files: Files, **spec: Any) -> str:
+    """Returns the error message of a render, which is empty if it succeeds."""
     return run_render_job(build_render_job(files, **spec), files).fault
 
 
@@ -104,6 +106,7 @@ def chart(name: str = "shop", meta: Mapping[str, Any] | None = None, **templates
 
 
 def in_folder(folder: str, files: Files) -> dict[str, Any]:
+    """Returns the files with the folder in front of their paths."""
     return {f"{folder}/{name}": content for name, content in files.items()}
 
 
@@ -114,6 +117,7 @@ def config_map_template(pipeline: str, name: str = "shown") -> str:
 
 
 CHAINS = {"must": "mustLookup", "folder": "lookup", "chart": "lookup"}
+"""The lookup function for each form of source of `chained_lookups`."""
 
 
 def chained_lookups(kind: str, count: int) -> dict[str, str]:
@@ -124,5 +128,5 @@ def chained_lookups(kind: str, count: int) -> dict[str, str]:
 
 
 async def answer_chained_lookup(question: Query) -> Answer:
-    """Answers for `chained_lookups`."""
+    """Answers a query of `chained_lookups`: the Secret with the name N refers to N + 1."""
     return ANSWERS.get(question) or ({"data": {"next": str(int(question[4]) + 1)}}, "")

@@ -49,6 +49,7 @@ async def copy_names(system: System, kind: str = "Backup") -> list[str]:
 
 
 def copy_names_of_days(*days: int, stem: str = "nightly") -> list[str]:
+    """Returns the names of the copies that the runs of these days of July 2026 make."""
     return [f"{stem}-202607{day:02}-0230" for day in days]
 
 

@@ -1,6 +1,6 @@
 """Scenarios that run on every backend: the simulated system, local mode and a real API server.
 
-Each takes a system and checks the simulated cloud. They include the Go operator's acceptance tests (go §4.2), even the
+Each takes a system and checks the simulated cloud. They include the Go operator's acceptance tests, even the
 one with data volumes that the Go operator cannot pass.
 """
 
@@ -16,7 +16,7 @@ from tests.support.go_samples import sample_sets, samples
 from tests.support.manifests import TARGETS, name_of, references, spread_over_namespaces
 from tests.support.stacks import stack_of
 from tests.support.system import System
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 Scenario = Callable[[System], Awaitable[None]]
 IN_PROJECT = ("projectID",)
@@ -32,12 +32,15 @@ STATUS_IDS = {
     "SecurityRule": (*IN_VPC, "securityGroupID"),
     "CloudServer": (*IN_VPC, "bootVolumeID", "keyPairID", "subnetIDs", "securityGroupIDs", "volumeIDs"),
 }
+"""The status fields with the IDs of other resources that each kind must have."""
 ONE_BY_ONE = ("01-ProjectOnly", "02-NetworkBasic", "03-NetworkWithSecurity", "04-StorageBasic", "06-NetworkComplete")
+"""The Go operator's acceptance tests that apply one object after the other."""
 TOGETHER = ("05-StorageMulti", "07-Compute", "08-ComputeWithDataVolumes")
+"""Its acceptance tests that apply all objects at once."""
 
 
 async def assert_status_ids(system: System) -> None:
-    """Checks that the status has the IDs of go §4.1 and that each is the resourceID of the referenced object."""
+    """Checks that each status has the IDs that the Go operator shows, and that they are those of the references."""
     items = await system.objects()
     known = {(i["kind"], i["metadata"]["namespace"], name_of(i)): i["status"]["resourceID"] for i in items}
     for item in items:
@@ -56,11 +59,11 @@ def _as_set(value: Any) -> set[str]:
 
 async def create_and_delete_shuffled(system: System, items: list[Object], seed: int) -> None:
     """Applies everything in random order, then deletes everything in random order."""
-    chance = seeded_random(seed)
-    await apply_all(system, items, chance)
+    rng = seeded_random(seed)
+    await apply_all(system, items, rng)
     await assert_status_ids(system)
     assert len(await system.resources()) == len(items)
-    await delete_all(system, chance)
+    await delete_all(system, rng)
     await assert_no_rejected_writes(system)
     posts = [c for c in await system.writes() if c["method"] == "POST" and not c["path"].endswith("Volumes")]
     assert len(posts) == len(items), "one POST each, and none more"
@@ -129,8 +132,8 @@ async def delete_only_the_namespace(system: System) -> None:
     """Deleting the Namespace deletes all its objects. It is gone when the cloud resources are gone."""
     items = spread_over_namespaces(stack_of("network"), ["team-a"])
     await apply_all(system, items, seeded_random(61))
-    answer = await system.kube.delete("/api/v1/namespaces/team-a")
-    assert answer.status_code in (200, 202), answer.text
+    response = await system.kube.delete("/api/v1/namespaces/team-a")
+    assert response.status_code in (200, 202), response.text
     await until_all_deleted(system)
 
     async def no_namespace() -> bool:
@@ -153,10 +156,10 @@ async def edit_specs(system: System) -> None:
     (write,) = (await system.writes())[before:]
     assert (write["method"], write["requestBody"]["metadata"]["tags"][0]) == ("PUT", "edited-tag")
     url = f"{system.path({'kind': 'Subnet', 'metadata': {}})}/shop"
-    headers = {"Content-Type": "application/merge-patch+json"}
-    answer = await system.kube.patch(url, json={"spec": {"cidr": "10.99.0.0/24"}}, headers=headers)
-    assert answer.status_code == 422, answer.text
-    assert "spec.cidr" in answer.json()["message"]
+    headers = MERGE_PATCH_HEADERS
+    response = await system.kube.patch(url, json={"spec": {"cidr": "10.99.0.0/24"}}, headers=headers)
+    assert response.status_code == 422, response.text
+    assert "spec.cidr" in response.json()["message"]
     await delete_all(system, seeded_random(17))
 
 

@@ -1,4 +1,4 @@
-"""A project with a database server, a key and a volume, and what a person does with it."""
+"""The sample project `shop`, with a database server, a key and a volume, and what a user does with it."""
 
 from __future__ import annotations
 
@@ -10,13 +10,12 @@ from typing import Any
 from tests.support.checks import condition
 from tests.support.databases import database, dbaas_user, grant, password_in_cloud, set_password, valid_password
 from tests.support.manifests import TARGETS, cloud_object, ref
-from tests.support.system import GROUP, System
+from tests.support.system import System
 from tests.support.types import Object
 
 KINDS = ("DBaaSGrant", "KMSKey", "Backup", "Snapshot")
 """With the kinds that these refer to, all that `shop` has."""
 DATA_KINDS = ("DBaaS", "DBaaSDatabase", "KMS", "KMSKey", "BlockStorage", "Backup")
-MERGE = {"Content-Type": "application/merge-patch+json"}
 PROTECTED, ORPHAN = {"deletion_protection": "true"}, {"delete_policy": "orphan"}
 
 
@@ -81,15 +80,6 @@ async def delete_objects(system: System, items: list[Object], pause: float = 0.0
     for item in items:
         await system.kube.delete(f"{system.path(item)}/{item['metadata']['name']}")
         await asyncio.sleep(pause)
-
-
-async def annotate(system: System, kind: str, name: str, namespace: str = "default", **values: str | None) -> None:
-    change = {"metadata": {"annotations": {f"{GROUP}/{key.replace('_', '-')}": text for key, text in values.items()}}}
-    if kind == "Namespace":
-        await system.ensure_namespace(name)
-        (await system.kube.patch(f"/api/v1/namespaces/{name}", json=change, headers=MERGE)).raise_for_status()
-    else:
-        await system.patch(kind, name, change, namespace)
 
 
 async def resource_ids(system: System, *kinds: str) -> set[str]:

@@ -78,7 +78,7 @@ def build_response(then: Object) -> Response:
 
 
 class ObjectPerResponse:
-    """Creates one object of a kind for each response to test."""
+    """Creates one object of a kind for each response to test. `case` is the name of a response in `answers`."""
 
     def __init__(self, system: System, kind: str, answers: dict[str, Object]) -> None:
         self.system, self.kind, self.answers = system, kind, answers

@@ -38,8 +38,9 @@ from hooks.fakes.metacontroller import Delivery, Metacontroller
 from hooks.manifests import composite_controllers
 from hooks.server import assembly
 from tests.support import tag_in_name
+from tests.support.reports import read_events
 from tests.support.time import LoopClock
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.waiting import Waiting
 
 CLOUD, KUBE, HOOKS = "cloud.test", "kube.test", "hooks.test"
@@ -55,10 +56,15 @@ SERVER_KINDS = tuple("Project VPC Subnet SecurityGroup SecurityRule KeyPair Elas
 DEFAULT_KINDS: ContextVar[Iterable[str]] = ContextVar("NEEDED", default=SERVER_KINDS)
 """The kinds that a system starts by default. tests/conftest.py sets them for each test."""
 ALL_EVENTS = {"ARUBA_EVENTS": "all"}
+"""An `environ` with which the operator also writes the Events of routine steps."""
 
 
 class System(Waiting):
-    """One complete system. Faults go through `net`: hosts can be cut and brought back."""
+    """The Aruba operator with all that it talks to.
+
+    `kube` and `cloud` are the test's own clients. `net` is the simulated network: `net.cut(HOST)` takes a host down,
+    and tests/support/faults.py disturbs its requests. `log` receives the log of the webhooks.
+    """
 
     catalog = _ALL
     timeout = 120.0
@@ -133,8 +139,8 @@ class System(Waiting):
     async def prepare(self) -> None:
         """Installs the CRDs. Call it before Metacontroller starts."""
         for crd in _crds(self.catalog):
-            answer = await self.kube.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
-            assert answer.status_code == 201, answer.text
+            response = await self.kube.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
+            assert response.status_code == 201, response.text
 
     # actions of a user
 
@@ -147,8 +153,8 @@ class System(Waiting):
             await self.ensure_namespace(item["metadata"].setdefault("namespace", "default"))
             if item["kind"] == "VPNTunnel":
                 await self._tunnel_key(item)
-            answer = await self.kube.post(_path(item["kind"], item["metadata"]["namespace"]), json=item)
-            assert answer.status_code == 201, answer.text
+            response = await self.kube.post(_path(item["kind"], item["metadata"]["namespace"]), json=item)
+            assert response.status_code == 201, response.text
 
     async def _tunnel_key(self, tunnel: Object) -> None:
         """Creates the Secret that a tunnel names, if it is missing, so that tests of any kind need not know of it."""
@@ -161,12 +167,12 @@ class System(Waiting):
     async def ensure_namespace(self, name: str) -> None:
         if (await self.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404:
             body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
-            answer = await self.kube.post("/api/v1/namespaces", json=body)
-            assert answer.status_code == 201, answer.text
+            response = await self.kube.post("/api/v1/namespaces", json=body)
+            assert response.status_code == 201, response.text
 
     async def get(self, kind: str, name: str, namespace: str = "default") -> Object | None:
-        answer = await self.kube.get(f"{_path(kind, namespace)}/{name}")
-        return answer.json() if answer.status_code == 200 else None
+        response = await self.kube.get(f"{_path(kind, namespace)}/{name}")
+        return response.json() if response.status_code == 200 else None
 
     async def status(self, kind: str, name: str, namespace: str = "default") -> Object:
         return ((await self.get(kind, name, namespace)) or {}).get("status", {})
@@ -175,10 +181,24 @@ class System(Waiting):
         return (await self.kube.get(f"{API}/{_WITH_SCHEDULE[kind]}")).json()["items"]
 
     async def patch(self, kind: str, name: str, patch: Object, namespace: str = "default") -> Object:
-        headers = {"Content-Type": "application/merge-patch+json"}
-        answer = await self.kube.patch(f"{_path(kind, namespace)}/{name}", json=patch, headers=headers)
-        assert answer.status_code == 200, answer.text
-        return answer.json()
+        headers = MERGE_PATCH_HEADERS
+        response = await self.kube.patch(f"{_path(kind, namespace)}/{name}", json=patch, headers=headers)
+        assert response.status_code == 200, response.text
+        return response.json()
+
+    async def annotate(self, kind: str, name: str, namespace: str = "default", **annotations: str | None) -> None:
+        """Sets the operator's annotations: `delete_policy=` stands for `arubacloud.com/delete-policy`.
+
+        None removes an annotation. The object may be a Namespace, which is created if it is missing.
+        """
+        values = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
+        patch = {"metadata": {"annotations": values}}
+        if kind == "Namespace":
+            await self.ensure_namespace(name)
+            response = await self.kube.patch(f"/api/v1/namespaces/{name}", json=patch, headers=MERGE_PATCH_HEADERS)
+            assert response.status_code == 200, response.text
+        else:
+            await self.patch(kind, name, patch, namespace)
 
     @staticmethod
     def path(item: Object) -> str:
@@ -195,10 +215,28 @@ class System(Waiting):
         return (await self.kube.put(url, json={**item, "metadata": {**item["metadata"], **version}})).status_code
 
     async def delete(self, kind: str, name: str, namespace: str = "default") -> None:
-        answer = await self.kube.delete(f"{_path(kind, namespace)}/{name}")
-        assert answer.status_code in (200, 202), answer.text
+        response = await self.kube.delete(f"{_path(kind, namespace)}/{name}")
+        assert response.status_code in (200, 202), response.text
 
     # checks
+
+    async def until_gone(self, kind: str, name: str, namespace: str = "default", within: float | None = None) -> None:
+        async def is_gone() -> bool:
+            return await self.get(kind, name, namespace) is None
+
+        await self.until(is_gone, within)
+
+    async def until_reason(
+        self, kind: str, name: str, reason: str, namespace: str = "default", within: float | None = None
+    ) -> Object:
+        """Waits until the object's condition Ready has this reason, and returns the object."""
+
+        async def object_with_reason() -> Object | None:
+            item = await self.get(kind, name, namespace) or {}
+            conditions = item.get("status", {}).get("conditions", ())
+            return item if any((each["type"], each["reason"]) == ("Ready", reason) for each in conditions) else None
+
+        return await self.until(object_with_reason, within)
 
     async def all_active(self) -> bool:
         """Checks that every object is Active for its current generation."""
@@ -225,7 +263,7 @@ class System(Waiting):
         return "\n".join(lines) + "\n" + self.log.getvalue()[-3000:]
 
     async def calls(self, since: int = 0, method: str = "", path: str = "") -> list[Object]:
-        """Returns the calls to the cloud API, without token requests."""
+        """Returns the calls to the cloud API, without token requests. `since` is the serial number `n` of a call."""
         rows = (await self.cloud.get(f"{ADMIN_PATH}/calls?since={since}")).json()
         return [
             row
@@ -234,14 +272,17 @@ class System(Waiting):
         ]
 
     async def writes(self, since: int = 0) -> list[Object]:
+        """Returns the calls to the cloud API that are not a GET."""
         return [row for row in await self.calls(since) if row["method"] != "GET"]
 
     async def resources(self, kind: str = "", everything: bool = False) -> list[Object]:
+        """Returns the resources of the simulated cloud. `everything` includes the deleted ones."""
         rows = (await self.cloud.get(f"{ADMIN_PATH}/state{'?all=1' if everything else ''}")).json()["resources"]
         rows = [tag_in_name.split(row) if row["kind"] in tag_in_name.KINDS else row for row in rows]
         return [row for row in rows if not kind or row["kind"] == kind]
 
     async def admin(self, method: str, path: str, body: Any = None) -> Any:
+        """Calls the admin API of the simulated cloud, which changes resources without the rules of the public API."""
         if path == "resources" and body["kind"] in tag_in_name.KINDS:
             body = tag_in_name.joined(body)
         if path.startswith("resources/") and {"name", "tags"} & set((body or {}).get("metadata", ())):
@@ -249,9 +290,9 @@ class System(Waiting):
                 if path == f"resources/{row['id']}" and row["kind"] in tag_in_name.KINDS:
                     named = {"name": row["name"], "tags": row["tags"]} | body["metadata"]
                     body = body | {"metadata": tag_in_name.joined(named)}
-        answer = await self.cloud.request(method, f"{ADMIN_PATH}/{path}", json=body)
-        assert answer.status_code < 300, answer.text
-        return answer.json() if answer.content else None
+        response = await self.cloud.request(method, f"{ADMIN_PATH}/{path}", json=body)
+        assert response.status_code < 300, response.text
+        return response.json() if response.content else None
 
     async def inject_faults(self, *faults: Object) -> None:
         """Adds rules to the simulated cloud: `match` selects requests, and `then` is the response to them."""
@@ -261,8 +302,12 @@ class System(Waiting):
         """Changes lasting behaviour of the simulated cloud, such as a delay of its lists."""
         await self.admin("POST", "quirks", quirks)
 
-    async def events(self) -> list[Object]:
-        return (await self.kube.get("/api/v1/events")).json()["items"]
+    async def events(self, **filters: str) -> list[Object]:
+        """Returns the Events that match the filters of `read_events`."""
+        return await read_events(self.kube, **filters)
+
+    async def event_messages(self, **filters: str) -> list[str]:
+        return [event["message"] for event in await self.events(**filters)]
 
 
 async def _read_without_thread(read: Callable[[str], Any], tenant: str) -> Any:

@@ -1,4 +1,7 @@
-"""Lets the tests of all kinds treat the end of a key's name as its tag. Other tags have no place, and are dropped."""
+"""The cloud has no tags for keys, so the operator appends its owner tag to their names.
+
+These functions move that tag between the name and `tags`, so that tests can treat keys like all other kinds.
+"""
 
 from __future__ import annotations
 
@@ -22,5 +25,6 @@ def metadata(body: Object) -> Object:
 
 
 def joined(named: Object) -> Object:
+    """Returns a row or a request body with the owner tag appended to its name. Other tags are dropped."""
     tags = [tag for tag in named.get("tags") or () if _TAG.fullmatch(tag)]
     return named | {"name": "-".join([named["name"], *tags[:1]]), "tags": None}

@@ -16,7 +16,6 @@ from tests.support.vault import FakeVault, vault_options
 OWN, OTHER = "ARU-000001", "t-200"
 """The tenant of the subjects in `kinds`, and another one."""
 CLIENTS = {OWN: "one", OTHER: "two"}
-MERGE = {"Content-Type": "application/merge-patch+json"}
 TENANTS, GRANTED = "arubacloud.com/tenants", "arubacloud.com/allow-references-from"
 
 
@@ -29,19 +28,9 @@ async def two_tenants(**environ: str) -> AsyncIterator[System]:
         yield system
 
 
-async def annotate_namespace(system: System, namespace: str, **annotations: str | None) -> None:
-    """Annotates a Namespace: `tenants` it may use, `allow_references_from` other Namespaces."""
-    await system.ensure_namespace(namespace)
-    named = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
-    patch = {"metadata": {"annotations": named}}
-    answer = await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE)
-    assert answer.status_code == 200, answer.text
-
-
 async def annotate_subject(system: System, kind: str, **annotations: str | None) -> None:
     """Annotates the subject, as everybody with write access to it can."""
-    named = {f"{GROUP}/{key.replace('_', '-')}": value for key, value in annotations.items()}
-    await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": named}})
+    await system.annotate(kind, kinds.name(kind), **annotations)
 
 
 async def ready_reason(system: System, kind: str, namespace: str = "default") -> str:
@@ -53,13 +42,8 @@ async def ready_reason(system: System, kind: str, namespace: str = "default") ->
 async def until_ready_reason(
     system: System, kind: str, reason: str, namespace: str = "default", within: float = 40
 ) -> Object:
-    """Waits until Ready has this reason and returns the object."""
-
-    async def has_reason() -> bool:
-        return await ready_reason(system, kind, namespace) == reason
-
-    await system.until(has_reason, within=within)
-    return await system.get(kind, kinds.name(kind), namespace) or {}
+    """Waits until the subject's condition Ready has this reason, and returns the subject."""
+    return await system.until_reason(kind, kinds.name(kind), reason, namespace, within)
 
 
 async def last_request_number(system: System) -> int:

@@ -61,8 +61,8 @@ async def _version(system: System, plural: str) -> str:
 
 async def _follow(system: System, plural: str, start: str, seen: list[Event]) -> None:
     query = {"watch": "1", "resourceVersion": start}
-    async with system.kube.stream("GET", f"{API}/{plural}", params=query, timeout=None) as answer:
-        async for line in answer.aiter_lines():
+    async with system.kube.stream("GET", f"{API}/{plural}", params=query, timeout=None) as response:
+        async for line in response.aiter_lines():
             event = json.loads(line)
             assert event["type"] in ("ADDED", "MODIFIED", "DELETED"), event
             seen.append(Event(event["type"], event["object"]))

@@ -32,7 +32,7 @@ from tests.support.checks import condition
 from tests.support.faults import FaultyKubernetes, respond_with_status
 from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
-from tests.support.shop import PROTECTED, annotate, renamed
+from tests.support.shop import PROTECTED, renamed
 
 SOON = creating.SOON["environ"]
 BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}
@@ -107,7 +107,7 @@ def annotates(**annotations: str):
     async def step(problem: CloudProblem) -> None:
         row, *_ = await problem.system.resources(problem.key.kind)
         values = {key: value.format(id=row["id"]) for key, value in annotations.items()}
-        await annotate(problem.system, problem.key.kind, problem.key.name, **values)
+        await problem.system.annotate(problem.key.kind, problem.key.name, **values)
 
     return step
 
@@ -149,7 +149,7 @@ async def restore_into_new_server(system):
     await kinds.create_subject(system, "DBaaSBackup")
     await databases.delete_in_console(system, "DBaaS")
     for kind in ("DBaaS", "DBaaSDatabase"):
-        await annotate(system, kind, "shop", on_external_delete="recreate")
+        await system.annotate(kind, "shop", on_external_delete="recreate")
     await system.until(lambda: system.resources("DBaaSDatabase"), within=900, every=2)
     await system.apply(
         cloud_object("DBaaSRestore", "undo", {"backupReference": ref("shop"), "databaseReference": ref("shop")})
@@ -165,7 +165,7 @@ async def database_of_protected_server(system):
 
 async def protected_by_namespace(system):
     await kinds.create_subject(system, "BlockStorage")
-    await annotate(system, "Namespace", "default", **PROTECTED)
+    await system.annotate("Namespace", "default", **PROTECTED)
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
@@ -179,7 +179,7 @@ async def database_without_object(system):
 
 async def suspended_by_namespace(system):
     await kinds.create_subject(system, "BlockStorage")
-    await annotate(system, "Namespace", "default", suspend="true")
+    await system.annotate("Namespace", "default", suspend="true")
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
@@ -200,7 +200,7 @@ async def ambiguous_deletion(system):
 
 async def copy_of_deleted_volume(system):
     await kinds.create_subject(system, "BlockStorage")
-    await annotate(system, "BlockStorage", "shop", **PROTECTED)
+    await system.annotate("BlockStorage", "shop", **PROTECTED)
     await system.delete("BlockStorage", "shop")
     await system.apply(shop.volume()[1])
     return "Backup", "shop"
@@ -217,7 +217,7 @@ async def late_move(system):
     await kinds.create_subject(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files"))
     await shop.until_ready(system)
-    await annotate(system, "BlockStorage", "files", moved_from="shop")
+    await system.annotate("BlockStorage", "files", moved_from="shop")
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
@@ -247,7 +247,7 @@ async def old_volume_still_waits(problem: CloudProblem) -> bool:
 async def lost_server_with_deleted_volume(system):
     server = await kinds.create_subject(system, "CloudServer")
     await system.admin("DELETE", f"resources/{server}")
-    await annotate(system, "CloudServer", "shop", reconcile_at="1")
+    await system.annotate("CloudServer", "shop", reconcile_at="1")
     await databases.until_reason(system, "CloudServer", "ExternallyDeleted")
     await system.delete("BlockStorage", "shop")
     await databases.until_reason(system, "BlockStorage", "InUse")
@@ -269,7 +269,7 @@ async def move_to_other_namespace(system):
 async def successor_is_gone(system):
     await adopting.moves("shop", "shop")(system)
     await databases.until_reason(system, "BlockStorage", "Available", "files")
-    await annotate(system, "BlockStorage", "files", delete_policy="orphan")
+    await system.annotate("BlockStorage", "files", delete_policy="orphan")
     await system.delete("BlockStorage", "files")
     await shop.until_gone(system, "BlockStorage", "files")
     return "BlockStorage"
@@ -309,7 +309,7 @@ async def invalid_name(system):
 def server_with(flavor: str = resizing.NEW, **annotations: str):
     async def produce(system):
         await shop.apply_and_wait(system, *resizing.stack())
-        await annotate(system, *resizing.SERVER, **annotations)
+        await system.annotate(*resizing.SERVER, **annotations)
         await resizing.resize(system, flavor)
         return resizing.SERVER
 
@@ -336,13 +336,13 @@ async def replaced_without_proof(system):
     await system.admin("POST", f"resources/{other}", {"metadata": {"name": "of-somebody"}})
     meta = (await kinds.live_subject(system, "SecurityRule"))["metadata"]
     path = meta["annotations"]["arubacloud.com/resource-path"].split()[0]
-    await annotate(system, "SecurityRule", meta["name"], replaced=f"{path}/{other} {meta['uid']}")
+    await system.annotate("SecurityRule", meta["name"], replaced=f"{path}/{other} {meta['uid']}")
     return "SecurityRule"
 
 
 async def failed_copy(system):
     await schedules.create_schedule(system)
-    await annotate(system, schedules.SCHEDULE, "nightly", run_at="1")
+    await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")
     await system.until(lambda: system.resources("Backup"))
     [row] = await system.resources("Backup")
     await system.admin("POST", f"resources/{row['id']}", {"state": "Failed"})
@@ -356,7 +356,7 @@ async def scheduled_copy(system) -> str:
 
 
 async def copy_without_object(system, name="nightly"):
-    await annotate(system, "Backup", copy := await scheduled_copy(system), delete_policy="orphan")
+    await system.annotate("Backup", copy := await scheduled_copy(system), delete_policy="orphan")
     await system.delete("Backup", copy)
     if name != "nightly":
         await system.delete(schedules.SCHEDULE, "nightly")
@@ -387,7 +387,7 @@ async def has_complete_copy(problem: CloudProblem) -> bool:
 
 
 async def tenant_is_not_listed(system):
-    await annotate(system, "Namespace", "default", tenants="ARU-000002")
+    await system.annotate("Namespace", "default", tenants="ARU-000002")
     await system.apply(cloud_object("Project", "shop", {"tenant": "ARU-000001"}))
     return "Project"
 
@@ -410,7 +410,7 @@ async def reference_is_not_granted(system):
 
 
 async def grant_references(problem: CloudProblem) -> None:
-    await annotate(problem.system, "Namespace", "team-blue", allow_references_from="default")
+    await problem.system.annotate("Namespace", "team-blue", allow_references_from="default")
 
 
 async def secret_of_other_type(system):

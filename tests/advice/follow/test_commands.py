@@ -51,6 +51,7 @@ from tests.support.component.runs import hook_job
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.system import running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 from tests.unit.cli.test_plan_report import plan
 
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
@@ -196,7 +197,7 @@ async def outdated_pod(problem: Problem) -> None:
     spec = yaml.safe_load(deployment("web"))["spec"]
     await problem.deploy(VOLUME, manifest("StatefulSet", "web", "apps/v1", spec, ready_after="never"))
     await problem.user.until_state("Processing", "app", "StatefulSet default/web is not ready")
-    await problem.user.client.patch(STATUS, json={"status": {"updateRevision": "new"}}, headers=shop.MERGE)
+    await problem.user.client.patch(STATUS, json={"status": {"updateRevision": "new"}}, headers=MERGE_PATCH_HEADERS)
     owner = await problem.user.live("StatefulSet", "web")
     await add_pod(problem.user, owner, pod_states.BAD_IMAGE, {"controller-revision-hash": "old"})
 
@@ -342,7 +343,7 @@ async def is_ready(problem: cloud.CloudProblem) -> bool:
 
 async def suspended_vpc(system):
     await kinds.create_subject(system, "VPC")
-    await shop.annotate(system, "VPC", "shop", suspend="true")
+    await system.annotate("VPC", "shop", suspend="true")
     return "VPC"
 
 
@@ -360,7 +361,7 @@ async def refused_create(system):
 
 async def project_with_protected_volume(system):
     await kinds.create_subject(system, "BlockStorage")
-    await shop.annotate(system, "BlockStorage", "shop", **shop.PROTECTED)
+    await system.annotate("BlockStorage", "shop", **shop.PROTECTED)
     await system.delete("BlockStorage", "shop")
     await system.delete("Project", "shop")
     return "Project"
@@ -501,7 +502,7 @@ async def orphaned_volume(_tool: Tool) -> AsyncIterator[Scripted]:
         )
         finalizers = (await system.get("BlockStorage", "shop"))["metadata"]["finalizers"]
         await system.patch("BlockStorage", "shop", {"metadata": {"finalizers": [*finalizers, FINALIZER]}})
-        await shop.annotate(system, "BlockStorage", "shop", delete_policy="orphan")
+        await system.annotate("BlockStorage", "shop", delete_policy="orphan")
         await system.delete("BlockStorage", "shop")
         await asyncio.sleep(10)
         assert "undelete" not in await kubectl("aruba why blockstorage/shop")

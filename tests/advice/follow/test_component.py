@@ -33,7 +33,7 @@ from tests.support.component.scenarios_protection import namespace
 from tests.support.component.scenarios_transitions import apply_as_flux, lose_lease, with_metadata
 from tests.support.component.upgrades import PVC, changed_database, claim_spec, database, scale, size_of, workload
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
-from tests.support.shop import MERGE
+from tests.support.types import MERGE_PATCH_HEADERS
 
 Problem = ComponentProblem
 PASSWORD = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
@@ -156,7 +156,9 @@ async def shrinking_cloud_disk(problem: Problem) -> None:
     await problem.deploy(disk(30))
     await problem.user.until_live("BlockStorage", "data")
     path = "/apis/arubacloud.com/v1alpha1/namespaces/default/blockstorages/data/status"
-    await problem.user.client.patch(path, json={"status": {"resourceID": "1", "sizeGB": 30}}, headers=MERGE)
+    await problem.user.client.patch(
+        path, json={"status": {"resourceID": "1", "sizeGB": 30}}, headers=MERGE_PATCH_HEADERS
+    )
     await problem.set_manifests(disk(20))
     await problem.user.until_status("Error")
     assert [advice.name for advice in (await problem.message()).advice] == [remedies.KEEP_LIVE_VALUE.name]

@@ -33,7 +33,7 @@ from tests.support.kinds import has_ready_reason
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.stacks import stack_of
 from tests.support.system import API, System, running_system
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 BLIND = {"status": 404, "body": {"title": "Not Found", "status": 404}}
 EMPTY = {"status": 200, "body": {"total": 0, "values": []}}
@@ -154,7 +154,7 @@ async def test_the_namespace_is_protected_one_second_before_a_deletion() -> None
         await kinds.create_subject(system, "VPC")
         since = await last_call_number(system)
         lag.on = True
-        merge = {"Content-Type": "application/merge-patch+json"}
+        merge = MERGE_PATCH_HEADERS
         body = annotations_patch(deletion_protection="true")
         await system.kube.patch("/api/v1/namespaces/default", json=body, headers=merge)
         await asyncio.sleep(1)
@@ -347,5 +347,5 @@ async def test_released_after_the_delete_was_sent() -> None:
         await asyncio.sleep(1)
         await system.patch("VPC", kinds.name("VPC"), annotations_patch(delete_policy="orphan"))
         await system.until(lambda: absent(system, "VPC"))
-        told = [event["message"] for event in await system.events() if event["reason"] == "Released"]
+        told = await system.event_messages(reason="Released")
         assert not any("is kept in the cloud" in text for text in told), told

@@ -14,8 +14,6 @@ from tests.support.samples import all_samples, sample_secrets
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.shop import (
     KINDS,
-    MERGE,
-    annotate,
     apply_and_wait,
     can_log_in,
     database_server,
@@ -28,6 +26,7 @@ from tests.support.shop import (
     volume,
 )
 from tests.support.system import System, running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.kinds(*KINDS)
 WAYS = ("git", "saved", "status")
@@ -37,21 +36,21 @@ SECRETS = "/api/v1/namespaces/default/secrets"
 async def lose(system: System) -> list[dict]:
     """Saves the objects, and keeps this cluster's operator from doing anything more."""
     saved = deepcopy(await system.objects())
-    await annotate(system, "Namespace", "default", suspend="true")
+    await system.annotate("Namespace", "default", suspend="true")
     await asyncio.sleep(60)
     return saved
 
 
 async def restore(target: System, way: str, manifests: list[dict], saved: list[dict], policy: str = "restore") -> None:
-    await annotate(target, "Namespace", "default", adoption_policy=policy, allow_adoption_in="*")
+    await target.annotate("Namespace", "default", adoption_policy=policy, allow_adoption_in="*")
     await (target.apply(*deepcopy(manifests)) if way == "git" else apply_backup(saved, target))
     for item in saved if way == "status" else ():
         path = f"{target.path(item)}/{item['metadata']['name']}/status"
-        (await target.kube.patch(path, json={"status": item["status"]}, headers=MERGE)).raise_for_status()
+        (await target.kube.patch(path, json={"status": item["status"]}, headers=MERGE_PATCH_HEADERS)).raise_for_status()
         await asyncio.sleep(0.05)  # so that the operator is ahead for some objects
     await asyncio.sleep(5)
     await until_ready(target)
-    await annotate(target, "Namespace", "default", adoption_policy=None, allow_adoption_in=None)
+    await target.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
 
 
 @pytest.mark.kinds(*kinds.KINDS)
@@ -152,11 +151,11 @@ async def test_each_message_names_the_way_that_keeps_the_data_first(way):
             await (second.apply(*manifests) if way == "git" else apply_backup(saved, second))
             for item in saved if way == "status" else ():
                 await second.kube.patch(
-                    f"{second.path(item)}/shop/status", json={"status": item["status"]}, headers=MERGE
+                    f"{second.path(item)}/shop/status", json={"status": item["status"]}, headers=MERGE_PATCH_HEADERS
                 )
             message = await until_reason(second, "Project", "AlreadyExists")
             assert message.index("adoption-policy=restore") < message.index("new, empty resource")
-            await annotate(second, "Namespace", "default", adoption_policy="restore")
+            await second.annotate("Namespace", "default", adoption_policy="restore")
             message = await until_reason(second, "DBaaS", "AdoptionNotAllowed")
             [project] = await first.resources("Project")
             command = f"kubectl annotate namespace/default --overwrite arubacloud.com/allow-adoption-in={project['id']}"
@@ -169,10 +168,10 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
         await lose(first)
         since = await last_call_number(first)
         async with second_cluster(first) as second:
-            await annotate(second, "Namespace", "default", adoption_policy="restore")
+            await second.annotate("Namespace", "default", adoption_policy="restore")
             await second.apply(network()[0], renamed(volume()[0], "files"))
             assert "resource-name" in await until_reason(second, "BlockStorage", "NotRestored", "files")
-            await annotate(second, "BlockStorage", "files", resource_name="shop")
+            await second.annotate("BlockStorage", "files", resource_name="shop")
             await until_ready(second)
         assert await first.writes(since) == []
 
@@ -190,7 +189,7 @@ async def test_a_backup_from_between_a_rename_and_its_prune(new_first):
             if (item["kind"], item["metadata"]["name"]) == ("BlockStorage", "shop" if new_first else "files")
         ]
         async with second_cluster(first) as second:
-            await annotate(second, "Namespace", "default", adoption_policy="restore")
+            await second.annotate("Namespace", "default", adoption_policy="restore")
             await apply_backup([item for item in saved if item not in late], second)
             await asyncio.sleep(10)
             await apply_backup(late, second)

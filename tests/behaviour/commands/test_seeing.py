@@ -10,7 +10,7 @@ from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import run_in_background
 from hooks.cli.shared.object_client import CommandError
 from tests.support import kinds, schedules
-from tests.support.cloud_commands import annotate, run_command
+from tests.support.cloud_commands import run_command
 from tests.support.manifests import project, ref, vpc
 from tests.support.system import HOOKS, running_system
 
@@ -66,7 +66,7 @@ async def test_why_follows_a_deletion(said):
         await system.set_quirks(neverSettle="VPC")
         await system.delete("Project", "prj-a")
         await system.until(lambda: system.calls(method="DELETE"))
-        await annotate(system, "VPC", "net-a", "suspend", "true")
+        await system.annotate("VPC", "net-a", suspend="true")
         await asyncio.sleep(10)
         text = await said(system, "why prj-a")
         assert "because VPC default/net-a is Deleting (Suspended)" in text
@@ -95,7 +95,7 @@ async def test_a_refused_copy_is_neither_fine_nor_in_progress(said):
         assert "No action is needed" in await said(system, "why nightly")
         refusal = {"status": 400, "body": {"title": "The quota is used up"}}
         await system.inject_faults({"match": {"method": "POST", "path": "backups"}, "times": None, "then": refusal})
-        await annotate(system, schedules.SCHEDULE, "nightly", "run-at", "1")
+        await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")
         await asyncio.sleep(60)
         text = await said(system, "why nightly")
         assert ("quota is used up" in text, "No action" in text) == (True, False)

@@ -14,9 +14,10 @@ from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.http import Response
 from tests.support import kinds
-from tests.support.cloud_commands import annotate, run_command
+from tests.support.cloud_commands import run_command
 from tests.support.manifests import project, vpc
 from tests.support.system import System, running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 
 
 @pytest.fixture(autouse=True)
@@ -33,7 +34,7 @@ async def network(**environ: str) -> AsyncIterator[System]:
 
 
 async def blocked(system: System, kind: str = "VPC", name: str = "net-a") -> None:
-    await annotate(system, kind, name, "deletion-protection", "true")
+    await system.annotate(kind, name, deletion_protection="true")
     await system.delete(kind, name)
     await asyncio.sleep(2)
 
@@ -48,7 +49,7 @@ async def as_before(system: System, writes: list) -> None:
         assert not {f"arubacloud.com/{key}" for key in ("mode", "suspend", "undelete")} & {
             *item["metadata"]["annotations"]
         }
-        await annotate(system, item["kind"], item["metadata"]["name"], "deletion-protection", None)
+        await system.annotate(item["kind"], item["metadata"]["name"], deletion_protection=None)
     await system.delete("Project", (await system.list("Project"))[0]["metadata"]["name"])
     await system.until(system.all_gone, 300)
     assert await system.resources() == []
@@ -148,7 +149,7 @@ async def test_the_object_stays_if_it_cannot_be_replaced():
 
         async def unhold(method, _request):
             if method == "POST":
-                await annotate(system, "VPC", "net-a", "mode", None)
+                await system.annotate("VPC", "net-a", mode=None)
 
         with pytest.raises(CommandError, match=r"remove example\.com/keep first"):
             await run_command(system, "undelete net-a")
@@ -201,7 +202,7 @@ async def test_the_status_keeps_reported_drift_and_proves_the_ownership():
     async with network(ARUBA_ADOPTION_SCOPE="none") as system:
         await system.patch("VPC", "net-a", {"spec": {"tags": ["ours"]}})
         await system.until(system.all_active)
-        await annotate(system, "VPC", "net-a", "drift-policy", "report")
+        await system.annotate("VPC", "net-a", drift_policy="report")
         (resource,), writes = await system.resources("VPC"), await system.writes()
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": [*resource["tags"], "theirs"]}})
         await blocked(system)
@@ -219,7 +220,7 @@ async def test_a_user_who_may_not_write_the_status_cannot_get_around_the_adoptio
         assert await run_command(system, "undelete net-a", refuse) == 1
         assert "Needs attention: VPC default/net-a is Failed (AdoptionNotAllowed)" in capsys.readouterr().out
         grant = {ADOPTION_GRANTS: (await system.status("Project", "prj-a"))["resourceID"]}
-        headers = {"Content-Type": "application/merge-patch+json"}
+        headers = MERGE_PATCH_HEADERS
         await system.kube.patch(
             "/api/v1/namespaces/default", json={"metadata": {"annotations": grant}}, headers=headers
         )

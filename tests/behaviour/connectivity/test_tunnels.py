@@ -20,7 +20,7 @@ from tests.support.edits import edit, is_up_to_date
 from tests.support.history import phase_sequence, recording
 from tests.support.importing import run_import
 from tests.support.system import ALL_EVENTS, System, running_system
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 pytestmark = pytest.mark.kinds("VPNRoute")
 TUNNEL = "VPNTunnel"
@@ -101,7 +101,7 @@ async def test_a_label_changes_no_key_and_a_confirmation_only_that_of_an_adopted
     async with running_system() as system:
         await (adopt_subject if origin == "adopted" else kinds.create_subject)(system, TUNNEL)
         since = await last_call_number(system)
-        path, merge = "/api/v1/namespaces/default/secrets/password", {"Content-Type": "application/merge-patch+json"}
+        path, merge = "/api/v1/namespaces/default/secrets/password", MERGE_PATCH_HEADERS
         for metadata, writes in (({"labels": {"a": "b"}}, 0), ({"annotations": {"confirmed": "now"}}, 1)):
             assert (await system.kube.patch(path, json={"metadata": metadata}, headers=merge)).is_success
             await asyncio.sleep(60)

@@ -68,7 +68,7 @@ async def test_a_basic_subnet_is_ready_with_a_warning_about_its_ignored_range() 
         message = (await created(system, "Subnet", type="Basic"))["status"]["message"]
         assert "spec.cidr is 192.168.1.0/24, the cloud has 192.168.0.0/24" in message
         await asyncio.sleep(5)
-        assert [event["message"] for event in await system.events() if event["type"] == "Warning"] == [message]
+        assert await system.event_messages(event_type="Warning") == [message]
         await edit(system, "Subnet", "cidr", None)
         await system.until(lambda: is_up_to_date(system, "Subnet"))
         assert "message" not in await system.status("Subnet", "shop")

@@ -11,7 +11,7 @@ from tests.support import kinds
 from tests.support.checks import assert_no_leftovers, assert_no_rejected_writes
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import running_system
-from tests.support.tenants import OTHER, OWN, annotate_namespace, in_namespace, two_tenants, until_ready_reason
+from tests.support.tenants import OTHER, OWN, in_namespace, two_tenants, until_ready_reason
 from tests.support.types import Object
 
 
@@ -30,7 +30,7 @@ def rule(group: str, target: str) -> Object:
 
 async def test_a_short_stack_has_the_tenant_of_its_project_and_goes_with_it() -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as system:
-        await annotate_namespace(system, "team", tenants=OWN)
+        await system.annotate("Namespace", "team", tenants=OWN)
         await system.apply(in_namespace(short(kinds.subject("CloudServer")), "team"))
         await until_ready_reason(system, "CloudServer", "WaitingForReferences", "team")
         await system.apply(*(in_namespace(short(item), "team") for item in kinds.prerequisites("CloudServer")))
@@ -52,17 +52,17 @@ async def test_a_short_stack_has_the_tenant_of_its_project_and_goes_with_it() ->
 )
 async def test_an_inherited_project_needs_the_same_permissions(tenant: str, granted: str, reason: str) -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await annotate_namespace(system, "default", tenants=OWN, allow_references_from=granted)
-        await annotate_namespace(system, "net", tenants=OWN, allow_references_from="app")
-        await annotate_namespace(system, "app", tenants=tenant)
+        await system.annotate("Namespace", "default", tenants=OWN, allow_references_from=granted)
+        await system.annotate("Namespace", "net", tenants=OWN, allow_references_from="app")
+        await system.annotate("Namespace", "app", tenants=tenant)
         await system.apply(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
         await system.until(system.all_active)
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
         await system.apply(in_namespace(short(subnet), "app"))
         assert "projectReference" not in (await until_ready_reason(system, "Subnet", reason, "app"))["status"]
         assert await kinds.create_requests(system, "Subnet") == []
-        await annotate_namespace(system, "app", tenants=OWN)
-        await annotate_namespace(system, "default", allow_references_from="*")
+        await system.annotate("Namespace", "app", tenants=OWN)
+        await system.annotate("Namespace", "default", allow_references_from="*")
         await system.until(system.all_active)
 
 

@@ -13,6 +13,7 @@ from hooks.common.http import Request, Response
 from tests.support import kinds
 from tests.support.system import CLOUD, System, running_system
 from tests.support.tenants import until_ready_reason
+from tests.support.types import MERGE_PATCH_HEADERS
 
 TEXT = "#cloud-config\nruncmd: [echo canary-è-canary]\n"
 ENCODED = b64encode(TEXT.encode()).decode()
@@ -77,7 +78,7 @@ async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume()
     async with running_system() as system:
         sent = listen(system)
         await secret(system, "default", USER_DATA)
-        path, merge = "/api/v1/namespaces/default/secrets/init", {"Content-Type": "application/merge-patch+json"}
+        path, merge = "/api/v1/namespaces/default/secrets/init", MERGE_PATCH_HEADERS
         await system.kube.patch(path, json={"data": {"text": "Cg=="}}, headers=merge)
         spec = {
             "userDataFrom": {"secretKeyRef": {"name": "init", "key": "text"}},

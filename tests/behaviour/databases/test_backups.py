@@ -9,7 +9,6 @@ import pytest
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
-from tests.support.cloud_commands import annotate
 from tests.support.databases import (
     allow_any_adoption,
     create_dbaas,
@@ -72,7 +71,7 @@ async def test_without_tags_a_lost_reply_leads_to_a_question_and_not_to_a_second
         await asyncio.sleep(120)
         *_, made = await system.resources(BACKUP)
         assert (f"resource-id={made['id']}" in told, len(await kinds.create_requests(system, BACKUP))) == (True, 1)
-        await annotate(system, BACKUP, "shop", "resource-id", made["id"])
+        await system.annotate(BACKUP, "shop", resource_id=made["id"])
         await system.until(lambda: all_settled(system))
 
 
@@ -125,7 +124,7 @@ async def test_a_project_keeps_its_backups_while_their_service_cannot_go(way_out
         if way_out == "drop":
             await system.admin("DELETE", f"resources/{blog['id']}")
         else:
-            await annotate(system, "DBaaS", "shop", "delete-policy", "delete")
+            await system.annotate("DBaaS", "shop", delete_policy="delete")
         await until_all_deleted(system, within=400)
         await assert_no_rejected_writes(system)
 
@@ -136,7 +135,7 @@ async def test_a_new_database_leaves_the_backup_of_the_lost_one_ready() -> None:
         [service] = await system.resources("DBaaS")
         await system.admin("DELETE", f"resources/{service['id']}")
         await until_reason(system, "DBaaS", "ExternallyDeleted")
-        await annotate(system, "DBaaS", "shop", "on-external-delete", "recreate")
+        await system.annotate("DBaaS", "shop", on_external_delete="recreate")
         await system.until(lambda: system.resources("DBaaS"))
         await asyncio.sleep(70)
         assert await kinds.has_ready_reason(system, BACKUP, "Available")

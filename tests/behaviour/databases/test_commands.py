@@ -13,7 +13,6 @@ from hooks.aruba.model.marks import PASSWORD
 from hooks.cli.plan.output import PlanReport
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
-from tests.support.cloud_commands import annotate
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
     allow_any_adoption,
@@ -38,7 +37,7 @@ async def test_all_are_imported_without_a_write() -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), dbaas_user(), grant())
         await create_in_console(system, "DBaaSDatabase", "Other")
-        await annotate(system, "Project", "shop", "delete-policy", "orphan")
+        await system.annotate("Project", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), len(await system.writes())

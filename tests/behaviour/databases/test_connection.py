@@ -27,11 +27,10 @@ from tests.support.faults import FaultyKubernetes, respond_with_status
 from tests.support.manifests import ref
 from tests.support.manual_calls import HookCaller
 from tests.support.system import HOOKS, System, running_system
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 GRANT, KAAS = "DBaaSGrant", "KaaS"
 OUT = {"connectionSecret": {"name": "out"}}
-MERGE = {"Content-Type": "application/merge-patch+json"}
 
 DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
 databases, clusters = pytest.mark.kinds(*DBAAS_CHILD_KINDS), pytest.mark.kinds(KAAS)
@@ -55,7 +54,9 @@ async def until_value(system: System, key: str, text: str | None, name: str = "o
 
 async def annotate(system: System, namespace: str, key: str, value: str) -> None:
     patch = {"metadata": {"annotations": {key: value}}}
-    assert (await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE)).is_success
+    assert (
+        await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE_PATCH_HEADERS)
+    ).is_success
 
 
 async def granted(system: System) -> None:
@@ -118,7 +119,9 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
     async with running_system() as system:
         await granted(system)
         right = await values(system)
-        await system.kube.patch(url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE)
+        await system.kube.patch(
+            url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE_PATCH_HEADERS
+        )
         await until_value(system, "more", None)
         assert await values(system) == right
         await system.kube.delete(url())
@@ -252,7 +255,9 @@ async def test_the_kubeconfig_is_renewed_daily() -> None:
         await system.clock.sleep(60)
         assert await values(system) != {"value": second}
         yesterday = {"status": {"connection": {"time": f"{system.clock.now().year - 1}-01-01T00:00:00Z"}}}
-        await system.kube.patch(f"{system.path(kinds.subject(KAAS))}/shop/status", json=yesterday, headers=MERGE)
+        await system.kube.patch(
+            f"{system.path(kinds.subject(KAAS))}/shop/status", json=yesterday, headers=MERGE_PATCH_HEADERS
+        )
         await until_value(system, "value", second)
 
 

@@ -8,7 +8,7 @@ from hooks.aruba.model.catalog import Catalog
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.faults import forbid
-from tests.support.system import KUBE, System, running_system
+from tests.support.system import System, running_system
 from tests.unit.cli.test_plan_report import plan
 
 BACKUP = "DBaaSBackup"
@@ -42,12 +42,12 @@ async def test_deletions_do_not_wait_for_a_kind_without_a_crd(forbidden):
 async def test_restores_that_may_exist_but_cannot_be_listed_hold_the_backup_until_the_permission_arrives():
     async with running_system(kinds=["DBaaSRestore"]) as system:
         await kinds.create_subject(system, BACKUP)
-        api = forbid(system, lists_restores)
+        injection = forbid(system, lists_restores)
         await system.delete(BACKUP, "shop")
         await system.until(lambda: kinds.has_ready_reason(system, BACKUP, "KubernetesRefused"))
         assert "RBAC" in condition(await kinds.live_subject(system, BACKUP), "Ready")["message"]
         assert await kinds.deleted_paths(system) == []
-        system.net.hosts[KUBE] = api
+        injection.remove()
         await system.until(lambda: kinds.is_subject_gone(system, BACKUP))
 
 

@@ -7,7 +7,6 @@ import re
 import pytest
 
 from tests.support import kinds
-from tests.support.cloud_commands import annotate
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
     allow_any_adoption,
@@ -113,7 +112,7 @@ async def test_a_lost_database_is_made_again_only_at_the_word_of_its_own_object(
         await until_reason(system, "DBaaSDatabase", "ExternallyDeleted")
         await system.clock.sleep(600)
         assert (await names(system), await names(system, "DBaaSUser")) == ([], ["shop"])
-        await annotate(system, "DBaaSDatabase", "shop", "on-external-delete", "recreate")
+        await system.annotate("DBaaSDatabase", "shop", on_external_delete="recreate")
         await system.until(system.all_active, within=600)
 
 
@@ -140,9 +139,7 @@ async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_mes
         await system.inject_faults({"match": {"method": "POST", "path": "/databases$"}, "then": refusal})
         await system.apply(database())
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists")
-        await annotate(
-            system, "DBaaSDatabase", "shop", "resource-id", re.findall(r"resource-id=([^\s`']+)", message)[0]
-        )
+        await system.annotate("DBaaSDatabase", "shop", resource_id=re.findall(r"resource-id=([^\s`']+)", message)[0])
         await until_reason(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
 
@@ -154,7 +151,7 @@ async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_
         await system.clock.sleep(60)
         await system.delete("DBaaSDatabase", "shop")
         assert "is recorded only in the status" in await until_reason(system, "DBaaSDatabase", "Ambiguous")
-        await annotate(system, "DBaaSDatabase", "shop", "delete-policy", "delete")
+        await system.annotate("DBaaSDatabase", "shop", delete_policy="delete")
         await system.until(lambda: absent(system, "DBaaSDatabase"), within=600)
         assert await names(system) == []
 
@@ -168,7 +165,7 @@ async def test_a_service_with_a_database_without_an_object_is_not_deleted_unaske
         message = await until_reason(system, "DBaaS", "DatabasesExist")
         assert "databases that no object manages ('theirs')" in message
         assert "theirs" in await names(system)
-        await annotate(system, "DBaaS", "shop", "delete-policy", "delete")
+        await system.annotate("DBaaS", "shop", delete_policy="delete")
         await system.until(lambda: absent(system, "DBaaS"), within=600)
 
 
@@ -195,7 +192,7 @@ async def test_another_namespace_needs_a_grant_whatever_the_settings_are() -> No
         uid = (await system.get("DBaaSDatabase", "thief", "team"))["metadata"]["uid"]
         records = victim["metadata"]["annotations"].items()
         forged = {name: text.replace(victim["metadata"]["uid"], uid) for name, text in records}
-        await annotate(system, "DBaaSDatabase", "shop", "delete-policy", "orphan")
+        await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
         await gone(system, "DBaaSDatabase")
         await system.patch("DBaaSDatabase", "thief", {"metadata": {"annotations": forged}}, "team")
         await system.clock.sleep(5)

@@ -15,11 +15,11 @@ from tests.support.databases import allow_any_adoption, create_in_console, delet
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.system import running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 from tests.unit.cli.test_plan_report import codes, plan
 
 KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"
 RESTORE = {"method": "POST", "path": "/restore$"}
-MERGE = {"Content-Type": "application/merge-patch+json"}
 SLOW = Timings({**FAST.durations, KIND: {"create": AfterSeconds(200)}})
 LONG = 100
 """Seconds that are more than a create window."""
@@ -268,7 +268,9 @@ async def test_a_restored_cluster_does_not_run_it_again(source):
             await apply_backup(objects, second)
             for item in objects if source == "backup with status" else ():
                 url = f"{second.path(item)}/{item['metadata']['name']}/status"
-                assert (await second.kube.patch(url, json={"status": item["status"]}, headers=MERGE)).is_success
+                assert (
+                    await second.kube.patch(url, json={"status": item["status"]}, headers=MERGE_PATCH_HEADERS)
+                ).is_success
             await shows(second, "ConsentMissing")
             await asyncio.sleep(LONG)
             assert len(await sent(first)) == 1

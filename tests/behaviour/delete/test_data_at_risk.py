@@ -13,7 +13,6 @@ from tests.support import kinds, schedules
 from tests.support.adoption import annotations_patch
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
 from tests.support.manifests import cloud_object, ref
-from tests.support.shop import annotate
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
@@ -142,10 +141,10 @@ async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_o
         ledger = restores.database("ledger")
         if "Namespace" in cause:
             await system.ensure_namespace("team")
-            await annotate(system, "Namespace", "default", allow_references_from="team")
+            await system.annotate("Namespace", "default", allow_references_from="team")
             ledger["metadata"]["namespace"], ledger["spec"]["dbaasReference"] = "team", ref("shop")
         else:
-            await annotate(system, "DBaaS", "shop", deletion_protection="true")
+            await system.annotate("DBaaS", "shop", deletion_protection="true")
         await system.apply(ledger)
         await system.until(system.all_active)
         await system.patch("DBaaSDatabase", "shop", annotations_patch(allow_restore="undo"))

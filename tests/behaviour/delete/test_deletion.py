@@ -222,7 +222,7 @@ async def test_finalize_without_a_deletion_timestamp_releases_the_object(kind: s
         assert answer.status == parent["status"]
         assert await hand.system.calls(since) == []
         await asyncio.sleep(5)
-        told = [event for event in await hand.system.events() if event["reason"] == "Released"]
+        told = await hand.system.events(reason="Released")
         assert [event["involvedObject"]["uid"] for event in told] == [parent["metadata"]["uid"]]
 
 

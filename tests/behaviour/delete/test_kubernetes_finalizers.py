@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import json
 
 import pytest
 
@@ -13,6 +12,7 @@ from tests.support.checks import assert_no_leftovers
 from tests.support.console import last_call_number
 from tests.support.kinds import is_subject_gone, live_subject
 from tests.support.manual_calls import MANUAL_HOOKS, HookCaller
+from tests.support.reports import parse_log
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
@@ -92,7 +92,7 @@ async def _ours_is_off(system: System, kind: str) -> bool:
 
 
 def _finalizes(system: System, kind: str) -> list[Object]:
-    lines = [json.loads(line) for line in system.log.getvalue().splitlines()]
+    lines = parse_log(system.log)
     return [
         line for line in lines if line.get("finalizing") and (line["kind"], line["name"]) == (kind, kinds.name(kind))
     ]

@@ -22,7 +22,7 @@ async def ids(system: System) -> set[str]:
 
 
 async def left_behind(system: System) -> list[str]:
-    return [event["message"] for event in await system.events() if event["reason"] == "LeftBehind"]
+    return await system.event_messages(reason="LeftBehind")
 
 
 @pytest.mark.kinds("SecurityRule", "Subnet")

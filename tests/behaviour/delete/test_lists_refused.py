@@ -11,7 +11,7 @@ from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support.checks import condition
 from tests.support.faults import forbid, is_selection
 from tests.support.manifests import project, vpc
-from tests.support.system import KUBE, running_system
+from tests.support.system import running_system
 
 
 @pytest.mark.quick
@@ -20,7 +20,7 @@ async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
         await system.apply(project(), vpc())
         await asyncio.sleep(5.2)  # the resource is ready in the cloud, but the object does not show it yet
         assert (await system.status("VPC", "net-a"))["phase"] == "Provisioning"
-        api = forbid(system, is_selection)
+        injection = forbid(system, is_selection)
         await system.delete("VPC", "net-a")
         await asyncio.sleep(90)
         item = await system.get("VPC", "net-a")
@@ -33,7 +33,7 @@ async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
         assert "may not" in item["status"]["message"]
         assert not await system.calls(method="DELETE")
 
-        system.net.hosts[KUBE] = api
+        injection.remove()
         await system.until(lambda: _gone(system), within=60)
         assert len(await system.calls(method="DELETE")) == 1
 

@@ -13,7 +13,6 @@ from tests.support.shop import (
     KINDS,
     ORPHAN,
     PROTECTED,
-    annotate,
     apply_and_wait,
     database_server,
     delete_objects,
@@ -51,7 +50,7 @@ async def test_a_protected_owner_keeps_all_its_contents(owner, order):
         await asyncio.sleep(120)
         assert kept <= await resource_ids(system)
         assert f"inside {items[0]['kind']} default/shop, which is protected" in message
-        await annotate(system, items[0]["kind"], "shop", deletion_protection=None)
+        await system.annotate(items[0]["kind"], "shop", deletion_protection=None)
         await until_gone(system, items[0]["kind"])
         assert await resource_ids(system, *(item["kind"] for item in items)) == set()
 
@@ -79,7 +78,7 @@ async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(pol
                 name: {"name": "shop"} if name.endswith("Reference") else value for name, value in item["spec"].items()
             }
         await apply_and_wait(system, *items)
-        await annotate(system, "Project", "shop", "team", **policy)
+        await system.annotate("Project", "shop", "team", **policy)
         since = await last_call_number(system)
         (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
         await (system.until(system.all_gone) if policy is ORPHAN else asyncio.sleep(120))
@@ -89,11 +88,11 @@ async def test_a_deleted_namespace_leaves_a_project_with_such_a_policy_whole(pol
 async def test_the_policy_delete_on_a_database_does_not_outweigh_its_server():
     async with running_system() as system:
         await apply_and_wait(system, *network(), *database_server(**ORPHAN)[:2])
-        await annotate(system, "DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
+        await system.annotate("DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
         await until_gone(system, "DBaaSDatabase")
         assert len(await system.resources("DBaaSDatabase")) == 1
-        [event] = [event for event in await system.events() if event["reason"] == "Orphaned"]
+        [event] = await system.events(reason="Orphaned")
         assert "delete-policy is orphan" in event["message"]
 
 
@@ -110,7 +109,7 @@ async def test_the_command_in_the_status_drops_one_database():
         message = await until_reason(system, "DBaaSDatabase", "DeletionBlocked")
         assert "dbaasdatabase.arubacloud.com/shop -n default --overwrite arubacloud.com/allow-delete=shop" in message
         for name in ("shop", "other"):  # the value names one object, so a common annotation allows nothing else
-            await annotate(system, "DBaaSDatabase", name, allow_delete="shop")
+            await system.annotate("DBaaSDatabase", name, allow_delete="shop")
         await until_gone(system, "DBaaSDatabase")
         await asyncio.sleep(60)
         assert [row["name"] for row in await system.resources("DBaaSDatabase")] == ["other"]
@@ -142,7 +141,7 @@ async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was
 async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_protected_project():
     async with running_system() as system:
         await apply_and_wait(system, network()[0], volume()[0])
-        await annotate(system, "Project", "shop", **PROTECTED)
+        await system.annotate("Project", "shop", **PROTECTED)
         await system.delete("BlockStorage", "shop")
         await until_gone(system, "BlockStorage")
         assert await system.resources("BlockStorage") == []
@@ -151,8 +150,8 @@ async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_pro
 async def test_an_object_still_overrides_the_default_of_its_namespace():
     async with running_system() as system:
         await apply_and_wait(system, *network(), *database_server()[:2])
-        await annotate(system, "Namespace", "default", **PROTECTED)
-        await annotate(system, "DBaaSDatabase", "shop", deletion_protection="false")
+        await system.annotate("Namespace", "default", **PROTECTED)
+        await system.annotate("DBaaSDatabase", "shop", deletion_protection="false")
         await system.delete("DBaaSDatabase", "shop")
         await until_gone(system, "DBaaSDatabase")
         assert await system.resources("DBaaSDatabase") == []
@@ -203,7 +202,7 @@ async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(
 async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(annotations):
     async with running_system() as system:
         await apply_and_wait(system, *shop())
-        await annotate(system, "KMSKey", "shop", **annotations)
+        await system.annotate("KMSKey", "shop", **annotations)
         since = await last_call_number(system)
         await system.delete("Project", "shop")
         assert "KMSKey default/shop is" in await until_reason(system, "Project", "DeletionBlocked")

@@ -14,6 +14,7 @@ from tests.support.checks import condition
 from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
 from tests.support.stacks import stack_of
 from tests.support.system import KUBE, System, running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.every_kind
 
@@ -81,7 +82,7 @@ async def test_protection_of_a_namespace_or_of_all_objects(where: str) -> None:
         await system.apply(vpc)
         await system.until(system.all_active)
         since = int((await system.calls())[-1]["n"])
-        merge = {"Content-Type": "application/merge-patch+json"}
+        merge = MERGE_PATCH_HEADERS
         if where == "namespace":
             body = annotations_patch(deletion_protection="true")
             await system.kube.patch("/api/v1/namespaces/team-b", json=body, headers=merge)

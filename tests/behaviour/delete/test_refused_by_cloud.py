@@ -13,7 +13,6 @@ from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.databases import until_reason
 from tests.support.kinds import is_subject_gone, live_subject
-from tests.support.shop import annotate
 from tests.support.system import SERVER_KINDS, System, running_system
 
 pytestmark = pytest.mark.every_kind
@@ -94,7 +93,7 @@ async def test_at_most_five_resources_are_named() -> None:
         await system.delete("VPC", "shop")
         message = await until_reason(system, "VPC", "DeletionBlocked")
         assert (sum(resource in message for resource in left), await system.writes(since)) == (5, [])
-        await annotate(system, "VPC", "shop", allow_delete="shop")
+        await system.annotate("VPC", "shop", allow_delete="shop")
         await system.until(lambda: refused(system, "VPC"), within=30)
         message = (await system.status("VPC", "shop"))["message"]
         assert sum(resource in message for resource in left) == 5

@@ -7,7 +7,7 @@ import pytest
 from hooks.aruba.engine.read.remembered import read_remembered
 from tests.support.databases import until_reason
 from tests.support.faults import FaultyKubernetes, respond_with_status
-from tests.support.shop import KINDS, PROTECTED, annotate, apply_and_wait, delete_objects, network, until_gone, volume
+from tests.support.shop import KINDS, PROTECTED, apply_and_wait, delete_objects, network, until_gone, volume
 from tests.support.system import CLOUD, running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
@@ -15,9 +15,9 @@ pytestmark = pytest.mark.kinds(*KINDS)
 
 def annotated(**annotations):
     async def interrupt(system, kind):
-        await annotate(system, kind, "shop", **annotations)
+        await system.annotate(kind, "shop", **annotations)
         await asyncio.sleep(120)
-        await annotate(system, kind, "shop", **dict.fromkeys(annotations))
+        await system.annotate(kind, "shop", **dict.fromkeys(annotations))
 
     return interrupt
 
@@ -55,7 +55,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
     async with running_system() as system:
         items = [network()[0], volume()[0]]
         await apply_and_wait(system, *items)
-        await annotate(system, "Project", "shop", **PROTECTED)
+        await system.annotate("Project", "shop", **PROTECTED)
         await delete_objects(system, items)
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
@@ -64,7 +64,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
         assert "has no object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
         assert await system.calls(method="DELETE") == []
 
-        await annotate(system, "BlockStorage", "shop", allow_delete="shop")
+        await system.annotate("BlockStorage", "shop", allow_delete="shop")
         await until_gone(system, "BlockStorage")
         assert await system.resources("BlockStorage") == []
 
@@ -73,10 +73,10 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(n
 async def test_a_copy_keeps_waiting_when_its_source_is_orphaned(name):
     async with running_system() as system:
         await apply_and_wait(system, network()[0], *volume())
-        await annotate(system, "BlockStorage", "shop", **PROTECTED)
+        await system.annotate("BlockStorage", "shop", **PROTECTED)
         await delete_objects(system, volume())
         await until_reason(system, "Backup", "WaitingForSource")
-        await annotate(system, "BlockStorage", "shop", delete_policy="orphan")
+        await system.annotate("BlockStorage", "shop", delete_policy="orphan")
         await until_gone(system, "BlockStorage")
         await INTERRUPTIONS[name](system, "Backup")
         await asyncio.sleep(600)

@@ -89,7 +89,7 @@ async def test_snapshots_on_the_second_page() -> None:
         assert (await reason_is(system, "SnapshotsExist"), condition(shown, "Stalled")["status"]) == (True, "True")
         named = ", ".join(f"{name!r} ({ours[name]})" for name in sorted(ours, reverse=True))
         assert f"it still has snapshots: {named}. Delete these first" in first["message"]
-        told = [event for event in await system.events() if event["reason"] == "SnapshotsExist"]
+        told = await system.events(reason="SnapshotsExist")
         assert [event["type"] for event in told] == ["Warning"]
         assert await system.writes(since) == []
         await system.admin("DELETE", f"resources/{ours['before-upgrade']}")

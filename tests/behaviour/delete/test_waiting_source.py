@@ -32,10 +32,10 @@ async def adopted_project(system: System) -> dict[str, Any]:
 async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -> None:
     async with running_system() as system:
         await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
-        await shop.annotate(system, *VOLUME, deletion_protection="true")
+        await system.annotate(*VOLUME, deletion_protection="true")
         await delete(system, BACKUP, VOLUME)
         await nothing_is_deleted(system)
-        await shop.annotate(system, *VOLUME, deletion_protection=None)
+        await system.annotate(*VOLUME, deletion_protection=None)
         await until_gone(system, BACKUP, VOLUME)
 
 
@@ -47,7 +47,7 @@ async def test_a_volume_in_use_keeps_its_backup_unless_that_is_deleted_on_purpos
         await delete(system, VOLUME, BACKUP)
         await nothing_is_deleted(system)
         assert "still used by CloudServer default/shop" in await until_reason(system, "Backup", "WaitingForSource")
-        await shop.annotate(system, *BACKUP, allow_delete="shop")
+        await system.annotate(*BACKUP, allow_delete="shop")
         await until_gone(system, BACKUP)
 
 
@@ -57,7 +57,7 @@ async def test_a_protected_backup_keeps_the_others_of_its_source() -> None:
         await shop.apply_and_wait(system, *shop.network(), *folder)
         await shop.delete_objects(system, folder)
         await nothing_is_deleted(system)
-        await shop.annotate(system, "DBaaSBackup", "year", deletion_protection=None)
+        await system.annotate("DBaaSBackup", "year", deletion_protection=None)
         await until_gone(system, ("DBaaS", "shop"), within=180)
 
 
@@ -80,7 +80,7 @@ async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_i
     async with running_system() as system:
         project, other = await adopted_project(system), cloud_object(kind, "console", {"volumeReference": ref("shop")})
         await shop.apply_and_wait(system, project, *shop.volume(), other)
-        await shop.annotate(system, kind, "console", delete_policy="orphan")
+        await system.annotate(kind, "console", delete_policy="orphan")
         await delete(system, (kind, "console"))
         await until_gone(system, (kind, "console"))
         await shop.delete_objects(system, shop.volume() if deleted == "folder" else [project])
@@ -95,7 +95,7 @@ async def test_a_copy_that_is_not_deleted_with_its_object_keeps_the_others(annot
     async with running_system() as system:
         folder = [*shop.volume(), cloud_object("Backup", "year", {"volumeReference": ref("shop")})]
         await shop.apply_and_wait(system, shop.network()[0], *folder)
-        await shop.annotate(system, "Backup", "year", **annotation)
+        await system.annotate("Backup", "year", **annotation)
         await shop.delete_objects(system, folder)
         await nothing_is_deleted(system)
 
@@ -105,15 +105,15 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
     async with running_system() as system:
         await shop.apply_and_wait(system, shop.network()[0], *shop.volume())
         policy = {"delete_policy": "orphan"} if orphaned == "before" else {"deletion_protection": "true"}
-        await shop.annotate(system, *VOLUME, **policy)
+        await system.annotate(*VOLUME, **policy)
         await delete(system, BACKUP, VOLUME)
         if orphaned == "while it waits":
             await until_reason(system, "Backup", "WaitingForSource")
-            await shop.annotate(system, *VOLUME, delete_policy="orphan")
+            await system.annotate(*VOLUME, delete_policy="orphan")
             await until_gone(system, VOLUME)
             await asyncio.sleep(2000)
             await nothing_is_deleted(system)
-            await shop.annotate(system, *BACKUP, allow_delete="shop")
+            await system.annotate(*BACKUP, allow_delete="shop")
         await until_gone(system, BACKUP, VOLUME)
 
 
@@ -123,12 +123,10 @@ async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
         await system.apply(cloud_object("BlockStorage", "disk", shop.volume()[0]["spec"], moved_from="shop"))
         await delete(system, VOLUME)
         await until_gone(system, VOLUME)
-        await shop.annotate(
-            system, "BlockStorage", "disk", moved_from=None, resource_name="shop", deletion_protection="true"
-        )
+        await system.annotate("BlockStorage", "disk", moved_from=None, resource_name="shop", deletion_protection="true")
         await delete(system, BACKUP, ("BlockStorage", "disk"))
         await nothing_is_deleted(system)
-        await shop.annotate(system, "BlockStorage", "disk", deletion_protection=None)
+        await system.annotate("BlockStorage", "disk", deletion_protection=None)
         await until_gone(system, BACKUP, ("BlockStorage", "disk"))
 
 
@@ -137,7 +135,7 @@ async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> N
         await shop.apply_and_wait(
             system, await adopted_project(system), *shop.network()[1:], *shop.database_server(), *shop.volume()
         )
-        await shop.annotate(system, "DBaaSDatabase", "shop", delete_policy="orphan")
+        await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await nothing_is_deleted(system)
         assert "DBaaSDatabase default/shop must be kept" in await until_reason(system, "Project", "DeletionBlocked")

@@ -18,7 +18,7 @@ async def test_an_exception_causes_one_warning_without_its_text(monkeypatch: pyt
         monkeypatch.setattr(controllers, "reconcile", fail)
         assert [(await caller.sync()).code for _ in range(3)] == [500] * 3
         await asyncio.sleep(1)
-        [event] = [event for event in await caller.system.events() if event["reason"] == "InternalError"]
+        [event] = await caller.system.events(reason="InternalError")
         assert (event["type"], event["count"]) == ("Warning", 1)
         assert event["involvedObject"]["uid"] == (await caller.parent())["metadata"]["uid"]
         assert "OverflowError" in event["message"]

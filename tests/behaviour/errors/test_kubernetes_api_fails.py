@@ -183,7 +183,7 @@ async def test_only_the_webhooks_cannot_reach_the_kubernetes_api(kind: str, mome
 def _shortest_wait(front: FaultyKubernetes, since: float) -> float:
     """Returns the shortest time between two equal requests for an object, without Events."""
     times: dict[str, list[float]] = {}
-    for asked in front.asked:
+    for asked in front.requests:
         if asked.at >= since and "/events" not in asked.path and "arubacloud" in asked.path and asked.name:
             times.setdefault(f"{asked.method} {asked.path}", []).append(asked.at)
     gaps = [later - earlier for found in times.values() for earlier, later in pairwise(found)]
@@ -217,7 +217,7 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(how: str, monkey
         assert await system.writes(since) == []
         assert len(await system.list("ElasticIP")) == 5
         assert not [item for item in await system.list("ElasticIP") if "deletionTimestamp" in item["metadata"]]
-        assert [asked for asked in front.asked if asked.further], "no listing had a second page"
+        assert [asked for asked in front.requests if asked.is_later_page], "no listing had a second page"
         front.end()
         await system.until(lambda: _names(system, names[-1]), 60)
         assert await system.writes(since) == []

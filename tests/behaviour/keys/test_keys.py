@@ -15,7 +15,6 @@ from tests.support import kinds
 from tests.support.adoption import allow_adoption, with_resource_id
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
-from tests.support.cloud_commands import annotate
 from tests.support.databases import create_in_console, until_reason
 from tests.support.empty_tenant import EMPTY_TENANT
 from tests.support.importing import run_import
@@ -64,7 +63,7 @@ async def test_a_namesake_from_the_minute_of_a_lost_request_is_never_taken(arriv
         await until_reason(system, "KMSKey", "Available" if arrives == "after" else "AdoptionNotAllowed")
         assert len(await kinds.create_requests(system, "KMSKey")) == 1
         assert (await system.status("KMSKey", "shop")).get("resourceID") != theirs["id"]
-        await annotate(system, "KMSKey", "shop", "delete-policy", "delete")
+        await system.annotate("KMSKey", "shop", delete_policy="delete")
         await system.delete("KMSKey", "shop")
         await system.clock.sleep(100)
         assert [row["id"] for row in await system.resources("KMSKey")] == [theirs["id"]]
@@ -87,7 +86,7 @@ async def test_a_key_without_an_object_holds_its_kms_whatever_the_policy() -> No
         await system.set_quirks(deletedListed=True)
         await up(system, *family())
         theirs = await create_in_console(system, "KMSKey", "theirs")
-        await annotate(system, "KMS", "shop", "delete-policy", "delete")
+        await system.annotate("KMS", "shop", delete_policy="delete")
         await system.delete("Project", "shop")
         assert "'theirs'" in await until_reason(system, "Project", "KeysExist")
         await system.admin("DELETE", f"resources/{theirs['id']}")
@@ -100,13 +99,13 @@ async def test_a_key_without_an_object_holds_its_kms_whatever_the_policy() -> No
 async def test_a_project_deletes_no_key_while_anything_else_stays() -> None:
     async with running_system() as system:
         await up(system, *family(), kinds.subject("BlockStorage"))
-        await annotate(system, "KMSKey", "shop", "deletion-protection", "true")
+        await system.annotate("KMSKey", "shop", deletion_protection="true")
         await system.delete("Project", "shop")
         assert "KMSKey default/shop is protected" in await until_reason(system, "Project", "DeletionBlocked")
         assert await kinds.deleted_paths(system) == []
 
         await system.set_quirks(neverSettle="BlockStorage")
-        await annotate(system, "KMSKey", "shop", "deletion-protection", "false")
+        await system.annotate("KMSKey", "shop", deletion_protection="false")
         await system.until(lambda: kinds.deleted_paths(system))
         await system.clock.sleep(60)
         assert await kinds.deleted_paths(system) == await kinds.deleted_paths(system, "BlockStorage")
@@ -198,7 +197,7 @@ async def test_plan_and_import() -> None:
         assert (codes(made), {"KMS", "KMSKey", "KMIP", "ContainerRegistry"} - marked) == ((0, 2), set()), made.lines
 
         await create_in_console(system, "KMSKey", "Old key", algorithm="Rsa")
-        await annotate(system, "Project", "shop", "delete-policy", "orphan")
+        await system.annotate("Project", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         [project], writes = await system.resources("Project"), await system.writes()

@@ -7,7 +7,6 @@ import pytest
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
-from tests.support.cloud_commands import annotate
 from tests.support.databases import create_in_console, until_reason
 from tests.support.manifests import ref
 from tests.support.system import running_system
@@ -37,7 +36,7 @@ async def test_a_registry_without_an_object_keeps_the_copies_of_its_volume() -> 
     async with running_system() as system:
         made = await kinds.create_subject(system, REGISTRY)
         await system.apply(kinds.subject("Snapshot", volumeReference=ref("registry")))
-        await annotate(system, REGISTRY, "shop", "delete-policy", "orphan")
+        await system.annotate(REGISTRY, "shop", delete_policy="orphan")
         await system.delete(REGISTRY, "shop")
         await system.until(system.all_active)
         await system.delete("Project", "shop")

@@ -12,7 +12,7 @@ from tests.support import kinds
 from tests.support.adoption import create_foreign_resource, with_resource_id
 from tests.support.faults import forbid, is_watch
 from tests.support.manifests import project
-from tests.support.system import API, KUBE, running_system
+from tests.support.system import API, running_system
 from tests.support.tenants import until_ready_reason
 
 TEAMS = ("team-a", "team-b", "team-c")
@@ -46,9 +46,9 @@ async def test_waiting_objects_list_nothing(by_id: bool, owned_here: bool) -> No
 async def test_a_failed_list_is_repeated() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "Project")
-        api = forbid(system, lists_projects)
+        injection = forbid(system, lists_projects)
         await system.apply(project("shop", "team-a"))
         await until_ready_reason(system, "Project", "AlreadyExists", "team-a")
-        system.net.hosts[KUBE] = api
+        injection.remove()
         await asyncio.sleep(35)
         assert "belongs to Project default/shop" in (await system.status("Project", "shop", "team-a"))["message"]

@@ -26,7 +26,7 @@ from tests.support.schedules import (
     skip_to,
 )
 from tests.support.second_cluster import apply_backup, second_cluster
-from tests.support.shop import annotate, until_ready
+from tests.support.shop import until_ready
 from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS, "DBaaSBackup")
@@ -41,19 +41,19 @@ async def saved_objects(system):
 
 
 async def lose_cluster(system):
-    await annotate(system, "Namespace", "default", suspend="true")
+    await system.annotate("Namespace", "default", suspend="true")
     await asyncio.sleep(10)
 
 
 async def restore(system, *manifests, saved=()):
-    await annotate(system, "Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
+    await system.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
     await system.apply(*deepcopy(manifests))
     await apply_backup(list(saved), system)
     await asyncio.sleep(90)
 
 
 async def end_restore(system):
-    await annotate(system, "Namespace", "default", adoption_policy=None, allow_adoption_in=None)
+    await system.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
 
 
 def after(first, second):
@@ -103,7 +103,7 @@ async def test_the_worst_day(way):
             )
             await end_restore(second)
             for kind in ("DBaaS", "DBaaSDatabase") if way == "saved" else ():  # as their messages advise
-                await annotate(second, kind, "shop", on_external_delete="recreate")
+                await second.annotate(kind, "shop", on_external_delete="recreate")
             await more_nights(first, second, 5, 6, 7)
             await until_ready(second)
             *_, create = await first.calls(method="POST", path="blockStorages")
@@ -120,7 +120,7 @@ async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_th
     async with running_system() as first:
         await create_schedule(first, schedule(kind=kind))
         await run_nights(first, 2)
-        await annotate(first, kind, copy_names_of_days(2)[0], deletion_protection="true")
+        await first.annotate(kind, copy_names_of_days(2)[0], deletion_protection="true")
         await run_nights(first, 3, 4)
         await lose_cluster(first)
         await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.tags", "responses": ["list"]}])
@@ -165,11 +165,11 @@ async def test_saved_objects_that_arrive_last_keep_their_protection():
     async with running_system() as first:
         await create_schedule(first)
         await run_nights(first, 2)
-        await annotate(first, "Backup", copy_names_of_days(2)[0], deletion_protection="true")
+        await first.annotate("Backup", copy_names_of_days(2)[0], deletion_protection="true")
         saved = await first.list("Backup")
         await lose_cluster(first)
         async with second_cluster(first) as second:
-            await annotate(after(first, second), "Namespace", "default", adoption_policy="restore")
+            await after(first, second).annotate("Namespace", "default", adoption_policy="restore")
             await second.apply(*kinds.prerequisites("Backup"), schedule())
             await asyncio.sleep(12)
             await apply_backup(saved, second)  # fails if the name is taken
@@ -199,15 +199,15 @@ async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentio
 async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_see_nothing():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
         await create_schedule(system, schedule(keep=1))
-        await annotate(system, "Namespace", "default", allow_references_from="*")
+        await system.annotate("Namespace", "default", allow_references_from="*")
         await system.apply(
             cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")}, "other", resource_name="theirs")
         )
         await run_nights(system, 2)
-        await annotate(system, "Backup", copy_names_of_days(2)[0], delete_policy="orphan")
+        await system.annotate("Backup", copy_names_of_days(2)[0], delete_policy="orphan")
         await system.delete("Backup", copy_names_of_days(2)[0])
         await system.apply(cloud_object(SCHEDULE, "nightly", schedule(schedule="0 9 1 1 *")["spec"], "other"))
-        await annotate(system, "Namespace", "other", adoption_policy="restore")
+        await system.annotate("Namespace", "other", adoption_policy="restore")
         await run_nights(system, 3)
         assert (await copy_names(system), len(await ids(system))) == (copy_names_of_days(3), 2)
         assert (
@@ -226,7 +226,7 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
         await create_schedule(first, schedule(kind="DBaaSBackup", keep=1))
         await run_nights(first, 2)
         await databases.delete_in_console(first, "DBaaSDatabase")
-        await annotate(first, "DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
+        await first.annotate("DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
         await run_nights(first, 3)
         saved = await saved_objects(first)
         await lose_cluster(first)
@@ -252,7 +252,7 @@ async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name(
         await system.apply(cloud_object("BlockStorage", "data", spec, moved_from="shop", deletion_protection="true"))
         await system.delete("BlockStorage", "shop")
         await asyncio.sleep(RESYNC)
-        await annotate(system, "BlockStorage", "data", moved_from=None, resource_name="shop")
+        await system.annotate("BlockStorage", "data", moved_from=None, resource_name="shop")
         await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"spec": {"volumeReference": {"name": "data"}}}}})
         await asyncio.sleep(RESYNC)
         assert await reasons(system, "Backup") == {copy_names_of_days(2)[0]: "Available"}
@@ -277,7 +277,7 @@ async def test_protection_reaches_the_copies_and_retention_continues(protected):
     kind = "DBaaSBackup" if protected == "DBaaS" else "Backup"
     async with running_system() as system:
         await create_schedule(system, schedule(kind=kind, keep=1))
-        await annotate(system, protected, "default" if protected == "Namespace" else "shop", deletion_protection="true")
+        await system.annotate(protected, "default" if protected == "Namespace" else "shop", deletion_protection="true")
         await run_nights(system, 2, 3)
         assert (await copy_names(system, kind), await reason_and_message(system)) == (
             copy_names_of_days(3),
@@ -286,7 +286,7 @@ async def test_protection_reaches_the_copies_and_retention_continues(protected):
         await system.delete(kind, copy_names_of_days(3)[0])
         await databases.until_reason(system, kind, "DeletionBlocked", copy_names_of_days(3)[0])
         assert len(await ids(system, kind)) == 1
-        await annotate(system, kind, copy_names_of_days(3)[0], deletion_protection="false")
+        await system.annotate(kind, copy_names_of_days(3)[0], deletion_protection="false")
         await system.until(lambda: has_none(system, kind))
 
 
@@ -295,7 +295,7 @@ async def test_the_protection_of_a_volume_also_reaches_the_copies_of_its_lost_da
         await create_schedule(system)
         await run_nights(system, 2)
         await databases.delete_in_console(system, "BlockStorage")
-        await annotate(system, "BlockStorage", "shop", deletion_protection="true", on_external_delete="recreate")
+        await system.annotate("BlockStorage", "shop", deletion_protection="true", on_external_delete="recreate")
         await system.until(lambda: ids(system, "BlockStorage"), within=900, every=5)
         await asyncio.sleep(30)
         await system.delete("Backup", copy_names_of_days(2)[0])
@@ -309,7 +309,7 @@ async def has_none(system, kind):
 @pytest.mark.parametrize("project_namespace", ["team", "default"])
 async def test_a_namespace_takes_the_copies_only_together_with_their_project(project_namespace):
     async with running_system() as system:
-        await annotate(system, "Namespace", "default", allow_references_from="*")
+        await system.annotate("Namespace", "default", allow_references_from="*")
         volume = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop", project_namespace)}, "team")
         await system.apply(cloud_object("Project", "shop", {}, project_namespace), volume)
         await until_ready(system)
@@ -319,7 +319,7 @@ async def test_a_namespace_takes_the_copies_only_together_with_their_project(pro
         if project_namespace == "default":
             await asyncio.sleep(RESYNC)
             assert (len(await ids(system)), len(await ids(system, "BlockStorage"))) == (1, 1)
-            await annotate(system, "BlockStorage", "shop", "team", allow_delete="shop")
+            await system.annotate("BlockStorage", "shop", "team", allow_delete="shop")
         await system.until(lambda: has_none(system, "BlockStorage"), within=900)
 
 
@@ -328,7 +328,7 @@ async def test_the_object_of_an_adopted_project_does_not_take_the_copies_of_a_vo
         await create_schedule(first)
         await lose_cluster(first)
         async with second_cluster(first) as second:
-            await annotate(second, "Namespace", "default", adoption_policy="always", allow_adoption_in="*")
+            await second.annotate("Namespace", "default", adoption_policy="always", allow_adoption_in="*")
             await create_schedule(second)
             await run_nights(second, 2)
             await second.delete("Project", "shop")
@@ -349,9 +349,9 @@ async def test_an_existing_copy_needs_no_source(kind, way):
         field = "volumeReference" if kind == "Backup" else "databaseReference"
         spec = {field: ref("gone"), "projectReference": ref("shop")}
         async with second_cluster(first) as second:
-            await annotate(second, "Namespace", "default", adoption_policy="always", allow_adoption_in="*")
+            await second.annotate("Namespace", "default", adoption_policy="always", allow_adoption_in="*")
             if way == "import":
-                await annotate(second, "Namespace", "adopted", allow_adoption_in="*")
+                await second.annotate("Namespace", "adopted", allow_adoption_in="*")
                 await second.apply(*(await run_import(first, project, take_over=True))[1])
             elif way == "saved":
                 saved[-1]["spec"] = {field: ref("gone")}
@@ -428,7 +428,7 @@ async def test_a_newer_schedule_is_no_predecessor_and_an_old_one_runs_again_with
     async with running_system() as system:
         await create_schedule(system)
         await system.apply(schedule("weekly"))
-        await annotate(system, SCHEDULE, "nightly", moved_from="weekly")
+        await system.annotate(SCHEDULE, "nightly", moved_from="weekly")
         await asyncio.sleep(30)
         assert (await reason_and_message(system, "weekly"))[0] == "Available"
         await rename(system, "weekly", "sunday")
@@ -440,7 +440,7 @@ async def test_a_newer_schedule_is_no_predecessor_and_an_old_one_runs_again_with
 
 async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again():
     async with running_system() as system:
-        await annotate(system, "Namespace", "default", adoption_policy="restore")
+        await system.annotate("Namespace", "default", adoption_policy="restore")
         await system.apply(schedule())
         await asyncio.sleep(5)
         await rename(system, "nightly", "daily")
@@ -448,6 +448,6 @@ async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again
         skip_to(system, "2026-07-02T01:00:00Z")
         await asyncio.sleep(RESYNC)
         assert (await reason_and_message(system))[0] != "Moved"
-        await annotate(system, "Namespace", "default", adoption_policy="restore")  # somebody has left it on
+        await system.annotate("Namespace", "default", adoption_policy="restore")  # somebody has left it on
         await rename(system, "nightly", "later")
         assert (await reason_and_message(system))[0] == "Moved"

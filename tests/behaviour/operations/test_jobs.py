@@ -12,7 +12,6 @@ from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name
 from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, is_settled
-from tests.support.cloud_commands import annotate
 from tests.support.console import last_call_number
 from tests.support.databases import until_reason
 from tests.support.edits import edit, is_up_to_date, try_patch
@@ -84,7 +83,7 @@ async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_cr
         await system.apply(*kinds.prerequisites(JOB), once())
         await system.until(lambda: all_settled(system))
         since = await last_call_number(system)
-        await annotate(system, JOB, "shop", "on-external-delete", "recreate")
+        await system.annotate(JOB, "shop", on_external_delete="recreate")
         await until_told(system, "time has passed")
         await asyncio.sleep(40)
         [row] = await system.resources(JOB)

@@ -10,7 +10,7 @@ from starlette.responses import Response
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.cloud_commands import annotate, run_command
+from tests.support.cloud_commands import run_command
 from tests.support.databases import allow_any_adoption
 from tests.support.faults import forbid
 from tests.support.manifests import cloud_object
@@ -27,7 +27,7 @@ from tests.support.schedules import (
     skip_to,
 )
 from tests.support.system import HOOKS, running_system
-from tests.support.tenants import MERGE
+from tests.support.types import MERGE_PATCH_HEADERS
 from tests.unit.cli.test_plan_report import plan
 
 pytestmark = pytest.mark.kinds(*KINDS)
@@ -52,7 +52,7 @@ def refusing_restores(app):
 
 async def annotate_namespace(system, key, value):
     change = {"metadata": {"annotations": {f"arubacloud.com/{key}": value}}}
-    await system.kube.patch("/api/v1/namespaces/default", json=change, headers=MERGE)
+    await system.kube.patch("/api/v1/namespaces/default", json=change, headers=MERGE_PATCH_HEADERS)
 
 
 @pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
@@ -106,7 +106,7 @@ async def test_a_protected_copy_and_one_that_a_restore_uses_are_kept(operator_is
     async with running_system() as system:
         await create_schedule(system, schedule(keep=3))
         await run_nights(system, 2, 3, 4)
-        await annotate(system, "Backup", copy_names_of_days(2)[0], "deletion-protection", "true")
+        await system.annotate("Backup", copy_names_of_days(2)[0], deletion_protection="true")
         references = {"backupReference": {"name": copy_names_of_days(3)[0]}, "volumeReference": {"name": "shop"}}
         if operator_is_down:  # for restores, so this one gets no label
             system.net.hosts[HOOKS] = refusing_restores(system.operator.app)
@@ -153,7 +153,7 @@ async def test_copies_of_an_earlier_volume_are_not_replaced_by_copies_of_a_new_o
         await system.admin("DELETE", f"resources/{volume['id']}")
         await run_nights(system, 3)
         assert (await reason_and_message(system))[0] == "WaitingForReferences"
-        await annotate(system, "BlockStorage", "shop", "on-external-delete", "recreate")
+        await system.annotate("BlockStorage", "shop", on_external_delete="recreate")
         await run_nights(system, 4, 5)
         assert await in_cloud(system) == copy_names_of_days(2, 5)
         assert (
@@ -182,7 +182,7 @@ async def test_deleting_renaming_and_suspending_keep_the_copies():
         await system.apply(schedule("daily"))
         await run_nights(system, 6)
         assert await in_cloud(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(2, 3, 5)
-        await annotate(system, SCHEDULE, "daily", "moved-from", "nightly")
+        await system.annotate(SCHEDULE, "daily", moved_from="nightly")
         await asyncio.sleep(60)
         assert await in_cloud(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(5)
 
@@ -227,7 +227,7 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
             await system.apply(item | {"metadata": {name: value for name, value in kept.items() if value}})
             if with_status:
                 url = f"{system.path(item)}/{kept['name']}/status"
-                await system.kube.patch(url, json={"status": item["status"]}, headers=MERGE)
+                await system.kube.patch(url, json={"status": item["status"]}, headers=MERGE_PATCH_HEADERS)
         await asyncio.sleep(RESYNC)
         assert await copy_names(system) == await in_cloud(system) == copy_names_of_days(2, 3)
         await annotate_namespace(system, "adoption-policy", None)
@@ -242,7 +242,7 @@ async def test_a_restored_copy_that_has_not_adopted_its_resource_yet_is_kept(uns
         await run_nights(system, 2, 3)
         old = await system.get("Backup", copy_names_of_days(2)[0])
         old["metadata"]["annotations"].pop(unsaved, None)  # saved while its create was under way
-        await annotate(system, "Backup", copy_names_of_days(2)[0], "delete-policy", "orphan")
+        await system.annotate("Backup", copy_names_of_days(2)[0], delete_policy="orphan")
         await system.delete("Backup", copy_names_of_days(2)[0])
         await asyncio.sleep(60)
         await system.apply(
@@ -267,7 +267,7 @@ async def test_an_annotation_runs_it_now_and_once():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=9))
         for count, value in ((1, "a"), (1, "a"), (2, "b"), (3, "a"), (4, "b"), (4, None), (5, "b"), (6, "$(b) / é")):
-            await annotate(system, SCHEDULE, "nightly", "run-at", value)
+            await system.annotate(SCHEDULE, "nightly", run_at=value)
             await asyncio.sleep(60)
             assert len(await in_cloud(system)) == count
         status = await system.status(SCHEDULE, "nightly")
@@ -296,7 +296,7 @@ async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
     async with running_system() as system:
         await create_schedule(system, schedule(copy={"retentionDays": 4}))
         await run_nights(system, 2)
-        await annotate(system, SCHEDULE, "nightly", "suspend", "true")
+        await system.annotate(SCHEDULE, "nightly", suspend="true")
         await asyncio.sleep(30)
         status = await system.status(SCHEDULE, "nightly")
         assert (status["overdueTime"], "expire at 2026-07-06" in status["message"]) == ("2026-07-03T04:30:00Z", True)

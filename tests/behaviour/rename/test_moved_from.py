@@ -16,7 +16,6 @@ from tests.support.shop import (
     KINDS,
     ORPHAN,
     PROTECTED,
-    annotate,
     apply_and_wait,
     can_log_in,
     database_server,
@@ -120,7 +119,7 @@ async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
         assert "/store -n default --overwrite arubacloud.com/moved-from=shop" in message
         advice = (await system.status(kind, "store"))["message"]
         assert advice.index("moved-from") < advice.index("empty resource")
-        await annotate(system, kind, "store", moved_from="shop")
+        await system.annotate(kind, "store", moved_from="shop")
         await until_ready(system)
         assert (await system.status(kind, "store"))["resourceID"] == resource
         assert await system.writes(since) == []
@@ -157,7 +156,7 @@ async def test_an_empty_successor_of_the_same_name_needs_consent():
         await system.apply(renamed(volume()[0], "files", resource_name="shop"))
         await system.delete("BlockStorage", "shop")
         await until_reason(system, "BlockStorage", "DeletionBlocked")
-        await annotate(system, "BlockStorage", "shop", allow_delete="shop")
+        await system.annotate("BlockStorage", "shop", allow_delete="shop")
         await until_ready(system)
         assert await resource_ids(system, "BlockStorage") not in (before, set())
 
@@ -171,7 +170,7 @@ async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
         await system.delete("BlockStorage", "shop")
         assert "refers to no existing object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
         assert "moved-from" in (await system.status("BlockStorage", "files"))["message"]
-        await annotate(system, "BlockStorage", "files", moved_from="shop")
+        await system.annotate("BlockStorage", "files", moved_from="shop")
         await until_ready(system)
         assert await system.writes(since) == []
 
@@ -180,11 +179,11 @@ async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
     async with running_system() as system:
         await apply_and_wait(system, network()[0], volume()[0])
         await apply_and_wait(system, renamed(volume()[0], "files"))
-        await annotate(system, "BlockStorage", "files", moved_from="shop")
+        await system.annotate("BlockStorage", "files", moved_from="shop")
         await system.delete("BlockStorage", "shop")
         assert "created its own resource" in await until_reason(system, "BlockStorage", "DeletionBlocked")
         first = (await system.status("BlockStorage", "shop"))["resourceID"]
-        await annotate(system, "BlockStorage", "shop", **PROTECTED)
+        await system.annotate("BlockStorage", "shop", **PROTECTED)
         await system.delete("BlockStorage", "files")
         await until_gone(system, "BlockStorage", "files")
         await asyncio.sleep(60)
@@ -227,7 +226,7 @@ async def test_a_reverted_rename_keeps_the_data():
         await system.apply(volume()[0])
         await system.delete("BlockStorage", "files")
         assert "moved-from=files" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
-        await annotate(system, "BlockStorage", "shop", moved_from="files")
+        await system.annotate("BlockStorage", "shop", moved_from="files")
         await until_ready(system)
         assert await system.writes(since) == []
 
@@ -268,7 +267,7 @@ async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
         assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
         assert await until_reason(system, "BlockStorage", "Available") == ""
         if consent == "moved-to":
-            await annotate(system, "BlockStorage", "shop", moved_to="team/files")
+            await system.annotate("BlockStorage", "shop", moved_to="team/files")
             await until_reason(system, "BlockStorage", "Moved")
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
@@ -278,12 +277,12 @@ async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
 async def test_another_namespace_needs_the_permission_to_adopt():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
         await apply_and_wait(system, network()[0], volume()[0])
-        await annotate(system, "BlockStorage", "shop", moved_to="team/files")
+        await system.annotate("BlockStorage", "shop", moved_to="team/files")
         await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
         await until_reason(system, "BlockStorage", "AdoptionNotAllowed", "files", "team")
         await system.delete("BlockStorage", "shop")
         await until_reason(system, "BlockStorage", "DeletionBlocked")
-        await annotate(system, "Namespace", "team", allow_adoption_in="*")
+        await system.annotate("Namespace", "team", allow_adoption_in="*")
         await until_ready(system)
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]
 
@@ -305,11 +304,11 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
         await until_reason(system, "BlockStorage", "Available", "files")
         await system.delete("BlockStorage", "files")
         assert "still exists" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
-        await annotate(system, "BlockStorage", "files", **ORPHAN)
+        await system.annotate("BlockStorage", "files", **ORPHAN)
         await until_gone(system, "BlockStorage", "files")
         await asyncio.sleep(60)
         assert "arubacloud.com/handed-over-" in await until_reason(system, "BlockStorage", "Moved")
-        await annotate(system, "BlockStorage", "shop", handed_over=None)
+        await system.annotate("BlockStorage", "shop", handed_over=None)
         await until_ready(system)
         assert await system.writes(since) == []
 
@@ -317,7 +316,7 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
 async def test_an_object_in_another_namespace_cannot_capture_a_reference():
     async with running_system() as system:
         await apply_and_wait(system, network()[0], renamed(volume()[0], "bait", "team"))
-        await annotate(system, "BlockStorage", "bait", "team", moved_from="default/shop")
+        await system.annotate("BlockStorage", "bait", "team", moved_from="default/shop")
         await system.apply(volume()[1])
         await asyncio.sleep(90)
         assert "BlockStorage default/shop does not exist" in await until_reason(
@@ -342,7 +341,7 @@ async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_the
         await system.apply(renamed(volume()[0], "files", resource_name="shop"))
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         count = len(lists)
-        await annotate(system, "BlockStorage", "shop", reconcile_at="now")
+        await system.annotate("BlockStorage", "shop", reconcile_at="now")
         await asyncio.sleep(1)
         assert len(lists) == count
 

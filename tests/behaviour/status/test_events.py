@@ -14,7 +14,7 @@ from tests.support.system import ALL_EVENTS, System, running_system
 
 async def events(system: System, kind: str, *reasons: str) -> list[str]:
     """Returns the texts of a kind's Events with these reasons, each with the type if it is a Warning."""
-    found = [e for e in await system.events() if e["involvedObject"]["kind"] == kind]
+    found = await system.events(kind=kind)
     found = [e for e in found if not reasons or e["reason"] in reasons]
     return sorted(("Warning: " if e["type"] == "Warning" else "") + e["message"] for e in found)
 

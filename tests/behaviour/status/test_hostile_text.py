@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-import json
 
 import pytest
 
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import condition
+from tests.support.reports import parse_log
 from tests.support.system import System, running_system
 from tests.support.tenants import OWN, two_tenants
 from tests.support.types import Object
@@ -44,7 +44,7 @@ def legible(item: Object) -> None:
 
 def log_lines(system: System) -> list[Object]:
     """Returns the log. Every line must be a JSON object."""
-    return [json.loads(line) for line in system.log.getvalue().splitlines()]
+    return parse_log(system.log)
 
 
 async def orderly(system: System) -> None:

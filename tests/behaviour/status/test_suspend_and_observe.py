@@ -12,6 +12,7 @@ from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
 from tests.support.system import System, running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 WAYS = ["object", "namespace", "everywhere"]
@@ -25,7 +26,7 @@ async def say(system: System, kind: str, way: str, **words: str | None) -> None:
         answer = await system.kube.patch(
             "/api/v1/namespaces/default",
             json=annotations_patch(**words),
-            headers={"Content-Type": "application/merge-patch+json"},
+            headers=MERGE_PATCH_HEADERS,
         )
         assert answer.status_code == 200, answer.text
 

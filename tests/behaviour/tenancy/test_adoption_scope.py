@@ -14,7 +14,7 @@ from tests.support import kinds
 from tests.support.adoption import create_foreign_resource, with_resource_id
 from tests.support.manifests import cloud_object, project
 from tests.support.system import running_system
-from tests.support.tenants import annotate_namespace, annotate_subject, until_ready_reason
+from tests.support.tenants import annotate_subject, until_ready_reason
 
 DENIED = "AdoptionNotAllowed"
 BY_NAMESPACE, NOBODY = ({"ARUBA_ADOPTION_SCOPE": scope} for scope in ("namespace", "none"))
@@ -63,16 +63,16 @@ async def test_no_metadata_reaches_or_reveals_an_existing_project(way: str) -> N
 
 async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted() -> None:
     async with running_system(environ=BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", allow_adoption_in="another")
+        await system.annotate("Namespace", "default", allow_adoption_in="another")
         item = await kinds.create_prerequisites(system, "VPC")
         await system.apply(
             with_resource_id(item, await create_foreign_resource(system, "VPC", []), delete_policy="delete")
         )
         await until_ready_reason(system, "VPC", DENIED)
         own = (await system.status("Project", "shop"))["resourceID"]
-        await annotate_namespace(system, "default", allow_adoption_in=f"another, {own.upper()}")
+        await system.annotate("Namespace", "default", allow_adoption_in=f"another, {own.upper()}")
         await system.until(system.all_active)
-        await annotate_namespace(system, "default", allow_adoption_in=None)
+        await system.annotate("Namespace", "default", allow_adoption_in=None)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
         assert await system.resources() == []
@@ -81,8 +81,8 @@ async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted
 async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
     async with running_system(environ=BY_NAMESPACE) as system:
         await kinds.create_subject(system, "VPC")
-        await annotate_namespace(
-            system, "default", allow_adoption_in=(await system.status("Project", "shop"))["resourceID"]
+        await system.annotate(
+            "Namespace", "default", allow_adoption_in=(await system.status("Project", "shop"))["resourceID"]
         )
         other = await system.admin("POST", "resources", {"kind": "Project", "name": "payments"})
         theirs = await system.admin("POST", "resources", {"kind": "VPC", "name": "shop", "projectId": other["id"]})
@@ -96,7 +96,7 @@ async def test_a_forged_path_does_not_lead_out_of_the_allowed_project() -> None:
 
 async def test_the_setting_none_overrides_the_namespace() -> None:
     async with running_system(environ=NOBODY) as system:
-        await annotate_namespace(system, "default", allow_adoption_in="*")
+        await system.annotate("Namespace", "default", allow_adoption_in="*")
         await system.apply(with_resource_id(project("shop"), await create_foreign_resource(system, "Project", [])))
         assert "adoption-scope" in (await until_ready_reason(system, "Project", DENIED))["status"]["message"]
 

@@ -20,10 +20,8 @@ from tests.support.kinds import is_subject_gone
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import HOOKS, KUBE, System, running_system
 from tests.support.tenants import (
-    MERGE,
     OTHER,
     OWN,
-    annotate_namespace,
     annotate_subject,
     assert_refused,
     in_namespace,
@@ -35,6 +33,7 @@ from tests.support.tenants import (
     until_ready_reason,
 )
 from tests.support.time import LoopClock
+from tests.support.types import MERGE_PATCH_HEADERS
 from tests.support.vault import ENVIRON, FakeVault
 
 pytestmark = pytest.mark.every_kind("SecurityRule")
@@ -55,7 +54,7 @@ async def clients(system: System, since: int = 0) -> set[str]:
 async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
     """The object fails with `TenantNotAllowed` and without any call. It continues when the tenant is allowed."""
     async with two_tenants(**BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", tenants="t-100, t-300")
+        await system.annotate("Namespace", "default", tenants="t-100, t-300")
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         item = await until_ready_reason(system, kind, BARRED)
         await asyncio.sleep(300)
@@ -64,7 +63,7 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
         assert "arubacloud.com/tenants" in item["status"]["message"]
         assert system.vault.asked == []
         assert await requests_since(system, 0) == []
-        await annotate_namespace(system, "default", tenants=f"t-100, {OWN}")
+        await system.annotate("Namespace", "default", tenants=f"t-100, {OWN}")
         await system.until(system.all_active, within=60)
         assert set(system.vault.reads) == {OWN}
 
@@ -76,8 +75,8 @@ async def test_a_namespace_may_use_only_its_tenants(kind: str) -> None:
 async def test_a_child_cannot_use_another_tenant_through_its_parent(kind: str, said: str) -> None:
     """The child refers to a Project in another Namespace, with that Project's tenant or without any."""
     async with two_tenants(**BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", tenants=OWN)
-        await annotate_namespace(system, "team-blue", tenants=OTHER)
+        await system.annotate("Namespace", "default", tenants=OWN)
+        await system.annotate("Namespace", "team-blue", tenants=OTHER)
         await kinds.create_prerequisites(system, kind)
         since, reads = await last_request_number(system), len(system.vault.asked)
         await system.apply(in_namespace(kinds.subject(kind, tenant=said), "team-blue"))
@@ -93,7 +92,7 @@ async def test_a_namespace_without_the_annotation_may_use_no_tenant() -> None:
     """A missing or empty annotation allows nothing, not even an object without a tenant."""
     async with two_tenants(**BY_NAMESPACE) as system:
         for text in (None, "", " , ,", "*", f"{OWN}x"):
-            await annotate_namespace(system, "default", tenants=text)
+            await system.annotate("Namespace", "default", tenants=text)
             await system.apply(kinds.subject("Project"))
             assert_refused(await until_ready_reason(system, "Project", BARRED), BARRED)
             await system.delete("Project", "shop")
@@ -112,7 +111,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
     The deletion waits, and the message names `delete-policy: orphan`, which works without a call.
     """
     async with two_tenants(**BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN)
         made = await kinds.create_subject(system, kind)
         uid = (await system.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
         await asyncio.sleep(2)  # volumes and addresses still look at their new user
@@ -142,7 +141,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
 async def test_a_forged_annotations_on_a_new_object(kind: str) -> None:
     """They claim an earlier create and an ID to adopt, under a tenant that is not allowed."""
     async with two_tenants(**BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN)
         item = await kinds.create_prerequisites(system, kind)
         system.operator.limiter.cancel_all()
         hooks = system.net.hosts[HOOKS]
@@ -169,7 +168,7 @@ async def test_a_tenant_is_changed_to_one_that_is_not_allowed(kind: str) -> None
     When the edit is undone, the object is Active again. Nothing was sent.
     """
     async with two_tenants(**BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN)
         _, since, asked = await settled_mismatch(system, kind)
         assert_refused(await until_ready_reason(system, kind, BARRED), BARRED)
         await asyncio.sleep(60)
@@ -201,7 +200,7 @@ async def test_a_namespace_that_cannot_be_read_allows_no_tenant(kind: str, statu
     `delete-policy: orphan` still releases the object.
     """
     async with two_tenants(**BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN)
         made = await kinds.create_subject(system, kind)
         hide_namespaces(system, status)
         await system.patch(
@@ -233,7 +232,7 @@ async def test_b_the_schema_rejects_an_invalid_tenant(kind: str, tenant: str) ->
         assert "spec.tenant" in answer.json()["message"]
         await system.apply(kinds.subject(kind))
         url = f"{system.path(item)}/{kinds.name(kind)}"
-        answer = await system.kube.patch(url, json={"spec": {"tenant": tenant}}, headers=MERGE)
+        answer = await system.kube.patch(url, json={"spec": {"tenant": tenant}}, headers=MERGE_PATCH_HEADERS)
         assert answer.status_code == 422
 
 
@@ -336,7 +335,7 @@ async def test_a_resource_is_deleted_with_the_credentials_of_its_creation(kind: 
 async def test_a_child_without_a_tenant_uses_its_projects_tenant(kind: str, how: str) -> None:
     """All its calls use the Project's credentials."""
     async with two_tenants(**BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN)
         item = await kinds.create_prerequisites(system, kind)
         item["spec"]["tenant"] = ""
         if how == "left out":
@@ -362,7 +361,7 @@ async def test_a_projects_tenant_cannot_be_changed() -> None:
             else:
                 await system.apply(kinds.subject("Project"))
             url = f"{system.path(kinds.subject('Project'))}/shop"
-            answer = await system.kube.patch(url, json={"spec": {"tenant": OTHER}}, headers=MERGE)
+            answer = await system.kube.patch(url, json={"spec": {"tenant": OTHER}}, headers=MERGE_PATCH_HEADERS)
             assert answer.status_code == 422
             assert "tenant is immutable" in answer.json()["message"]
 
@@ -448,7 +447,7 @@ async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str) -> None:
     if kind == "Project":
         pytest.skip("does not apply to a Project, whose tenant cannot be edited; nothing is missing")
     async with two_tenants(**BY_NAMESPACE) as system:
-        await annotate_namespace(system, "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN)
         await kinds.create_subject(system, kind)
         await system.patch(kind, kinds.name(kind), {"spec": {"tenant": OTHER}})
         await until_ready_reason(system, kind, BARRED)

@@ -29,7 +29,7 @@ from tests.support.checks import condition, owner_tags
 from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import HookCaller, HookResponse
 from tests.support.system import HOOKS, KUBE, PLURALS, System, running_system
-from tests.support.tenants import OTHER, OWN, annotate_namespace, annotate_subject, last_request_number, two_tenants
+from tests.support.tenants import OTHER, OWN, annotate_subject, last_request_number, two_tenants
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
@@ -434,9 +434,9 @@ async def test_forged_children() -> None:
 async def test_a_forged_namespace(kind: str) -> None:
     """The body shows a Namespace that allows every tenant. The operator reads the real one and sends nothing."""
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await annotate_namespace(system, "default", tenants=OWN)
+        await system.annotate("Namespace", "default", tenants=OWN)
         await kinds.create_subject(system, kind)
-        await annotate_namespace(system, "default", tenants="t-900", allow_references_from=None)
+        await system.annotate("Namespace", "default", tenants="t-900", allow_references_from=None)
         system.operator.limiter.cancel_all()
         system.net.cut(HOOKS)
         system.start_hooks(FORGER)

@@ -8,6 +8,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.manual_calls import manual_calls
+from tests.support.types import MERGE_PATCH_HEADERS
 
 
 @pytest.mark.parametrize("policy", [{"suspend": "true"}, {"mode": "observe"}], ids=["suspend", "observe"])
@@ -19,7 +20,7 @@ async def test_a_call_without_the_namespace_sends_nothing(policy: dict[str, str]
         before = (await system.calls())[-1]["n"]
         for values, expected in ((policy, []), (dict.fromkeys(policy), [write])):
             patch = {"metadata": {"annotations": {f"arubacloud.com/{key}": text for key, text in values.items()}}}
-            headers = {"Content-Type": "application/merge-patch+json"}
+            headers = MERGE_PATCH_HEADERS
             await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=headers)
             for _ in range(5):
                 if (answer := await caller.sync()).code == 200:

@@ -14,7 +14,6 @@ from tests.support.system import System, running_system
 from tests.support.tenants import (
     OTHER,
     OWN,
-    annotate_namespace,
     annotate_subject,
     assert_refused,
     in_namespace,
@@ -41,7 +40,7 @@ async def denied(system: System, kind: str) -> Object:
 
 
 async def permitted(system: System, kind: str) -> str:
-    await annotate_namespace(system, BLUE, allow_references_from=GREEN)
+    await system.annotate("Namespace", BLUE, allow_references_from=GREEN)
     await kinds.create_prerequisites(system, kind)
     await system.apply(in_namespace(kinds.subject(kind), GREEN))
     await system.until(system.all_active)
@@ -73,7 +72,7 @@ def told(item: Object) -> str:
 async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> None:
     """It is the same whether the object is missing, Active or being deleted."""
     async with running_system(environ=GRANTED) as system:
-        await annotate_namespace(system, BLUE, tenants=None)
+        await system.annotate("Namespace", BLUE, tenants=None)
         await system.apply(in_namespace(kinds.subject(kind), GREEN))
         before = (await until_ready_reason(system, kind, DENIED, GREEN))["status"]
         await system.apply(*kinds.prerequisites(kind))
@@ -123,7 +122,7 @@ async def test_the_object_continues_after_the_permission(kind: str, names: str) 
     async with running_system(environ=GRANTED) as system:
         await denied(system, kind)
         await asyncio.sleep(100)
-        await annotate_namespace(system, BLUE, allow_references_from=names)
+        await system.annotate("Namespace", BLUE, allow_references_from=names)
         await until_gone_reason(system, kind)
         await system.until(system.all_active)
 
@@ -141,7 +140,7 @@ async def until_gone_reason(system: System, kind: str) -> None:
 async def test_a_permission_applies_only_to_the_named_namespaces(names: str) -> None:
     """Parts of a name do not match."""
     async with running_system(environ=GRANTED) as system:
-        await annotate_namespace(system, BLUE, allow_references_from=names)
+        await system.annotate("Namespace", BLUE, allow_references_from=names)
         await denied(system, "VPC")
         await asyncio.sleep(60)
         assert await kinds.create_requests(system, "VPC") == []
@@ -154,7 +153,7 @@ async def test_the_permission_is_withdrawn(kind: str) -> None:
     """The resource stays and gets no more updates. It can still be deleted."""
     async with running_system(environ={**GRANTED, "ARUBA_LISTING_AGE": "1m"}) as system:
         made = await permitted(system, kind)
-        await annotate_namespace(system, BLUE, allow_references_from=None)
+        await system.annotate("Namespace", BLUE, allow_references_from=None)
         await until_ready_reason(system, kind, DENIED, GREEN)
         since = await last_request_number(system)
         if kind in RETAGGED:
@@ -181,11 +180,11 @@ async def test_the_permission_is_restored(kind: str) -> None:
     async with running_system(environ=GRANTED) as system:
         await system.set_quirks(dropsTags={})
         made = await permitted(system, kind)
-        await annotate_namespace(system, BLUE, allow_references_from=None)
+        await system.annotate("Namespace", BLUE, allow_references_from=None)
         await until_ready_reason(system, kind, DENIED, GREEN)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["changed"]}}, GREEN)
         await asyncio.sleep(60)
-        await annotate_namespace(system, BLUE, allow_references_from=GREEN)
+        await system.annotate("Namespace", BLUE, allow_references_from=GREEN)
 
         async def tagged() -> bool:
             [row] = [row for row in await system.resources() if row["id"] == made]
@@ -203,7 +202,7 @@ async def test_a_missing_permission_does_not_block_a_deletion() -> None:
         await system.delete("VPC", "shop", GREEN)
         await system.until(lambda: gone(system, "VPC"))
         await permitted_again(system)
-        await annotate_namespace(system, BLUE, allow_references_from=None)
+        await system.annotate("Namespace", BLUE, allow_references_from=None)
         await until_ready_reason(system, "VPC", DENIED, GREEN)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
@@ -211,7 +210,7 @@ async def test_a_missing_permission_does_not_block_a_deletion() -> None:
 
 
 async def permitted_again(system: System) -> None:
-    await annotate_namespace(system, BLUE, allow_references_from=GREEN)
+    await system.annotate("Namespace", BLUE, allow_references_from=GREEN)
     await system.apply(in_namespace(kinds.subject("VPC"), GREEN))
     await system.until(system.all_active)
 

@@ -13,10 +13,9 @@ from tests.support import kinds, schedules
 from tests.support.adoption import annotations_patch, create_orphaned_resources, with_resource_id
 from tests.support.faults import WRITES, FaultyKubernetes, pass_through, respond_with_status
 from tests.support.manifests import cloud_object, ref
-from tests.support.shop import annotate
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
-from tests.support.tenants import OTHER, annotate_namespace, annotate_subject, in_namespace, until_ready_reason
+from tests.support.tenants import OTHER, annotate_subject, in_namespace, until_ready_reason
 
 EVIL = "evil"
 
@@ -78,10 +77,10 @@ async def test_a_real_server_does_not_use_an_address_that_it_may_not_name(policy
 
 async def test_a_resource_keeps_its_protection_after_the_grant_and_an_invalid_value_is_named() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
-        await annotate_namespace(system, "default", allow_references_from="guest")
+        await system.annotate("Namespace", "default", allow_references_from="guest")
         await system.apply(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
         await system.until(system.all_active)
-        await annotate_namespace(system, "default", allow_references_from=None)
+        await system.annotate("Namespace", "default", allow_references_from=None)
         await system.patch("VPC", "shop", annotations_patch(deletion_protection="nope"), "guest")
         await system.delete("Project", "shop")
         message = (await until_ready_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
@@ -126,8 +125,8 @@ async def test_forged_records_stop_no_adoption_that_their_author_may_not_make(
         await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), EVIL), project, suspend="true"))
         uid = (await until_ready_reason(system, "Project", "Suspended", EVIL))["metadata"]["uid"]
         await system.patch("Project", "shop", annotations_patch(**{record: f"{project} {uid}"}), EVIL)
-        await annotate_namespace(system, EVIL, allow_adoption_in=allowed)
-        await annotate_namespace(system, "default", allow_adoption_in=project)
+        await system.annotate("Namespace", EVIL, allow_adoption_in=allowed)
+        await system.annotate("Namespace", "default", allow_adoption_in=project)
         await asyncio.sleep(2)
         await system.apply(with_resource_id(kinds.subject("Project"), project))
         await until_ready_reason(system, "Project", reason)
@@ -166,11 +165,11 @@ async def test_records_without_a_status_count_only_if_their_author_may_adopt(all
     """The stranger's object is too large for a call, so it never gets a status."""
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as system:
         [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
-        await annotate_namespace(system, "default", allow_adoption_in=project)
+        await system.annotate("Namespace", "default", allow_adoption_in=project)
         await system.apply(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
         await system.until(system.all_active)
         await system.apply(with_resource_id(in_namespace(kinds.subject("Project"), EVIL), project, ballast="x" * 2**16))
-        await annotate_namespace(system, EVIL, allow_adoption_in=allowed)
+        await system.annotate("Namespace", EVIL, allow_adoption_in=allowed)
         uid = (await system.get("Project", "shop", EVIL))["metadata"]["uid"]
         await system.patch("Project", "shop", annotations_patch(resource_path=f"/projects {uid}"), EVIL)
         await system.delete("Project", "shop")
@@ -211,7 +210,7 @@ async def test_moved_from_shows_nothing_about_a_project_in_which_its_author_may_
         await system.apply(cloud_object("Project", "mine", {}, EVIL))
         await system.until(system.all_active)
         own = (await system.status("Project", "mine", EVIL))["resourceID"]
-        await annotate(system, "Namespace", EVIL, allow_adoption_in=own)
+        await system.annotate("Namespace", EVIL, allow_adoption_in=own)
         await system.delete(kind, "shop")
         spec, messages = kinds.subject(kind)["spec"] | {"projectReference": ref("mine", EVIL)}, set()
         for name in ("shop", "none"):

@@ -10,6 +10,7 @@ from tests.support import kinds
 from tests.support.edits import cloud_value, create_for_edits, edit, is_up_to_date
 from tests.support.manifests import ref
 from tests.support.system import running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.kinds("DBaaS", "ElasticIP", "KaaS")
 DBAAS = "DBaaS"
@@ -62,7 +63,7 @@ async def test_its_address_is_shown_and_held_also_if_the_cloud_hides_the_network
 async def test_only_the_object_itself_can_ask_for_a_new_one(kind: str) -> None:
     async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate", "ARUBA_LISTING_AGE": "10s"}) as system:
         made = await create_for_edits(system, kind)
-        merge = {"Content-Type": "application/merge-patch+json"}
+        merge = MERGE_PATCH_HEADERS
         (await system.kube.patch("/api/v1/namespaces/default", json=RECREATE, headers=merge)).raise_for_status()
         await system.admin("DELETE", f"resources/{made}")
         await system.until(lambda: kinds.has_ready_reason(system, kind, "ExternallyDeleted"), within=200)

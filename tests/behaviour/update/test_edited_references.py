@@ -13,7 +13,7 @@ from tests.support.console import last_call_number
 from tests.support.edits import edit, is_up_to_date
 from tests.support.manifests import name_of, ref
 from tests.support.system import System, running_system
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 RESTORED = ("VolumeRestore", "volumeReference")
 """It need not be the volume of the backup."""
@@ -26,7 +26,7 @@ async def stand_in(system: System, original: Object, name: str, resource_id: str
     await system.apply(copy | {"metadata": {"name": name, "annotations": annotations}})
     await asyncio.sleep(2)
     status = {"status": original["status"] | {"resourceID": resource_id}}
-    headers = {"Content-Type": "application/merge-patch+json"}
+    headers = MERGE_PATCH_HEADERS
     answer = await system.kube.patch(f"{system.path(original)}/{name}/status", json=status, headers=headers)
     assert answer.status_code == 200, answer.text
 

@@ -10,7 +10,7 @@ from tests.support import kinds
 from tests.support.databases import until_reason
 from tests.support.edits import is_up_to_date
 from tests.support.manifests import cloud_object, ref
-from tests.support.shop import annotate, until_gone
+from tests.support.shop import until_gone
 from tests.support.system import System, running_system
 from tests.unit.cli.test_plan_report import plan
 
@@ -46,7 +46,7 @@ async def test_only_an_adopted_rule_needs_its_target_to_notice_an_edit() -> None
         await omit(system, "SecurityRule", "properties.target")
         rule_id = await kinds.create_subject(system, "SecurityRule")
         assert "no effect" not in (await system.status(*RULE)).get("message", "")
-        await annotate(system, *RULE, delete_policy="orphan")
+        await system.annotate(*RULE, delete_policy="orphan")
         await system.delete(*RULE)
         await until_gone(system, *RULE)
         await system.apply(cloud_object(*RULE, kinds.subject("SecurityRule")["spec"], resource_id=rule_id))

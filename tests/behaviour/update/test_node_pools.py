@@ -276,7 +276,7 @@ async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one
         await told(system, "Only then does the operator remove nodePools[main]")
         await asyncio.sleep(200)
         assert await pools(system, made) == {"main": 2, "jobs": 1}
-        [event] = [event["message"] for event in await system.events() if event["reason"] == "Changing"]
+        [event] = await system.event_messages(reason="Changing")
         assert ("nodePools[jobs]" in event, "nodePools[main]" in event) == (True, False)
         await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_up_to_date(system, KAAS))

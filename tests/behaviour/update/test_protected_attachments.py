@@ -10,9 +10,10 @@ from tests.behaviour.delete.test_protection import refuse
 from tests.support.adoption import annotations_patch
 from tests.support.checks import condition
 from tests.support.console import last_call_number
-from tests.support.edits import ACTIONS, MERGE, create_for_edits, edit, is_up_to_date, referenced_uris, spare_objects
+from tests.support.edits import ACTIONS, create_for_edits, edit, is_up_to_date, referenced_uris, spare_objects
 from tests.support.manifests import TARGETS, ref
 from tests.support.system import System, running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 
 SERVER = "CloudServer"
 DATA = "dataVolumeReferences"
@@ -39,7 +40,7 @@ async def protect(system: System, where: str, field: str, value: str | None) -> 
     """Sets the annotation on the object or on its Namespace. A setting is lifted by the object's own annotation."""
     patch = annotations_patch(deletion_protection=value)
     if where == "namespace":
-        await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=MERGE)
+        await system.kube.patch("/api/v1/namespaces/default", json=patch, headers=MERGE_PATCH_HEADERS)
     elif where == "object" or value is None:
         own = annotations_patch(deletion_protection=value or "false")
         await system.patch(TARGETS[field], dropped(field), own)
@@ -65,7 +66,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         ready = condition(item, "Ready")
         assert (item["status"]["phase"], ready["status"], ready["reason"]) == ("Active", "False", "DetachBlocked")
         assert await system.writes(since) == []
-        [event] = [event for event in await system.events() if event["reason"] == "DetachBlocked"]
+        [event] = await system.events(reason="DetachBlocked")
         assert named in event["message"]
         await protect(system, where, field, None)
         await system.until(lambda: is_up_to_date(system, SERVER), within=60)

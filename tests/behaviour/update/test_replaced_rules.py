@@ -448,7 +448,7 @@ async def test_a_rule_needs_to_name_only_its_group() -> None:
         await ready(system)
         await edit(system, port=443)
         assert (await ready(system))["vpcReference"] == ref("shop")
-        assert [event["message"] for event in await system.events() if event["type"] == "Warning"] == []
+        assert await system.event_messages(event_type="Warning") == []
         await system.delete("VPC", "shop")
         await system.until(lambda: kinds.is_subject_gone(system, "VPC"))
         assert [row["kind"] for row in await system.resources()] == ["Project"]

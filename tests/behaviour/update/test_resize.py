@@ -28,7 +28,7 @@ from tests.support.resizing import (
     until_reason,
     until_replaced,
 )
-from tests.support.shop import ORPHAN, PROTECTED, annotate, renamed, until_gone, until_ready
+from tests.support.shop import ORPHAN, PROTECTED, renamed, until_gone, until_ready
 from tests.support.system import CLOUD, HOOKS, KUBE, System
 from tests.support.types import Object
 
@@ -56,7 +56,7 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         assert RESIZING not in (await system.get(*SERVER))["metadata"]["annotations"]
         [found] = await system.resources("ScheduledJob")
         assert system.simulator.world.store.find(found["id"]).hidden["server"].id == status["resourceID"]
-        assert [event["message"] for event in await system.events() if event["type"] == "Warning"] == []
+        assert await system.event_messages(event_type="Warning") == []
 
 
 async def test_afterwards_the_power_state_is_left_alone_and_a_lost_server_is_only_reported() -> None:
@@ -126,7 +126,7 @@ async def test_a_policy_that_comes_after_the_delete_keeps_the_new_server(policy:
     async with running_server() as (system, _):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.05)
-        await annotate(system, *SERVER, **policy)
+        await system.annotate(*SERVER, **policy)
         await until_reason(system)
         await system.delete(*SERVER)
         await asyncio.sleep(30)

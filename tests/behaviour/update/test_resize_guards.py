@@ -27,7 +27,7 @@ from tests.support.resizing import (
     until_replaced,
 )
 from tests.support.second_cluster import apply_backup, restore_database, second_cluster
-from tests.support.shop import annotate, renamed, until_gone, until_ready
+from tests.support.shop import renamed, until_gone, until_ready
 from tests.support.system import HOOKS, System, running_system
 from tests.unit.cli.test_plan_report import codes, plan
 
@@ -55,9 +55,9 @@ async def lose_key(system: System) -> None:
 
 
 OBSTACLES: dict[str, tuple[Prepare, str]] = {
-    "protected": (lambda system: annotate(system, *SERVER, deletion_protection="true"), "this object is protected"),
-    "orphan": (lambda system: annotate(system, *SERVER, delete_policy="orphan"), "delete-policy is orphan"),
-    "bad name": (lambda system: annotate(system, *SERVER, resource_name="a"), "the name 'a'"),
+    "protected": (lambda system: system.annotate(*SERVER, deletion_protection="true"), "this object is protected"),
+    "orphan": (lambda system: system.annotate(*SERVER, delete_policy="orphan"), "delete-policy is orphan"),
+    "bad name": (lambda system: system.annotate(*SERVER, resource_name="a"), "the name 'a'"),
     "volume in deletion": (lambda system: system.delete("BlockStorage", "shop"), "default/shop is being deleted"),
     "busy volume": (
         lambda system: in_console(system, "BlockStorage", "shop", {"state": "Updating"}),
@@ -81,7 +81,7 @@ async def test_an_obstacle_keeps_the_server(name: str) -> None:
     async with running_server() as (system, old):
         await prepare(system)
         if name == "other zone":
-            await annotate(system, *SERVER, reconcile_at="now")
+            await system.annotate(*SERVER, reconcile_at="now")
         await resize(system)
         status = await until_reason(system, "ResizeBlocked", text=text)
         assert f"To cancel the resize, set spec.flavorName to {OLD}" in status["message"]
@@ -95,7 +95,7 @@ async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
             await resize(system, flavor)
             assert (await until_reason(system, "ResizeBlocked", text=text))["resourceID"] == old
         await resize(system, "CSO4A9")
-        await annotate(system, *SERVER, allow_flavor="CSO4A9")
+        await system.annotate(*SERVER, allow_flavor="CSO4A9")
         await until_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD}")
 
 
@@ -133,14 +133,14 @@ async def test_another_server_with_the_name_is_found_first() -> None:
 
 async def test_suspend_observe_and_a_removed_policy_hold_it_back() -> None:
     async with running_server() as (system, old):
-        await annotate(system, *SERVER, suspend="true")
+        await system.annotate(*SERVER, suspend="true")
         await resize(system)
         await asyncio.sleep(40)
-        await annotate(system, *SERVER, suspend=None, mode="observe")
+        await system.annotate(*SERVER, suspend=None, mode="observe")
         status = await until_reason(system, "Observing", text=f"Would replace the server to resize it from {OLD}")
         assert (status["phase"], "resize" in status) == ("Active", False)
         await resize(system, resizePolicy=None)
-        await annotate(system, *SERVER, mode=None)
+        await system.annotate(*SERVER, mode=None)
         await until_reason(system, "ChangeRefused", text="only with spec.resizePolicy: Replace")
         assert check_server(system, OLD) == old
         await resize(system)
@@ -193,10 +193,10 @@ async def test_an_adopted_server_needs_an_edit_and_the_permission_to_delete_it()
         await resize(system)
         await until_reason(system, "ResizeBlocked", text="delete-policy=delete")
         assert check_server(system, OLD) == ids[SERVER]
-        await annotate(system, *SERVER, delete_policy="delete")
+        await system.annotate(*SERVER, delete_policy="delete")
         await until_replaced(system, ids[SERVER])
         await until_reason(system)
-        await annotate(system, *SERVER, resource_id=ids[SERVER])  # as a GitOps tool does
+        await system.annotate(*SERVER, resource_id=ids[SERVER])  # as a GitOps tool does
         await asyncio.sleep(5)
         assert (await until_reason(system))["resourceID"] == check_server(system, NEW)
 
@@ -228,7 +228,7 @@ async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) ->
             await other.ensure_namespace("default")
             await (apply_backup(saved, other) if source == "objects" else restore_database(system, other, saved))
             for item in saved if source == "etcd" else ():
-                await annotate(other, item["kind"], item["metadata"]["name"], installation="this")
+                await other.annotate(item["kind"], item["metadata"]["name"], installation="this")
             await until_reason(other, "ChangeRefused" if source == "objects" else "Ambiguous")
             assert check_server(system, NEW) == new
 

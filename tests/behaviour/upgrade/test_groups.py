@@ -49,7 +49,7 @@ async def test_without_groups_a_life_asks_for_none_of_their_kinds_and_for_no_sec
         await kinds.create_subject(system, "CloudServer")
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
-        paths = {item.path for item in kube.asked} | {call["path"] for call in await system.calls()}
+        paths = {item.path for item in kube.requests} | {call["path"] for call in await system.calls()}
         assert any("elasticips" in path for path in paths)
         words = (*GROUPED, "secrets", "Aruba.Database", "Aruba.Container")
         assert [path for path in paths if any(word in path for word in words)] == []

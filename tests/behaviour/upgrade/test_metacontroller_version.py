@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import copy
-import json
 
 import pytest
 
@@ -12,6 +11,7 @@ from hooks.aruba.names import operator_names
 from hooks.common.http import AsyncClient
 from hooks.manifests import composite_controllers
 from tests.support import kinds
+from tests.support.reports import parse_log
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 
@@ -55,7 +55,7 @@ async def test_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
             assert (code, told["error"]) == (400, "the CompositeController has webhooks of version v1, not v2")
             assert "4.17.2" in told["hint"]
         assert await system.writes(since) == []
-        lines = [json.loads(line) for line in system.log.getvalue().splitlines()]
+        lines = parse_log(system.log)
         (line,) = {line["error"] for line in lines if line["message"] == "refused"}
         assert line == told["error"]
         assert (await asked(system, kind, "customize", declared(kind)))[0] == 200

@@ -16,7 +16,6 @@ from hooks.common.clock import seeded_random
 from hooks.fakes.aruba_cloud.resource import Resource
 from tests.properties.campaign.replicas import Replicas
 from tests.properties.campaign.result import Result
-from tests.support.cloud_commands import annotate
 from tests.support.faults import FaultyKubernetes, drop_connection, lose_response, pass_through
 from tests.support.schedules import KINDS, RESYNC, SCHEDULE, create_schedule, schedule, skip_to
 from tests.support.system import CLOUD, System, running_system
@@ -91,7 +90,7 @@ class Trial:
             await self._watch(20)
         if self.good and self.chance.random() < 0.05:
             self.protected.add(name := max(self.good))
-            await annotate(system, "Backup", name, "deletion-protection", "true")
+            await system.annotate("Backup", name, deletion_protection="true")
         self.result.story.append(f"{day} {' '.join(faults) or 'calm'}: {' '.join(sorted(self.good))}")
 
     async def _skip_to(self, time: datetime) -> None:
@@ -106,7 +105,7 @@ class Trial:
             loses = scope["method"] != "GET" and self.chance.random() < 0.4
             await (lose_response if loses else pass_through)(app, scope, receive, send)
 
-        self.kube.trouble = (
+        self.kube.fault = (
             drop_connection if "kube_down" in faults else lose_replies if "lost_replies" in faults else None
         )
         self.replicas.kill(at_once=True) if "operator_down" in faults else self.replicas.ensure()

@@ -11,12 +11,12 @@ from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import CONFIRM
 from tests.support.component.user import User, blueprint, component, operator_annotations
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 GROUP = "things.example"
 """API group of the kind Widget."""
 GATES = "gates.example"
-"""API group of the kind Gate."""
+"""API group of the kind Gate: a custom object that is not ready, and so holds its wave, until the test opens it."""
 STATUS = {
     "Deployment": "/apis/apps/v1/namespaces/default/deployments/{}/status",
     "Gate": f"/apis/{GATES}/v1/namespaces/default/gates/{{}}/status",
@@ -60,7 +60,7 @@ class AppUser(User):
         return next((str(condition["message"]) for condition in (await self.status()).get("conditions", ())), "")
 
     async def inventory_entry(self, name: str) -> Object:
-        """Returns the record of a dependent."""
+        """Returns the entry of `status.inventory` for the object with this name."""
         return next(item for item in (await self.status()).get("inventory", ()) if item["name"] == name)
 
     async def until_status(self, state: str, text: str = "", within: float = 60.0) -> str:
@@ -89,9 +89,9 @@ class AppUser(User):
 
     async def set_status(self, kind: str, name: str, **status: Any) -> None:
         """Writes fields of the status, as a controller does."""
-        headers = {"Content-Type": "application/merge-patch+json"}
-        answer = await self.client.patch(STATUS[kind].format(name), json={"status": status}, headers=headers)
-        assert answer.is_success, answer.text
+        headers = MERGE_PATCH_HEADERS
+        response = await self.client.patch(STATUS[kind].format(name), json={"status": status}, headers=headers)
+        assert response.is_success, response.text
 
     async def run_deployment(self, name: str) -> None:
         """Reports one replica that is available."""

@@ -156,6 +156,7 @@ class PlatformTeam:
 
 @asynccontextmanager
 async def running_both(**options: Any) -> AsyncIterator[PlatformTeam]:
+    """Starts both operators in one cluster."""
     environ = {"ARUBA_KIND_GROUPS": "databases,keys,operations", **options.pop("environ", {})}
     async with (
         running_components() as cluster,

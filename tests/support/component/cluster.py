@@ -26,7 +26,7 @@ KUBE = "kube.test"
 
 
 class FakeCluster:
-    """Call `prepare` first. A test acts as the user, and in `run_component` as the controller of a Component."""
+    """The API without a running operator. Call `prepare` first. A test acts as the user and as the controller."""
 
     def __init__(self, api: KubernetesApi | None = None) -> None:
         self.clock = LoopClock()
@@ -38,8 +38,8 @@ class FakeCluster:
 
     async def prepare(self) -> FakeCluster:
         for crd in _crds():
-            answer = await self.client.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
-            assert answer.status_code == 201, answer.text
+            response = await self.client.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=crd)
+            assert response.status_code == 201, response.text
         await self.clock.sleep(1)
         return self
 
@@ -78,8 +78,8 @@ class FakeCluster:
     async def store(self, component: Object, source: FetchedSource) -> None:
         path = f"/apis/{API_VERSION}/namespaces/default/components/{component['metadata']['name']}/status"
         body = {**component, "status": {"sourceRef": source.status.model_dump()}}
-        answer = await self.client.put(path, json=body)
-        assert answer.status_code == 200, answer.text
+        response = await self.client.put(path, json=body)
+        assert response.status_code == 200, response.text
 
     async def get(self, resource: ApiResource, name: str, namespace: str = "default") -> Object | None:
         found = await self.objects.get(resource, namespace, name, self.deadline())
@@ -92,8 +92,8 @@ class FakeCluster:
         return found
 
     async def delete(self, resource: ApiResource, name: str) -> None:
-        answer = await self.client.delete(f"/apis/{API_VERSION}/namespaces/default/{resource.plural}/{name}")
-        assert answer.status_code in (200, 202), answer.text
+        response = await self.client.delete(f"/apis/{API_VERSION}/namespaces/default/{resource.plural}/{name}")
+        assert response.status_code in (200, 202), response.text
 
     async def versions(self) -> list[str]:
         """Returns the content of the file a.yaml in each BlueprintVersion."""
@@ -106,6 +106,6 @@ def _crds() -> list[Object]:
     return crds()
 
 
-def _written(answer: Any) -> Object:
-    assert isinstance(answer, dict), answer
-    return answer
+def _written(response: Any) -> Object:
+    assert isinstance(response, dict), response
+    return response

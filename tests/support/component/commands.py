@@ -59,6 +59,10 @@ class Commands:
 
     async def root_causes(self, line: str) -> dict[str, Any]:
         """Returns what `why -o json` says about each root cause, by `Kind/name`."""
-        answer = json.loads(await self(f"{line} -o json"))
-        roots = [obj for obj in answer["objects"] if any(key.items() <= obj.items() for key in answer["rootCauses"])]
+        explanation = json.loads(await self(f"{line} -o json"))
+        roots = [
+            obj
+            for obj in explanation["objects"]
+            if any(key.items() <= obj.items() for key in explanation["rootCauses"])
+        ]
         return {f"{root['kind']}/{root['name']}": root for root in roots}

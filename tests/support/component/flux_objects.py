@@ -6,7 +6,7 @@ import yaml
 
 from tests.support.component.app import AppUser
 from tests.support.component.user import User, crd_manifest
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 GROUPS = {"Kustomization": "kustomize.toolkit.fluxcd.io", "HelmRelease": "helm.toolkit.fluxcd.io"}
 _REQUIRED = {
@@ -38,5 +38,5 @@ async def installed_by_flux(
     await user.apply(flux_object(kind, name, namespace, **{"suspend": True} | spec))
     path = f"/apis/{group}/v1/namespaces/{namespace}/{kind.lower()}s/{name}/status"
     status = {"inventory": {"entries": entries}} if entries else {"history": [{"version": 1}]}
-    headers = {"Content-Type": "application/merge-patch+json"}
+    headers = MERGE_PATCH_HEADERS
     (await user.client.patch(path, json={"status": status}, headers=headers)).raise_for_status()

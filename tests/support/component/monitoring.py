@@ -1,4 +1,4 @@
-"""Reads what the Component operator tells: Events, notifications and metrics."""
+"""Reads the Events, notifications and metrics of the Component operator."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def enable_notifications(
 async def events(user: User, kind: str) -> list[Object]:
     """Returns the operator's Events on objects of a kind, the oldest first."""
     await asyncio.sleep(0.1)
-    items = (await user.client.get("/api/v1/events")).json()["items"]
+    items = await user.events()
     found = [
         item
         for item in items

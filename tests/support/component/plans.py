@@ -37,6 +37,8 @@ _LISTS = (
 
 
 class PlanOutput(NamedTuple):
+    """The exit code, the text, the changes and the JSON of a plan."""
+
     code: int
     text: str
     changes: list[ObjectChange]
@@ -78,8 +80,8 @@ async def _snapshot(user: AppUser) -> dict[Key, Object]:
     """Returns the objects of these scenarios. Those of other tests may still come and go in a shared cluster."""
     found = {}
     for path in _LISTS:
-        answer = await user.client.get(path)
-        page = answer.json() if answer.is_success else {}
+        response = await user.client.get(path)
+        page = response.json() if response.is_success else {}
         for item in page.get("items", ()):
             obj = item | {"apiVersion": page["apiVersion"], "kind": page["kind"].removesuffix("List")}
             found[Key.of(obj)] = obj
@@ -92,6 +94,7 @@ async def _inventory(user: AppUser) -> set[str]:
 
 
 def _actual_verb(old: Object | None, new: Object | None, released: bool) -> str:
+    """Returns what has happened to an object, in the words of a plan. `released`: it has left the inventory."""
     if old is None or new is None:
         return "delete" if old else "create"
     if old["metadata"]["uid"] != new["metadata"]["uid"]:

@@ -42,7 +42,7 @@ def with_flux(names: OperatorNames) -> list[Object]:
 
 
 class ComponentSystem(FakeCluster, Waiting):
-    """A test acts as the user, and the operator does the rest."""
+    """The Component operator with all that it talks to. A test acts through `user()`."""
 
     timeout = 60.0
 

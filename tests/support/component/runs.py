@@ -93,4 +93,5 @@ def hook_job(name: str, events: str, policy: str = "", ttl: int | None = None, t
 
 
 async def touch_component(user: AppUser, text: str = "now") -> None:
+    """Changes an annotation of the Component, which starts a new revision."""
     await user.patch("Component", "app", {"metadata": {"annotations": {"again": text}}})

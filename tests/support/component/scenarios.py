@@ -182,4 +182,4 @@ SCENARIOS: dict[str, Callable[[AppUser], Awaitable[None]]] = {
     "CS 55": replace_removes_foreign_fields,
     "CS 56": recreate_makes_a_new_object,
 }
-"""By number, for the test of each backend."""
+"""By their numbers in tests/component/scenarios.md, for the test of each backend."""

@@ -1,4 +1,7 @@
-"""Scenarios about ServiceAccounts and remote clusters. They run on small Kubernetes APIs and on real API servers."""
+"""Scenarios about ServiceAccounts and remote clusters. They run on any API server.
+
+Objects such as `cs85` are named after the number of their scenario in tests/component/scenarios.md.
+"""
 
 from __future__ import annotations
 
@@ -216,4 +219,7 @@ async def lookups_in_two_clusters(audited: AuditedUser, remote: User, kubeconfig
     await _revoke(user, "cs38")
 
 
-SCENARIOS = {"cs_85": permissions_are_granted_and_revoked, "cs_85_audited": only_config_maps, "cs_86": default_account}
+SCENARIOS = {
+    scenario.__name__: scenario for scenario in (permissions_are_granted_and_revoked, only_config_maps, default_account)
+}
+"""The scenarios that need only one cluster."""

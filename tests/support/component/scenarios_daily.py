@@ -14,9 +14,10 @@ from tests.support.component.scenarios_edits import another_manager, to_yaml_tex
 from tests.support.component.scenarios_protection import remove
 from tests.support.component.user import blueprint, component, crd_manifest, custom_object
 from tests.support.rendering import chart
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 LONG = 240.0
+"""Seconds to wait for a rollback on a real API server."""
 
 
 async def deploy_files(user: AppUser, name: str, files: Object, **spec: object) -> None:
@@ -105,19 +106,19 @@ async def others_can_go_on_applying(user: AppUser, name: str) -> None:
         pod = {"containers": [{"name": "main", "env": [{"name": f"THEIRS{number}", "value": "x"}]}]}
         spec = {"minReadySeconds": number, "template": {"spec": pod}}
         meta = {"name": name, "annotations": {"example.com/mark": str(number)}}
-        answer = await user.client.patch(
+        response = await user.client.patch(
             f"{path}?fieldManager=injector&force={str(force).lower()}",
             json={"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": spec},
             headers={"Content-Type": "application/apply-patch+yaml"},
         )
-        assert answer.is_success, answer.text
+        assert response.is_success, response.text
 
     paths = ["/spec/replicas", "/spec/minReadySeconds", "/metadata/annotations", "/spec/template/spec/containers/*/env"]
     ready = [{"apiVersion": "apps/v1", "kind": "Deployment", "current": "true"}]
     await deploy_files(user, name, objects(1), ignoreFields=[{"paths": paths}], healthCheckExprs=ready)
     await user.until_state("Ready", name)
     await inject(7, force=True)
-    merge = {"Content-Type": "application/merge-patch+json"}
+    merge = MERGE_PATCH_HEADERS
     scaled = await user.client.patch(f"{path}/scale?fieldManager=hpa", json={"spec": {"replicas": 1}}, headers=merge)
     if scaled.status_code == 501:  # local mode has no such subresource
         await another_manager(user).patch("Deployment", name, {"spec": {"replicas": 1}})

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
-
 import yaml
 
 from hooks.component.model.names import UPDATE_POLICY
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.plans import plan
+from tests.support.component.registry import Scenarios
 from tests.support.component.scenarios_protection import KEEP, change_manifests, deploy, remove, uid
 from tests.support.component.user import (
     User,
@@ -19,15 +18,10 @@ from tests.support.component.user import (
     custom_object,
     operator_annotations,
 )
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {}
+SCENARIOS = Scenarios()
 API_ERROR_PREFIX = "The Kubernetes API answered"
-
-
-def scenario(play):
-    SCENARIOS[play.__name__.replace("_", "-")] = play
-    return play
 
 
 def workload(
@@ -52,7 +46,7 @@ def another_manager(user: User) -> User:
     return User(user.client, user.clock, manager="another-tool")
 
 
-@scenario
+@SCENARIOS.add
 async def removed_versions(user: AppUser, name: str) -> None:
     group = f"{name}.example"
     crd = yaml.safe_load(crd_manifest(group, "Relic"))
@@ -62,12 +56,12 @@ async def removed_versions(user: AppUser, name: str) -> None:
     relic = custom_object(group, name, "Relic")
     await deploy(user, name, relic.replace("/v1", "/v1beta1") + "spec: {size: 1, dropped: true}\n")
     for version in ("v1alpha1", "v1"):  # another manager has an entry for each
-        answer = await user.client.patch(
+        response = await user.client.patch(
             f"/apis/{group}/{version}/namespaces/default/relics/{name}?fieldManager=another-tool",
             json={"spec": {version: True}},
-            headers={"Content-Type": "application/merge-patch+json"},
+            headers=MERGE_PATCH_HEADERS,
         )
-        assert answer.is_success, answer.text
+        assert response.is_success, response.text
     await user.apply(crd)
 
     async def removed() -> bool:
@@ -85,7 +79,7 @@ async def removed_versions(user: AppUser, name: str) -> None:
     await user.delete("CustomResourceDefinition", crd["metadata"]["name"])
 
 
-@scenario
+@SCENARIOS.add
 async def defaults_give_way(user: AppUser, name: str) -> None:
     before = (
         workload(name, pod={"volumes": [{"name": "data"}]}),
@@ -113,7 +107,7 @@ async def defaults_give_way(user: AppUser, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def fields_of_others_give_way(user: AppUser, name: str) -> None:
     """Another tool has applied the objects before. Of its fields, only those go that the manifest excludes."""
 
@@ -136,7 +130,7 @@ async def fields_of_others_give_way(user: AppUser, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def service_types(user: AppUser, name: str) -> None:
     await deploy(user, name, service(name, type="NodePort", sessionAffinity="ClientIP"))
     for spec in ({"type": "ClusterIP"}, {"type": "ExternalName", "externalName": "example.org"}, {"type": "NodePort"}):
@@ -147,7 +141,7 @@ async def service_types(user: AppUser, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def duplicate_entries(user: AppUser, name: str) -> None:
     env = [{"name": "MODE", "value": "a"}, {"name": "MODE", "value": "b"}]
     ports = [{"containerPort": 80, "name": "web"}, {"containerPort": 80, "name": "metrics"}]
@@ -165,7 +159,7 @@ async def duplicate_entries(user: AppUser, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def renamed_services(user: AppUser, name: str) -> None:
     """The API server hands out such low ports and addresses last."""
     fixed = {
@@ -188,7 +182,7 @@ async def renamed_services(user: AppUser, name: str) -> None:
         await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def refused_updates(user: AppUser, name: str) -> None:
     await user.apply(blueprint(name, job(name)), component(name))
     await user.until_live("Job", name)
@@ -208,7 +202,7 @@ async def refused_updates(user: AppUser, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def kept_with_kubectl(user: AppUser, name: str) -> None:
     """The annotation outlasts an update, and the chart that drops the object."""
 

@@ -1,6 +1,6 @@
 """Scenarios about Namespaces, owners and deletion that run on any API server.
 
-Each uses only names of its own, and leaves nothing behind.
+Each leaves nothing behind, and names its objects after its number in tests/component/scenarios.md, such as `cs-64`.
 """
 
 from __future__ import annotations
@@ -188,4 +188,4 @@ SCENARIOS: dict[str, Scenario] = {
     "CS 71": foreign_instance,
     "CS 74": finalizer_of_a_crd,
 }
-"""By number, for the test of each backend."""
+"""By their numbers in tests/component/scenarios.md, for the test of each backend."""

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
-
 import yaml
 
 from hooks.component.model.names import API_VERSION, CONFIRM, DELETE_POLICY, OWNER_ID
 from tests.support.component.app import manifest
+from tests.support.component.registry import Scenarios
 from tests.support.component.user import (
     User,
     blueprint,
@@ -17,15 +16,10 @@ from tests.support.component.user import (
     custom_object,
     operator_annotations,
 )
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 KEEP = {"helm.sh/resource-policy": "keep"}
-SCENARIOS: dict[str, Callable[[User, str], Awaitable[None]]] = {}
-
-
-def scenario(play):
-    SCENARIOS[play.__name__.replace("_", "-")] = play
-    return play
+SCENARIOS = Scenarios()
 
 
 async def deploy(user: User, name: str, *manifests: str, annotations: Object | None = None, **spec) -> None:
@@ -57,7 +51,7 @@ async def remove(user: User, name: str) -> None:
 
 
 async def uid(user: User, kind: str, name: str, namespace: str = "default") -> str | None:
-    """Returns None for an object that is gone or on its way."""
+    """Returns the UID, or None for an object that is gone or being deleted."""
     meta = (await user.get(kind, name, namespace) or {}).get("metadata", {})
     return None if meta.get("deletionTimestamp") else meta.get("uid")
 
@@ -75,7 +69,7 @@ async def annotate(user: User, kind: str, name: str, annotations: Object) -> Non
 async def patch_component(user: User, name: str, change_manifests: Object) -> None:
     path, headers = (
         f"/apis/{API_VERSION}/namespaces/default/components/{name}",
-        {"Content-Type": "application/merge-patch+json"},
+        MERGE_PATCH_HEADERS,
     )
     assert (await user.client.patch(path, json=change_manifests, headers=headers)).is_success
 
@@ -86,7 +80,7 @@ def namespace(name: str, label: str = "a", **annotations) -> str:
     return yaml.safe_dump(body)
 
 
-@scenario
+@SCENARIOS.add
 async def orphan_while_suspended(user: User, name: str) -> None:
     """The spec counts although no pass has rendered it. An object's own `delete` still holds."""
     await deploy(user, name, config_map(name), config_map(f"{name}-own", delete_policy="delete"))
@@ -96,7 +90,7 @@ async def orphan_while_suspended(user: User, name: str) -> None:
     assert not await uid(user, "ConfigMap", f"{name}-own")
 
 
-@scenario
+@SCENARIOS.add
 async def orphan_with_another_path(user: User, name: str) -> None:
     files = {"a/x.yaml": config_map(f"{name}-a"), "b/x.yaml": config_map(f"{name}-b")}
     await user.apply(blueprint(name) | {"spec": {"files": files}}, component(name, path="a"))
@@ -107,7 +101,7 @@ async def orphan_with_another_path(user: User, name: str) -> None:
     assert await uid(user, "ConfigMap", f"{name}-a")
 
 
-@scenario
+@SCENARIOS.add
 async def live_annotations(user: User, name: str) -> None:
     """Also a misspelt policy keeps an object."""
     annotations_by_suffix = {
@@ -128,14 +122,14 @@ async def live_annotations(user: User, name: str) -> None:
     assert await uid(user, "ConfigMap", name)
 
 
-@scenario
+@SCENARIOS.add
 async def live_annotation_outlasts_updates(user: User, name: str) -> None:
     """The default update policy removes all other fields that kubectl has set."""
     policies = ("ssa-override", "replace")
     await deploy(user, name, *(config_map(f"{name}-{item}", update_policy=item) for item in policies))
     for policy in policies:
         path = f"/api/v1/namespaces/default/configmaps/{name}-{policy}?fieldManager=kubectl-annotate"
-        body, headers = {"metadata": {"annotations": KEEP}}, {"Content-Type": "application/merge-patch+json"}
+        body, headers = {"metadata": {"annotations": KEEP}}, MERGE_PATCH_HEADERS
         assert (await user.client.patch(path, json=body, headers=headers)).is_success
     for text in "ab":
         await change_manifests(
@@ -145,7 +139,7 @@ async def live_annotation_outlasts_updates(user: User, name: str) -> None:
     assert [(await user.live("ConfigMap", f"{name}-{item}"))["data"] for item in policies] == [{"text": "b"}] * 2
 
 
-@scenario
+@SCENARIOS.add
 async def kept_is_not_purged(user: User, name: str) -> None:
     await deploy(
         user, name, config_map(name, purge_order=0, delete_policy="orphan"), config_map(f"{name}-b", purge_order=0)
@@ -155,7 +149,7 @@ async def kept_is_not_purged(user: User, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def cascade_orphan(user: User, name: str) -> None:
     await deploy(user, name, config_map(name, delete_policy="delete"))
     lease = f"component-{await uid(user, 'Component', name)}"
@@ -167,7 +161,7 @@ async def cascade_orphan(user: User, name: str) -> None:
     await user.delete("Blueprint", name)
 
 
-@scenario
+@SCENARIOS.add
 async def namespace_with_others(user: User, name: str) -> None:
     await deploy(user, name, namespace(name))
     await deploy(user, f"{name}-guest", config_map("data", name))
@@ -176,7 +170,7 @@ async def namespace_with_others(user: User, name: str) -> None:
     assert await uid(user, "ConfigMap", "data", name)
 
     async def explained() -> bool:
-        events = (await user.client.get("/api/v1/events")).json()["items"]
+        events = await user.events()
         why = f"Namespace {name} is kept, because it contains ConfigMap {name}/data, which belongs to "
         return any(event["reason"] == "Kept" and why in event["message"] for event in events)
 
@@ -184,7 +178,7 @@ async def namespace_with_others(user: User, name: str) -> None:
     await remove(user, f"{name}-guest")
 
 
-@scenario
+@SCENARIOS.add
 async def namespace_with_kept(user: User, name: str) -> None:
     """The objects left the inventory long before their Namespaces. One was kept only by the spec of that time."""
     spaces = namespace(name), namespace(f"{name}-b")
@@ -200,7 +194,7 @@ async def namespace_with_kept(user: User, name: str) -> None:
     assert await uid(user, "Namespace", f"{name}-b")
 
 
-@scenario
+@SCENARIOS.add
 async def namespace_from_before(user: User, name: str) -> None:
     """It is younger than the Component here, but older than its manifest."""
     await deploy(user, name, config_map(name))
@@ -212,7 +206,7 @@ async def namespace_from_before(user: User, name: str) -> None:
     assert [end for end in ("", "-given", "-new") if await uid(user, "Namespace", name + end)] == [""]
 
 
-@scenario
+@SCENARIOS.add
 async def unserved_definition(user: User, name: str) -> None:
     group, kind = f"{name}.example", "Relic"
     await deploy(user, name, crd_manifest(group, kind))
@@ -233,7 +227,7 @@ async def unserved_definition(user: User, name: str) -> None:
     await user.delete("Blueprint", name)
 
 
-@scenario
+@SCENARIOS.add
 async def recreate_spares(user: User, name: str) -> None:
     """The Component-wide policy updates a Namespace and kept objects in place, also one that only becomes kept."""
 
@@ -258,7 +252,7 @@ async def recreate_spares(user: User, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def recreate_a_namespace(user: User, name: str) -> None:
     await deploy(user, name, namespace(name, update_policy="recreate"), config_map("data", name))
     before = await uid(user, "ConfigMap", "data", name)
@@ -270,7 +264,7 @@ async def recreate_a_namespace(user: User, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def misspelt_field(user: User, name: str) -> None:
     """Neither a replacement nor a re-creation empties the object."""
     for policy in ("replace", "recreate"):
@@ -284,6 +278,7 @@ async def misspelt_field(user: User, name: str) -> None:
 
 
 async def _move(user: User, name: str, first: int) -> None:
+    """Moves a ConfigMap to another Component. The old owner is edited first if `first` is 0, else the new one."""
     sides = f"{name}-from", f"{name}-to"
     await deploy(user, sides[0], config_map(name), config_map(sides[0]))
     await deploy(user, sides[1], config_map(sides[1]))
@@ -305,17 +300,17 @@ async def _move(user: User, name: str, first: int) -> None:
     assert await user.get("ConfigMap", name) is None
 
 
-@scenario
+@SCENARIOS.add
 async def move_old_first(user: User, name: str) -> None:
     await _move(user, name, 0)
 
 
-@scenario
+@SCENARIOS.add
 async def move_new_first(user: User, name: str) -> None:
     await _move(user, name, 1)
 
 
-@scenario
+@SCENARIOS.add
 async def owner_is_gone(user: User, name: str) -> None:
     await deploy(user, f"{name}-old", config_map(name), deletePolicy="Orphan")
     await remove(user, f"{name}-old")
@@ -324,9 +319,9 @@ async def owner_is_gone(user: User, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def consent(user: User, name: str) -> None:
-    """The rest goes on meanwhile. A confirmed Namespace waits for the other objects, which may be in it."""
+    """The other objects are applied and pruned meanwhile. A confirmed Namespace waits for the objects in it."""
     group = f"{name}.example"
     held = [namespace(name), crd_manifest(group, "Treasure")]
     await deploy(user, name, config_map(name), config_map("plain", name), *held, annotations={"prune": "confirm-data"})

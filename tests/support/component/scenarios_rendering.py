@@ -43,4 +43,4 @@ async def lookups(user: AppUser) -> None:
     await user.delete("ConfigMap", "other")
 
 
-SCENARIOS = {"cs_27": capabilities, "cs_38": lookups}
+SCENARIOS = {"capabilities": capabilities, "lookups": lookups}

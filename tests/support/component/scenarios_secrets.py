@@ -20,7 +20,7 @@ MISTAKES = {
     _MAP + "data:\n  a: {{ .starred }}\n": "a value that begins with * needs quotes",
     _MAP + "  annotations:\n    a: {{ .number }}\n": 'metadata.annotations has (hidden) for "a"',
 }
-"""Manifests, and what the user is told."""
+"""Manifests, and the message that each must get."""
 
 
 async def assert_secrets_are_hidden(user: AppUser, *secrets: str) -> None:

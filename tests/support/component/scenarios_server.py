@@ -20,7 +20,7 @@ REFUSED = {
     ),
     config_map("Bad_Name"): "Cannot create ConfigMap default/Bad_Name: the Kubernetes API answered 422: ConfigMap",
 }
-"""Manifests, and what the user is told."""
+"""Manifests, and the message that each must get."""
 
 
 def _service(name: str, port: int, policy: str) -> str:

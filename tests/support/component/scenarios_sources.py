@@ -1,4 +1,7 @@
-"""CS 10-21 and failing sources, on any API server. Each has names of its own, so they can run at the same time."""
+"""Scenarios about the sources of Flux and HTTP sources, on any API server.
+
+Each has names of its own, so they can run at the same time. `cs10` is scenario 10 of tests/component/scenarios.md.
+"""
 
 from __future__ import annotations
 
@@ -280,6 +283,7 @@ async def url_is_down(flux: FakeSourceController) -> None:
 
 
 TAGGED = ("GitRepository", "OCIRepository", "HelmChart")
+"""The kinds of sources that can select a version."""
 WITH_FLUX = (
     source_comes_later,
     no_such_folder,
@@ -295,5 +299,6 @@ WITH_FLUX = (
     server_is_down,
     url_is_down,
 )
+"""The scenarios that also run with the real source controller."""
 FORGED = (ready_for_an_older_spec, no_artifact, dangerous_paths)
 """These need a status or an archive that the real source controller does not make on demand."""

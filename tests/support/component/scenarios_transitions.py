@@ -2,24 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
-
 import yaml
 
 from hooks.component.model.names import API_VERSION, RECONCILE_AT
 from tests.support.component.app import confirm, deployment, job, manifest
+from tests.support.component.registry import Scenarios
 from tests.support.component.scenarios_protection import change_manifests, deploy, remove, uid, until_next_revision
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 PVC = "PersistentVolumeClaim"
-SCENARIOS: dict[str, Callable[[User, str], Awaitable[None]]] = {}
+SCENARIOS = Scenarios()
 CLAIM_SPEC = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-
-
-def scenario(play):
-    SCENARIOS[play.__name__.replace("_", "-")] = play
-    return play
 
 
 def stateful_set(name: str, image: str = "db:1", size: str = "1Gi", replicas: int = 0, **retention: str) -> str:
@@ -72,7 +66,7 @@ async def lose_lease(user: User, name: str) -> None:
     await user.delete("Lease", f"component-{await uid(user, 'Component', name)}")
 
 
-@scenario
+@SCENARIOS.add
 async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str) -> None:
     await deploy(user, name, stateful_set(name, whenDeleted="Delete"), updatePolicy="Recreate")
     before = await user.live("StatefulSet", name)
@@ -89,7 +83,7 @@ async def recreate_spares_a_stateful_set_that_owns_claims(user: User, name: str)
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def orphaning_deletion_without_a_lease(user: User, name: str) -> None:
     await deploy(user, name, stateful_set(name, whenDeleted="Delete"), config_map(name))
     await lose_lease(user, name)
@@ -109,7 +103,7 @@ async def orphaning_deletion_without_a_lease(user: User, name: str) -> None:
         await user.delete(kind, name)
 
 
-@scenario
+@SCENARIOS.add
 async def ordinary_deletions_without_a_lease(user: User, name: str) -> None:
     for propagation in ("Foreground", "Background"):
         await deploy(user, name, stateful_set(name, whenDeleted="Delete"))
@@ -120,7 +114,7 @@ async def ordinary_deletions_without_a_lease(user: User, name: str) -> None:
     await user.delete("Blueprint", name)
 
 
-@scenario
+@SCENARIOS.add
 async def a_job_of_flux_is_only_adopted(user: User, name: str) -> None:
     """Flux applies the manifest as Go's types print it, with an empty `metadata` in the template."""
     plain = yaml.safe_load(job(name))
@@ -140,7 +134,7 @@ async def a_job_of_flux_is_only_adopted(user: User, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
     script, other = config_map(name, text='rm -rf "${CACHE_DIR}/"*'), config_map(f"{name}-same")
     await apply_as_flux(user, script, other)
@@ -156,7 +150,7 @@ async def a_changed_script_stops_the_takeover(user: User, name: str) -> None:
     await remove(user, name)
 
 
-@scenario
+@SCENARIOS.add
 async def a_restart_by_kubectl_outlasts_the_takeover(user: User, name: str) -> None:
     await apply_as_flux(user, stateful_set(name))
     restart = {"template": {"metadata": {"annotations": {"kubectl.kubernetes.io/restartedAt": "2026-01-01T00:00:00Z"}}}}
@@ -188,7 +182,7 @@ async def scaled_before_the_takeover(user: User, name: str) -> None:
     """Only a real API server has the subresource `scale`."""
     await apply_as_flux(user, deployment(name))
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}/scale?fieldManager=kubectl"
-    headers = {"Content-Type": "application/merge-patch+json"}
+    headers = MERGE_PATCH_HEADERS
     assert (await user.client.patch(path, json={"spec": {"replicas": 0}}, headers=headers)).is_success
     await deploy(user, name, deployment(name))
     await reapply(user, name)

@@ -11,20 +11,16 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import MOVED, OWNER_ID, ROLLBACK
 from tests.support.component.app import AppUser
 from tests.support.component.commands import Commands
+from tests.support.component.registry import Scenarios
 from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import chart
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
-SCENARIOS: dict[str, Callable[[AppUser, str], Awaitable[None]]] = {}
+SCENARIOS = Scenarios()
 OLD, NEW = "v1beta1", "v1"
 CHART = chart(all="{{ .Values.all }}")
 INVALID_IN_NEW_VERSION = "which the cluster no longer serves, and is not valid in"
-
-
-def scenario(play):
-    SCENARIOS[play.__name__.replace("_", "-")] = play
-    return play
 
 
 class Gadgets:
@@ -87,7 +83,7 @@ class Gadgets:
         await self.user.until_gone("Component", self.name, within=120)
 
 
-@scenario
+@SCENARIOS.add
 async def pruned(user: AppUser, name: str) -> None:
     gadgets = Gadgets(user, name)
     await gadgets.install()
@@ -101,7 +97,7 @@ async def pruned(user: AppUser, name: str) -> None:
     assert "managedFields" not in (await user.live(gadgets.kind, "kept"))["metadata"]  # the API server drops them
 
 
-@scenario
+@SCENARIOS.add
 async def deleted_with_hooks(user: AppUser, name: str) -> None:
     gadgets = Gadgets(user, name)
     await gadgets.install()
@@ -118,7 +114,7 @@ async def deleted_with_hooks(user: AppUser, name: str) -> None:
     assert await gadgets.spec("last") == {"size": 7, "mode": "auto"}
 
 
-@scenario
+@SCENARIOS.add
 async def adopted(user: AppUser, name: str) -> None:
     gadgets = Gadgets(user, name)
     await gadgets.install()
@@ -128,7 +124,7 @@ async def adopted(user: AppUser, name: str) -> None:
     assert await gadgets.spec("a") == {"extra": 2, "mode": "auto"}
 
 
-@scenario
+@SCENARIOS.add
 async def hook_invalid_in_new_version(user: AppUser, name: str) -> None:
     gadgets = Gadgets(user, name)
     await gadgets.install()
@@ -141,7 +137,7 @@ async def hook_invalid_in_new_version(user: AppUser, name: str) -> None:
     await user.until_gone("Component", name)
 
 
-@scenario
+@SCENARIOS.add
 async def rolled_back(user: AppUser, name: str) -> None:
     """The chart has the CRD, and its third revision removes the old version."""
     gadgets, run, history = Gadgets(user, name), Commands(user), {"rollback": {"history": 3}}
@@ -171,7 +167,7 @@ async def take_over(gadgets: Gadgets, install: Callable[[Object], Awaitable[obje
     await gadgets.install()
     await install(gadgets.values(gadgets.manifest(OLD, "a", spec)))
     path = f"/apis/{gadgets.group}/{OLD}/namespaces/default/{gadgets.kind.lower()}s/a?fieldManager=another-tool"
-    headers = {"Content-Type": "application/merge-patch+json"}
+    headers = MERGE_PATCH_HEADERS
     assert (await user.client.patch(path, json={"spec": {"theirs": 1}}, headers=headers)).is_success
     await gadgets.remove_old_version()
     before = await user.live(gadgets.kind, "a")

@@ -8,7 +8,7 @@ import yaml
 
 from tests.support.component.app import manifest
 from tests.support.component.user import User
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 PVC = "PersistentVolumeClaim"
 
@@ -78,19 +78,19 @@ def storage_class(name: str, **fields: Any) -> Object:
 async def scale(user: User, plural: str, name: str, replicas: int, namespace: str = "default") -> None:
     """Sets the replicas as the controller of autoscalers does."""
     path = f"/apis/apps/v1/namespaces/{namespace}/{plural}/{name}/scale?fieldManager=kube-controller-manager"
-    headers = {"Content-Type": "application/merge-patch+json"}
-    answer = await user.client.patch(path, json={"spec": {"replicas": replicas}}, headers=headers)
-    if answer.status_code == 501:  # the small Kubernetes API has no such subresource
+    headers = MERGE_PATCH_HEADERS
+    response = await user.client.patch(path, json={"spec": {"replicas": replicas}}, headers=headers)
+    if response.status_code == 501:  # the small Kubernetes API has no such subresource
         path = path.replace("/scale?", "?")
-        answer = await user.client.patch(path, json={"spec": {"replicas": replicas}}, headers=headers)
-    assert answer.is_success, answer.text
+        response = await user.client.patch(path, json={"spec": {"replicas": replicas}}, headers=headers)
+    assert response.is_success, response.text
 
 
 async def set_phase(user: User, claim: str, phase: str, namespace: str = "default") -> None:
     path = f"/api/v1/namespaces/{namespace}/persistentvolumeclaims/{claim}/status"
-    headers = {"Content-Type": "application/merge-patch+json"}
-    answer = await user.client.patch(path, json={"status": {"phase": phase}}, headers=headers)
-    assert answer.is_success, answer.text
+    headers = MERGE_PATCH_HEADERS
+    response = await user.client.patch(path, json={"status": {"phase": phase}}, headers=headers)
+    assert response.is_success, response.text
 
 
 def size_of(claim: Object) -> str:

@@ -15,6 +15,7 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import Stale
 from hooks.component.model.names import API_VERSION, PREFIX
 from hooks.kube.dynamic import DynamicClient
+from tests.support.reports import read_events
 from tests.support.types import Object
 from tests.support.waiting import Waiting
 
@@ -69,10 +70,17 @@ class User(Waiting):
         """Deletes an object and does not wait until it is gone. Like kubectl, it deletes any version of the object."""
         while True:
             live = await self.live(kind, name, namespace)
-            answer = await self._objects.delete(await self._resource(kind), live, self._deadline())
-            if not isinstance(answer, Stale):  # the operator may have written the status meanwhile
+            response = await self._objects.delete(await self._resource(kind), live, self._deadline())
+            if not isinstance(response, Stale):  # the operator may have written the status meanwhile
                 break
-        assert answer is None or isinstance(answer, dict), answer
+        assert response is None or isinstance(response, dict), response
+
+    async def events(self, **filters: str) -> list[Object]:
+        """Returns the Events that match the filters of `read_events`."""
+        return await read_events(self.client, **filters)
+
+    async def event_messages(self, **filters: str) -> list[str]:
+        return [event["message"] for event in await self.events(**filters)]
 
     async def until_gone(self, kind: str, name: str, namespace: str = "default", within: float = 60.0) -> None:
         async def gone() -> bool:

@@ -63,7 +63,7 @@ async def _create(user: User, item: Object) -> None:
         answers.append(await user.client.patch(f"{path}/status", json={"status": item["status"]}, headers=headers))
     fields = {"metadata": {"managedFields": meta["managedFields"]}}
     answers.append(await user.client.patch(path, json=fields, headers=headers))
-    assert all(answer.is_success for answer in answers), [answer.text for answer in answers]
+    assert all(response.is_success for response in answers), [response.text for response in answers]
 
 
 async def dependents(user: User) -> dict[str, Object]:
@@ -76,5 +76,5 @@ async def dependents(user: User) -> dict[str, Object]:
 
 
 async def forecasts(user: User) -> list[str]:
-    events = (await user.client.get("/api/v1/namespaces/default/events")).json()["items"]
+    events = await user.events()
     return [event["message"] for event in events if event["reason"] == "Observing"]

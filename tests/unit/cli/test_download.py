@@ -46,7 +46,7 @@ class Account:
         self.project = self.world.project
         used = {"vpc": ("VPC", "Shop-Net"), "subnet": ("Subnet", "Shop-Front")}
         used["securityGroup"] = ("SecurityGroup", "Shop-Db")
-        network = {f"{name}Uri": self.world.made[key]["uri"] for name, key in used.items()}
+        network = {f"{name}Uri": self.world.resources[key]["uri"] for name, key in used.items()}
         server = self._add("DBaaS", "shop-server", networking=network)
         self.database = self._add("DBaaSDatabase", "shop")
         source = {"dbaas": {"uri": self.simulator.world.store.find(server).uri}, "database": {"name": "shop"}}
