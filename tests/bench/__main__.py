@@ -17,7 +17,7 @@ import uvloop
 from tests.bench.figures import Figure
 from tests.bench.scenarios import SCENARIOS, Scenario
 from tests.bench.shipped import ROOT
-from tests.e2e.installed import BINARY, DEFINITIONS
+from tests.e2e.metacontroller import BINARY, DEFINITIONS
 from tests.support.time import virtual_loop
 
 OUTPUT = Path("dist/bench")
@@ -26,7 +26,7 @@ OUTPUT = Path("dist/bench")
 def chosen(only: str) -> list[tuple[str, int]]:
     """Returns name and size of each run for a text such as `life:20,idle`. Size 0 is for scenarios without sizes."""
     runs = []
-    for word in only.replace(",", " ").split() or [name for name, one in SCENARIOS.items() if one.default]:
+    for word in only.replace(",", " ").split() or [name for name, scenario in SCENARIOS.items() if scenario.default]:
         name, _, size = word.partition(":")
         if name not in SCENARIOS:
             sys.exit(f"bench: ONLY names the unknown scenario {name}: use {', '.join(SCENARIOS)}")

@@ -20,7 +20,7 @@ IDLE = 2.0
 PROBE_INTERVAL = 0.25
 
 
-class Answer(NamedTuple):
+class Reply(NamedTuple):
     status: int
     headers: dict[str, str]
     body: bytes
@@ -34,7 +34,7 @@ class Caller(AsyncBaseTransport):
         self._port = port
         self._idle: list[tuple[asyncio.StreamReader, asyncio.StreamWriter, float]] = []
 
-    async def send(self, method: str, path: str, body: bytes = b"") -> Answer:
+    async def send(self, method: str, path: str, body: bytes = b"") -> Reply:
         reader, writer = await self._connection()
         head = (
             f"{method} {path} HTTP/1.1\r\nHost: {HOST}\r\nAuthorization: Bearer {TOKEN}\r\n"
@@ -42,15 +42,15 @@ class Caller(AsyncBaseTransport):
         )
         try:
             writer.write(head.encode() + body)
-            answer = await _read(reader)
+            response = await _read(reader)
         except BaseException:
             writer.close()
             raise
-        if answer.headers.get("connection") == "close":
+        if response.headers.get("connection") == "close":
             writer.close()
         else:
             self._idle.append((reader, writer, time.monotonic()))
-        return answer
+        return response
 
     async def handle_async_request(self, request: Request) -> Response:
         status = 0
@@ -75,7 +75,7 @@ class Caller(AsyncBaseTransport):
         return await asyncio.open_connection(HOST, self._port)
 
 
-async def _read(reader: asyncio.StreamReader) -> Answer:
+async def _read(reader: asyncio.StreamReader) -> Reply:
     first, *lines = (await reader.readuntil(b"\r\n\r\n")).decode().strip().lower().split("\r\n")
     headers = dict(line.split(": ", 1) for line in lines)
     body = await reader.readexactly(int(headers.get("content-length", 0)))
@@ -84,7 +84,7 @@ async def _read(reader: asyncio.StreamReader) -> Answer:
         size = int(await reader.readline(), 16)
         body += (await reader.readexactly(size + 2))[:size]
         more = size > 0
-    return Answer(int(first.split()[1]), headers, body)
+    return Reply(int(first.split()[1]), headers, body)
 
 
 @asynccontextmanager
@@ -102,8 +102,8 @@ async def probing_customize(port: int) -> AsyncIterator[list[float]]:
         while not (seconds and done.is_set()):
             began = time.monotonic()
             async with Caller(port) as caller:
-                answer = await caller.send("POST", "/v2/vpcs/customize", body)
-            assert answer.status == 200, answer
+                response = await caller.send("POST", "/v2/vpcs/customize", body)
+            assert response.status == 200, response
             seconds.append(time.monotonic() - began)
             await asyncio.sleep(PROBE_INTERVAL)
 

@@ -26,18 +26,18 @@ from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.component.manifests.kinds import crds as component_crds
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
+from tests.bench.environment import BenchEnvironment, bench_environment
 from tests.bench.figures import Figure
 from tests.bench.process import cpu_seconds, peak_memory
-from tests.bench.rig import Rig, running_rig
 from tests.bench.shapes import SHAPES, Shape, first_stack
 from tests.bench.shipped import PYTHON
-from tests.e2e.installed import PATHS
-from tests.e2e.waiting import until
+from tests.e2e.metacontroller import PATHS
 from tests.support.rbac import bare_object
 from tests.support.types import Object
+from tests.support.waiting import until
 
-EVERYWHERE = {"tree": "tree -A", "graph": "graph -A", "doctor": "doctor"}
-MEASURED = """
+COMMON_COMMANDS = {"tree": "tree -A", "graph": "graph -A", "doctor": "doctor"}
+MEASURING_SCRIPT = """
 import atexit, sys
 from hooks.__main__ import main
 atexit.register(lambda: print(open("/proc/self/status").read(), file=sys.stderr))
@@ -57,7 +57,7 @@ class Cost(NamedTuple):
     more: list[Figure]
 
 
-class Cluster:
+class CountingApi:
     """The local Kubernetes API. It counts requests, and stores objects without checks, which would take minutes."""
 
     def __init__(self) -> None:
@@ -76,13 +76,13 @@ class Cluster:
 
 async def commands(size: int) -> list[Figure]:
     figures = []
-    async with running_rig() as rig:
-        stack = await first_stack(rig)
-        (rig.folder / "config/rate-limit").write_text("1000")
+    async with bench_environment() as env:
+        stack = await first_stack(env)
+        (env.folder / "config/rate-limit").write_text("1000")
         for shape in SHAPES:
-            small, large = [await costs(rig, shape(rig, stack, item)) for item in (size // 10, size)]
+            small, large = [await costs(env, shape(env, stack, item)) for item in (size // 10, size)]
             for name, cost in large.items():
-                start = await run(rig.folder, "", name.partition("_")[0])
+                start = await run(env.folder, "", name.partition("_")[0])
                 growth = [(cost[n] - start[n]) / max(small[name][n] - start[n], NOISE[n]) / 10 for n in (0, 1)]
                 found = [
                     Figure("cpu", cost.cpu, "seconds"),
@@ -95,23 +95,23 @@ async def commands(size: int) -> list[Figure]:
     return figures
 
 
-async def costs(rig: Rig, shape: Shape) -> dict[str, Cost]:
+async def costs(env: BenchEnvironment, shape: Shape) -> dict[str, Cost]:
     found = {}
-    async with filled(rig, shape) as cluster:
-        for name, words in (EVERYWHERE | shape.commands).items():
-            before = cluster.requests + rig.cloud.calls
-            found[name] = await run(rig.folder, words)
-            found[name].more.append(Figure("requests", cluster.requests + rig.cloud.calls - before, "requests"))
-        return found | {"dashboard": await watched(rig.folder, cluster, shape.objects)}
+    async with filled_cluster(env, shape) as cluster:
+        for name, arguments in (COMMON_COMMANDS | shape.commands).items():
+            before = cluster.requests + env.cloud.calls
+            found[name] = await run(env.folder, arguments)
+            found[name].more.append(Figure("requests", cluster.requests + env.cloud.calls - before, "requests"))
+        return found | {"dashboard": await measure_dashboard(env.folder, cluster, shape.objects)}
 
 
 @asynccontextmanager
-async def filled(rig: Rig, shape: Shape) -> AsyncIterator[Cluster]:
+async def filled_cluster(env: BenchEnvironment, shape: Shape) -> AsyncIterator[CountingApi]:
     async with AsyncExitStack() as opened:
-        cluster = Cluster()
+        cluster = CountingApi()
         url = await serve_app(opened, cluster)
         opened.push_async_callback(cluster.api.aclose)
-        (rig.folder / "kubeconfig").write_text(kubeconfig(url))
+        (env.folder / "kubeconfig").write_text(kubeconfig(url))
         async with AsyncClient(base_url=url, timeout=None, trust_env=False) as kube:
             for item in cluster.definitions.values():
                 (await kube.post(PATHS[item["kind"]], json=item)).raise_for_status()
@@ -120,54 +120,56 @@ async def filled(rig: Rig, shape: Shape) -> AsyncIterator[Cluster]:
         for item in shape.objects:
             cluster.store(item)
         for name, items in shape.files.items():
-            (rig.folder / name).write_text(yaml.dump_all(items, Dumper=yaml.CSafeDumper))
+            (env.folder / name).write_text(yaml.dump_all(items, Dumper=yaml.CSafeDumper))
         yield cluster
 
 
-async def _start(folder: Path, words: str, stdout: int, script: str = MEASURED) -> asyncio.subprocess.Process:
-    mounts = ["--config-dir=config", "--secret-dir=secret"] if words.startswith(("plan", "import")) else []
+async def _start(
+    folder: Path, arguments: str, stdout: int, script: str = MEASURING_SCRIPT
+) -> asyncio.subprocess.Process:
+    mounts = ["--config-dir=config", "--secret-dir=secret"] if arguments.startswith(("plan", "import")) else []
     env = os.environ | {"KUBECONFIG": "kubeconfig", "PYTHONPATH": str(Path.cwd())}
-    command = [PYTHON, "-c", script, *words.split(), *mounts]
+    command = [PYTHON, "-c", script, *arguments.split(), *mounts]
     return await asyncio.create_subprocess_exec(*command, cwd=folder, env=env, stdout=stdout, stderr=PIPE)
 
 
-async def run(folder: Path, words: str, only_import: str = "") -> Cost:
+async def run(folder: Path, arguments: str, only_import: str = "") -> Cost:
     """With `only_import`, returns the cost of importing that command."""
     script = (
-        MEASURED.replace("sys.exit(main())", f"import hooks.cli.{module_name(only_import)}")
+        MEASURING_SCRIPT.replace("sys.exit(main())", f"import hooks.cli.{module_name(only_import)}")
         if only_import
-        else MEASURED
+        else MEASURING_SCRIPT
     )
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-    child = await _start(folder, words, DEVNULL, script)
-    said, _, status = (await child.communicate())[1].decode().rpartition("Name:")
-    expected = int(words == "doctor")  # it misses Metacontroller
-    assert (child.returncode, said) == (expected, ""), f"{words} ended with {child.returncode}: {said}"
+    child = await _start(folder, arguments, DEVNULL, script)
+    errors, _, status = (await child.communicate())[1].decode().rpartition("Name:")
+    expected = int(arguments == "doctor")  # it misses Metacontroller
+    assert (child.returncode, errors) == (expected, ""), f"{arguments} ended with {child.returncode}: {errors}"
     cpu = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
     return Cost(cpu, int(status.partition("VmHWM:")[2].split()[0]) * 1024 / 1e6, [])
 
 
-async def watched(folder: Path, cluster: Cluster, objects: list[Object]) -> Cost:
+async def measure_dashboard(folder: Path, cluster: CountingApi, objects: list[Object]) -> Cost:
     """Returns the cost of `dashboard` until it shows all objects, and then that of showing one change."""
     child = await _start(folder, "dashboard", PIPE)
     try:
         url = (await child.stdout.readline()).decode().split()[-1]
         async with AsyncClient(base_url=url, timeout=None, trust_env=False) as page:
 
-            async def shown(text: str) -> bytes:
+            async def until_page_shows(text: str) -> bytes:
                 async def read() -> bytes:
                     content = (await page.get("state")).content
                     return content if text.encode() in content else b""
 
-                return await until(read, lambda: f"the page does not show {text}")
+                return await until(read, describe=lambda: f"the page does not show {text}")
 
-            await shown('"loading": false')
+            await until_page_shows('"loading": false')
             loaded = cpu_seconds(child.pid)
             for number in range(CHANGES):
                 text = f"change {number}."
                 changed = {"message": text, "conditions": [{"type": "Ready", "message": text}]}
                 cluster.store(objects[0] | {"status": objects[0]["status"] | changed})
-                update = await shown(text)
+                update = await until_page_shows(text)
         more = [
             Figure("cpu_per_change", 1000 * (cpu_seconds(child.pid) - loaded) / CHANGES, "ms"),
             Figure("update", len(update) / 1000, "kB", 200),

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+import time
+from collections import Counter
 from contextlib import AsyncExitStack
 
 from hooks.manifests import RESYNC_PERIOD
-from tests.bench.component import CPU, PATIENCE, Hooks, start
+from tests.bench.component import TIMEOUT, start_component_operator
 from tests.bench.figures import Figure
-from tests.bench.process import children, peak_memory
+from tests.bench.process import Process, children, peak_memory
 from tests.support.component.app import deployment, manifest
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rbac import bare_object, binding
@@ -23,17 +25,19 @@ WINDOW = 1.06 * RESYNC_PERIOD
 async def many_components(count: int) -> list[Figure]:
     """Applies the Components, watches them for one interval, and changes one of them."""
     async with AsyncExitStack() as opened:
-        user, hooks = await start(opened)
+        user, hooks = await start_component_operator(opened)
         for first in range(0, count, PER_NAMESPACE):
             await _fill(user, f"team-{first}" if first else "default", min(PER_NAMESPACE, count - first))
         resting = await _at_rest(hooks, count)
-        changed, _ = await hooks.timed("change_to_ready", _change(user))
+        began = time.monotonic()
+        await user.apply(_blueprint("app-0", "second"))
+        await _until_ready(user, "app-0", "default", 2)
         return [
             Figure("objects", count, "components"),
             *resting,
-            changed._replace(limit=2),
-            Figure("hooks_memory", peak_memory(hooks.pid), "megabytes", 200),
-            Figure("workers_memory", sum(map(peak_memory, children(hooks.pid))), "megabytes"),
+            Figure("change_to_ready", time.monotonic() - began, "seconds", 2),
+            Figure("hooks_memory", peak_memory(hooks.child.pid), "megabytes", 200),
+            Figure("workers_memory", sum(map(peak_memory, children(hooks.child.pid))), "megabytes"),
         ]
 
 
@@ -67,21 +71,25 @@ async def _until_ready(user: User, name: str, namespace: str, revision: int) -> 
         status = (await user.live("Component", name, namespace)).get("status", {})
         return (status.get("state"), status.get("revision")) == ("Ready", revision)
 
-    await user.until(ready, PATIENCE)
+    await user.until(ready, TIMEOUT)
 
 
-async def _at_rest(hooks: Hooks, count: int) -> list[Figure]:
-    before, cpu = await hooks.requests(), await hooks.value(CPU)
+async def _at_rest(hooks: Process, count: int) -> list[Figure]:
+    before, cpu = await _requests(hooks), hooks.cpu()
     await asyncio.sleep(WINDOW)
-    made = await hooks.requests() - before
-    assert made["GET"] >= count * KINDS, f"not all Components had a pass: {made}"
+    requests = await _requests(hooks) - before
+    assert requests["GET"] >= count * KINDS, f"not all Components had a pass: {requests}"
     return [
-        Figure("requests_at_rest", made.total() / count / WINDOW, "per-component-and-second", 0.1),
-        Figure("writes_at_rest", made.total() - made["GET"], "requests"),
-        Figure("cpu_at_rest", 1000 * (await hooks.value(CPU) - cpu) / WINDOW, "millicores"),
+        Figure("requests_at_rest", requests.total() / count / WINDOW, "per-component-and-second", 0.1),
+        Figure("writes_at_rest", requests.total() - requests["GET"], "requests"),
+        Figure("cpu_at_rest", 1000 * (hooks.cpu() - cpu) / WINDOW, "millicores"),
     ]
 
 
-async def _change(user: User) -> None:
-    await user.apply(_blueprint("app-0", "second"))
-    await _until_ready(user, "app-0", "default", 2)
+async def _requests(hooks: Process) -> Counter[str]:
+    """Returns the number of requests to the Kubernetes API so far, by method."""
+    counts: Counter[str] = Counter()
+    for sample in await hooks.metrics():
+        if sample.name == "component_kubernetes_request_duration_seconds_count":
+            counts[sample.labels["verb"]] += int(sample.value)
+    return counts

@@ -1,4 +1,4 @@
-"""One Namespace has 1,500 addresses whose creates fail: the time that a new address of another Namespace needs."""
+"""Measures how long a new address needs while another Namespace has 1,500 addresses whose creates fail."""
 
 from __future__ import annotations
 
@@ -7,18 +7,18 @@ import time
 from statistics import median
 
 from hooks.aruba.settings import Settings
+from tests.bench.environment import BenchEnvironment, bench_environment
 from tests.bench.figures import Figure
 from tests.bench.objects import PATHS, for_each
-from tests.bench.rig import Rig, running_rig
 from tests.support.manifests import project
 from tests.support.noisy_neighbor import NOISY_NAMESPACE, NoisyNeighbor, address
 from tests.support.system import running_system
 
 FAILING = 1500
 ARRIVALS = (0.0, 3.0, 7.5, 15.0, 30.0, 45.3, 60.5, 64.0)
-"""Seconds after the crowd at which an address arrives. After a minute, the first creates are repeated."""
+"""Seconds after the failing addresses at which an address arrives. After a minute, the first creates are repeated."""
 LATER = 8
-"""Addresses that arrive in real time, ten seconds apart, once each object of the crowd has had its first passes."""
+"""Addresses that arrive in real time, ten seconds apart, once each failing address has had its first passes."""
 
 
 async def fairness() -> list[Figure]:
@@ -42,21 +42,21 @@ async def fairness() -> list[Figure]:
     ]
 
 
-async def crowd(size: int, real: bool = False) -> list[Figure]:
-    """In real time, where the crowd also takes CPU and fills Metacontroller's queue."""
+async def busy_neighbour(size: int, real: bool = False) -> list[Figure]:
+    """In real time, where the failing addresses also take CPU and fill Metacontroller's queue."""
     async with (
-        running_rig(real) as rig,
-        rig.hooks() as hooks,
-        rig.plane.metacontroller(hooks.port),
-        rig.objects.watching(),
+        bench_environment(real) as env,
+        env.hooks() as hooks,
+        env.plane.metacontroller(hooks.port),
+        env.objects.watching(),
     ):
         projects = [project("broken"), project("sound")]
-        await for_each(projects, rig.objects.create)
-        await rig.objects.until_active(projects)
-        rig.cloud.broken = (await rig.objects.get(projects[0]))["status"]["resourceID"]
-        usual = median([await _time_to_active(rig, f"usual-{number}", after=1) for number in range(3)])
+        await for_each(projects, env.objects.create)
+        await env.objects.until_active(projects)
+        env.cloud.broken = (await env.objects.get(projects[0]))["status"]["resourceID"]
+        usual = median([await _time_to_active(env, f"usual-{number}", after=1) for number in range(3)])
 
-        kube, path = rig.plane.kube, PATHS["ElasticIP"].replace("/default/", f"/{NOISY_NAMESPACE}/")
+        kube, path = env.plane.kube, PATHS["ElasticIP"].replace("/default/", f"/{NOISY_NAMESPACE}/")
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NOISY_NAMESPACE}}
         (await kube.post("/api/v1/namespaces", json=namespace)).raise_for_status()
 
@@ -66,8 +66,8 @@ async def crowd(size: int, real: bool = False) -> list[Figure]:
             ).raise_for_status()
 
         await for_each(range(size), create)
-        behind = await _time_to_active(rig, "behind", after=0)
-        later = [await _time_to_active(rig, f"later-{number}", after=10) for number in range(LATER)]
+        behind = await _time_to_active(env, "behind", after=0)
+        later = [await _time_to_active(env, f"later-{number}", after=10) for number in range(LATER)]
     return [
         Figure("objects", size, "objects"),
         Figure("usual_to_active", usual, "seconds"),
@@ -77,9 +77,9 @@ async def crowd(size: int, real: bool = False) -> list[Figure]:
     ]
 
 
-async def _time_to_active(rig: Rig, name: str, after: float) -> float:
+async def _time_to_active(env: BenchEnvironment, name: str, after: float) -> float:
     await asyncio.sleep(after)
     item, began = address(name, "default", "sound"), time.monotonic()
-    await rig.objects.create(item)
-    await rig.objects.until_active([item])
+    await env.objects.create(item)
+    await env.objects.until_active([item])
     return time.monotonic() - began

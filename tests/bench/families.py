@@ -8,8 +8,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from hooks.aruba.model.annotations import owner_tag
+from tests.bench.environment import BenchEnvironment
 from tests.bench.objects import for_each, path_of
-from tests.bench.rig import Rig
 from tests.support.manifests import cloud_object, name_of, project, ref
 from tests.support.types import Object
 
@@ -17,36 +17,38 @@ PROJECTS = 10
 
 
 class Family(NamedTuple):
+    """A Project and its one address, which is the original of the copies."""
+
     project: Object
     address: Object
 
 
-async def founded(rig: Rig, count: int) -> list[Family]:
+async def create_families(env: BenchEnvironment, count: int) -> list[Family]:
     """Returns Active Projects with one address each. Their webhooks and their Metacontroller have stopped."""
     families = []
     for number in range(count):
         spec = {"tenant": "t-100", "projectReference": ref(f"project-{number}")}
         families.append(Family(project(f"project-{number}"), cloud_object("ElasticIP", f"address-{number}", spec)))
     items = members(families)
-    async with rig.hooks() as hooks, rig.plane.metacontroller(hooks.port), rig.objects.watching():
-        await for_each(items, rig.objects.create)
-        await rig.objects.until_active(items)
-    return [Family(*[await rig.objects.get(item) for item in family]) for family in families]
+    async with env.hooks() as hooks, env.plane.metacontroller(hooks.port), env.objects.watching():
+        await for_each(items, env.objects.create)
+        await env.objects.until_active(items)
+    return [Family(*[await env.objects.get(item) for item in family]) for family in families]
 
 
 def members(families: list[Family]) -> list[Object]:
     return [item for family in families for item in family]
 
 
-def missing(families: list[Family], total: int) -> list[tuple[Object, str]]:
+def missing_copies(families: list[Family], total: int) -> list[tuple[Object, str]]:
     """Returns the original and the name of each copy that is needed for `total` objects."""
     numbers = range(2 * len(families), total)
     return [(families[number % len(families)].address, f"address-{number}") for number in numbers]
 
 
-def copied(rig: Rig, original: Object, name: str, uid: str) -> Object:
+def copy_address(env: BenchEnvironment, original: Object, name: str, uid: str) -> Object:
     """Adds a copy of the original's resource to the cloud, and returns the object for it."""
-    world = rig.cloud.simulator.world
+    world = env.cloud.simulator.world
     old = world.store.find(original["status"]["resourceID"])
     own = {"tags": [owner_tag(uid)], "properties": deepcopy(old.properties), "links": {}, "hidden": {}}
     new = replace(old, id=world.ids.resource(), name=name, created=world.now(), since=world.now(), **own)
@@ -58,20 +60,20 @@ def copied(rig: Rig, original: Object, name: str, uid: str) -> Object:
     return copy
 
 
-async def stored(rig: Rig, families: list[Family], total: int) -> list[Object]:
+async def store_copies(env: BenchEnvironment, families: list[Family], total: int) -> list[Object]:
     """Stores copies in the cluster until there are `total` objects. Returns all of them."""
     items = members(families)
 
     async def store(wanted: tuple[Object, str]) -> None:
         original, name = wanted
         item = cloud_object(original["kind"], name, original["spec"])
-        copy = copied(rig, original, name, (await rig.objects.create(item))["metadata"]["uid"])
+        copy = copy_address(env, original, name, (await env.objects.create(item))["metadata"]["uid"])
         metadata = {key: copy["metadata"][key] for key in ("annotations", "labels", "finalizers")}
         headers = {"Content-Type": "application/merge-patch+json"}
         for part, patch in (("", {"metadata": metadata}), ("/status", {"status": copy["status"]})):
-            answer = await rig.plane.kube.patch(path_of(item) + part, json=patch, headers=headers, timeout=None)
-            answer.raise_for_status()
+            response = await env.plane.kube.patch(path_of(item) + part, json=patch, headers=headers, timeout=None)
+            response.raise_for_status()
         items.append(item)
 
-    await for_each(missing(families, total), store)
+    await for_each(missing_copies(families, total), store)
     return items

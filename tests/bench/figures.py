@@ -21,6 +21,7 @@ class Figure(NamedTuple):
 
     @property
     def missed(self) -> bool:
+        """Whether the value exceeds its limit."""
         return self.limit is not None and self.value > self.limit
 
     def __str__(self) -> str:
@@ -38,8 +39,8 @@ def collection(path: str) -> str:
     """Returns the name of the collection in a path. Actions count for their resource."""
     if path == token_path():
         return "token"
-    words = [word for word in path.split("/") if word and not _is_id(word) and word != ACTIONS]
-    return words[-1]
+    arguments = [word for word in path.split("/") if word and not _is_id(word) and word != ACTIONS]
+    return arguments[-1]
 
 
 def _is_id(word: str) -> bool:

@@ -1,4 +1,4 @@
-"""What the groups of kinds cost a stack that uses none of them: the same life without any group, and with all."""
+"""Counts what the groups of kinds cost a stack that uses none of them: first without any group, then with all."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, KUBE, running_system
 
 SEEDS = range(2)
-REST = 5700.0
+IDLE_SECONDS = 5700.0
 """Whole periods of the resync, 300 s, and of the lookups, 285 s. So it does not matter when the rest begins."""
 HOSTS = {KUBE: "kubernetes", CLOUD: "cloud"}
 
@@ -35,11 +35,11 @@ async def groups() -> list[Figure]:
 async def _requests(names: list[str]) -> Counter[str]:
     counts: Counter[str] = Counter()
     for seed in SEEDS:
-        counts += await _one_life(names, seed)
+        counts += await _count_for_one_stack(names, seed)
     return counts
 
 
-async def _one_life(names: list[str], seed: int) -> Counter[str]:
+async def _count_for_one_stack(names: list[str], seed: int) -> Counter[str]:
     """Counts the requests of the webhooks and of Metacontroller, without watches."""
     counts, phase, items = Counter(), "start", stack_of("full")
     seeded_random(seed).shuffle(items)
@@ -59,7 +59,7 @@ async def _one_life(names: list[str], seed: int) -> Counter[str]:
         await system.until(lambda: all_settled(system), within=600, every=5)
         await asyncio.sleep(60)
         phase = "rest"
-        await asyncio.sleep(REST)
+        await asyncio.sleep(IDLE_SECONDS)
         phase = "life"
         for item in (entry for entry in items if seed % 2 or entry["kind"] == "Project"):  # both ways to delete a stack
             await system.delete(item["kind"], item["metadata"]["name"])

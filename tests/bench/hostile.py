@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import asyncio
 import json
-import os
 import sys
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Awaitable, Iterable
+from collections.abc import AsyncIterator, Iterable
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -17,7 +16,7 @@ from urllib.parse import urlsplit
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.cli.local.stack import serve_app
+from hooks.cli.local.stack import serve_app, start_task
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import FAST, Simulator
@@ -25,16 +24,16 @@ from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from hooks.fakes.metacontroller import Metacontroller
 from hooks.manifests import composite_controllers
 from tests.bench.figures import Figure
-from tests.process.serve.process import Serve
+from tests.bench.process import Process, start_webhooks
 from tests.support import kinds
 from tests.support.forged_calls import HookCall, HookCallRecorder, mutated_calls
 from tests.support.system import DIRECT_CLOUD, KUBE, System
 
 BODIES = 10_000
-SLOW = 300
+SLOW_CONNECTIONS = 300
 CALLERS = 8
 TOKEN = "token-of-the-bench-0123456789abcdef"
-BEGINNINGS = (
+INCOMPLETE_REQUESTS = (
     b"GET /healthz HTTP/1.1\r\nSlow: ",
     b"GET /",
     b"POST /v2/vpcs/sync HTTP/1.1\r\nContent-Length: 9999\r\n\r\n",
@@ -42,31 +41,34 @@ BEGINNINGS = (
 
 
 class Target(NamedTuple):
+    """The `serve` process with its system, and real webhook calls from which the forged calls are derived."""
+
     system: System
-    serve: Serve
+    serve: Process
     client: AsyncClient
     real: list[HookCall]
 
     def megabytes(self, name: str = "VmRSS") -> float:
-        return int(Path(f"/proc/{self.serve.process.pid}/status").read_text().split(f"{name}:")[1].split()[0]) / 1024
-
-    def cpu(self) -> float:
-        fields = Path(f"/proc/{self.serve.process.pid}/stat").read_text().rpartition(")")[2].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        return int(Path(f"/proc/{self.serve.child.pid}/status").read_text().split(f"{name}:")[1].split()[0]) / 1024
 
 
 async def hostile() -> list[Figure]:
     """The goal: no 5xx, no write to the cloud, and memory within 20 % of what it was."""
     async with _target() as target:
         writes, before = len(await target.system.writes()), target.megabytes()
-        urls = [target.serve.told[name] for name in ("url", "watch")]
+        urls = [str(target.client.base_url), f"http://127.0.0.1:{target.serve.metrics_port}"]
         async with asyncio.TaskGroup() as group:
-            slow = [group.create_task(_drip(urls[n % 2], BEGINNINGS[n % 3])) for n in range(SLOW)]
+            slow = [
+                group.create_task(_send_slowly(urls[n % 2], INCOMPLETE_REQUESTS[n % 3]))
+                for n in range(SLOW_CONNECTIONS)
+            ]
             codes = await _send(target, mutated_calls(target.real, BODIES))
             after = target.megabytes()
             for task in slow:
                 task.cancel()
-        sys.stderr.writelines(f"{line}\n" for line in target.serve.lines if '"exception"' in line)
+        sys.stderr.writelines(
+            f"{line}\n" for line in target.serve.log.read_text().splitlines() if '"exception"' in line
+        )
         return [
             Figure("hostile_bodies", codes.total(), "calls"),
             Figure("hostile_refused", codes[400], "calls"),
@@ -75,14 +77,14 @@ async def hostile() -> list[Figure]:
             Figure("hostile_rss_before", before, "MB"),
             Figure("hostile_rss_after", after, "MB"),
             Figure("hostile_rss_ratio", after / before, "of-before", 1.2),
-            *await _large(target, "annotated_children", 240, {f"k{n}": "v" for n in range(17_000)}),
-            *await _large(target, "5000_children", 5000, {"last-applied": "x" * 1000}),
+            *await _measure_large_body(target, "annotated_children", 240, {f"k{n}": "v" for n in range(17_000)}),
+            *await _measure_large_body(target, "5000_children", 5000, {"last-applied": "x" * 1000}),
         ]
 
 
 @asynccontextmanager
 async def _target() -> AsyncIterator[Target]:
-    """Records the calls of a stack's life, and leaves a second stack Active, without Metacontroller."""
+    """Records the calls for creating and deleting a stack. Leaves a second stack Active, without Metacontroller."""
     async with AsyncExitStack() as stack:
         folder = Path(stack.enter_context(TemporaryDirectory()))
         system, clock, recorder = System(), SystemClock(), HookCallRecorder()
@@ -92,32 +94,28 @@ async def _target() -> AsyncIterator[Target]:
         cloud = await serve_app(stack, system.simulator.app)
         (folder / "kubeconfig").write_text(kubeconfig(await serve_app(stack, system.kubernetes.app)))
         stack.push_async_callback(system.kubernetes.aclose)
-        serve = Serve(
+        serve, url = await start_webhooks(
+            stack,
             folder,
             config={"api-gateway": cloud, "keycloak-url": f"{cloud}/auth"},
             secret={"client-id": "aruba-local", "client-secret": "aruba-local-secret", "hook-token": TOKEN},
             kubeconfig=folder / "kubeconfig",
         )
-        stack.push_async_callback(asyncio.to_thread, serve.stop)
-        url = (await asyncio.to_thread(serve.serving))["url"]
         client = AsyncClient(base_url=url, headers={"Authorization": f"Bearer {TOKEN}"}, timeout=120)
         await stack.enter_async_context(client)
         client.event_hooks["request"].append(recorder)
         controllers = composite_controllers(operator_names(discover(), url))
-        running = asyncio.create_task(Metacontroller(controllers, kube=system.kube, hooks=client, clock=clock).run())
-        try:
+        async with AsyncExitStack() as recording:
+            start_task(recording, Metacontroller(controllers, kube=system.kube, hooks=client, clock=clock).run())
             await kinds.create_subject(system, "CloudServer")
             await system.delete("Project", kinds.name("Project"))
             await system.until(system.all_gone)
             await kinds.create_subject(system, "CloudServer")
-        finally:
-            running.cancel()
-            await asyncio.gather(running, return_exceptions=True)
         client.event_hooks["request"].clear()
         yield Target(system, serve, client, recorder.calls)
 
 
-async def _drip(url: str, beginning: bytes) -> None:
+async def _send_slowly(url: str, beginning: bytes) -> None:
     """Sends a byte a second, and comes back whenever it is dropped."""
     address = urlsplit(url)
     while True:
@@ -136,14 +134,14 @@ async def _send(target: Target, calls: Iterable[HookCall]) -> Counter[int]:
 
     async def caller() -> None:
         for path, body in rest:
-            answer = await target.client.post(path, content=body)
-            codes[answer.status_code] += 1
+            response = await target.client.post(path, content=body)
+            codes[response.status_code] += 1
 
     await asyncio.gather(*(caller() for _ in range(CALLERS)))
     return codes
 
 
-async def _large(target: Target, name: str, children: int, annotations: dict[str, str]) -> list[Figure]:
+async def _measure_large_body(target: Target, name: str, children: int, annotations: dict[str, str]) -> list[Figure]:
     """Sends a Project's finalize call with copies of a real child."""
     path, text = next(call for call in target.real if call.path == "/v2/projects/finalize")
     body = json.loads(text)
@@ -151,22 +149,18 @@ async def _large(target: Target, name: str, children: int, annotations: dict[str
     _, child = vpcs.popitem()
     child["metadata"]["annotations"] |= annotations
     vpcs |= {f"default/net-{n}": child for n in range(children)}
-    text, began = json.dumps(body).encode(), target.cpu()
+    text, began = json.dumps(body).encode(), target.serve.cpu()
     sending = asyncio.create_task(_send(target, [HookCall(path, text)]))
     slowest = 0.0
     while not sending.done():
-        slowest = max(slowest, await _seconds(target.client.get("/healthz")))
+        sent = time.monotonic()
+        await target.client.get("/healthz")
+        slowest = max(slowest, time.monotonic() - sent)
         await asyncio.sleep(0.05)
     assert set(sending.result()) <= {200, 429}, sending.result()  # 429: the Project of this call is gone
     return [
         Figure(f"{name}_body", len(text) / 2**20, "MB"),
-        Figure(f"{name}_cpu", target.cpu() - began, "seconds"),
+        Figure(f"{name}_cpu", target.serve.cpu() - began, "seconds"),
         Figure(f"{name}_peak_rss", target.megabytes("VmHWM"), "MB"),
         Figure(f"{name}_slowest_probe", slowest, "seconds"),
     ]
-
-
-async def _seconds(work: Awaitable[object]) -> float:
-    began = time.monotonic()
-    await work
-    return time.monotonic() - began

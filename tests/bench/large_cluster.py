@@ -10,24 +10,20 @@ from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import yaml
+
 from hooks.cli.doctor.memory import MemoryEstimate, estimate_memory
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.clock import SystemClock
 from hooks.component.engine.read.workloads import parse_quantity
 from tests.bench.figures import Figure
 from tests.bench.process import peak_memory
-from tests.e2e.site import Site, site
+from tests.e2e.install_environment import InstallEnvironment, install_environment
+from tests.support.component.user import blueprint, component, config_map
 from tests.support.types import Object
 
 MIB = 2**20
 INSTALL = "aruba-hooks install --operator component --registry registry.example/team --set controller.replicas=1"
-COMPONENT = """
-{apiVersion: core.cs.sap.com/v1alpha1, kind: Blueprint, metadata: {name: shop}, spec: {files: {a.yaml:
-  "{apiVersion: v1, kind: ConfigMap, metadata: {name: shop}}"}}}
----
-{apiVersion: core.cs.sap.com/v1alpha1, kind: Component, metadata: {name: shop},
-  spec: {sourceRef: {blueprint: {name: shop}}}}
-"""
 
 
 def secret(number: int) -> tuple[str, Object]:
@@ -54,30 +50,30 @@ async def jobs(count: int) -> list[Figure]:
 
 async def _compare(make: Callable[[int], tuple[str, Object]], count: int) -> list[Figure]:
     with TemporaryDirectory() as folder:
-        async with site(Path(folder)) as here:
-            here.write("shop.yaml", COMPONENT)
-            figures = await _restart(here, "empty")
+        async with install_environment(Path(folder)) as env:
+            env.write("shop.yaml", yaml.safe_dump_all([blueprint("shop", config_map("shop")), component("shop")]))
+            figures = await _restart(env, "empty")
             for start in range(0, count, 20):
                 batch = map(make, range(start, min(start + 20, count)))
-                for response in await asyncio.gather(*(here.kube.post(path, json=item) for path, item in batch)):
+                for response in await asyncio.gather(*(env.kube.post(path, json=item) for path, item in batch)):
                     response.raise_for_status()
-            return figures + await _restart(here, "full")
+            return figures + await _restart(env, "full")
 
 
-async def _restart(here: Site, name: str) -> list[Figure]:
-    await here.sh(f"""
+async def _restart(env: InstallEnvironment, name: str) -> list[Figure]:
+    await env.sh(f"""
         {INSTALL}
         kubectl apply -f shop.yaml
         kubectl -n component-system delete pod metacontroller-0
         kubectl -n component-system rollout status statefulset/metacontroller
         aruba-hooks reconcile component/shop --timeout 5m
     """)
-    pod = json.loads(await here.sh("kubectl -n component-system get pod metacontroller-0 -o json"))
+    pod = json.loads(await env.sh("kubectl -n component-system get pod metacontroller-0 -o json"))
     limit = float(parse_quantity(pod["spec"]["containers"][0]["resources"]["limits"]["memory"]) or 0) / MIB
-    cluster = ApiClient(here.kube, SystemClock())
+    cluster = ApiClient(env.kube, SystemClock())
     estimate = await estimate_memory(cluster)
     assert isinstance(estimate, MemoryEstimate), estimate
     return [
-        Figure(f"{name}_peak", peak_memory(here.node.pods[pod["metadata"]["uid"]].pid) * 1e6 / MIB, "MiB", limit),
+        Figure(f"{name}_peak", peak_memory(env.node.pods[pod["metadata"]["uid"]].pid) * 1e6 / MIB, "MiB", limit),
         Figure(f"{name}_estimate", estimate.peak / MIB, "MiB"),
     ]

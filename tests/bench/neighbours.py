@@ -4,19 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import json
-import os
 import time
 from contextlib import AsyncExitStack
-from pathlib import Path
 from statistics import median
 
 from hooks.component.archive import MAX_ENTRIES
-from tests.bench.component import PATIENCE, Hooks, start
+from tests.bench.component import TIMEOUT, start_component_operator
 from tests.bench.figures import Figure
-from tests.bench.process import children
+from tests.bench.process import Process, tree_cpu_seconds
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rbac import bare_object
 from tests.support.types import Object
+from tests.support.waiting import until
 
 ENDLESS = "{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}"
 NOISY = 8
@@ -27,11 +26,11 @@ BETWEEN = 2.0
 
 async def neighbours() -> list[Figure]:
     async with AsyncExitStack() as opened:
-        user, hooks = await start(opened)
+        user, hooks = await start_component_operator(opened)
         await user.apply(blueprint("app", config_map("a")), component("app"))
-        await user.until_state("Ready", "app", within=PATIENCE)
-        refusals = [await _refusal(user, hooks, name, *case) for name, case in _past_limits().items()]
-        usual = median([await _change(user, 0.3) for _ in range(CHANGES)])
+        await user.until_state("Ready", "app", within=TIMEOUT)
+        refusals = [await _refusal(user, hooks, name, *case) for name, case in _inputs_beyond_limits().items()]
+        baseline = median([await _change(user, 0.3) for _ in range(CHANGES)])
         source = {"blueprint": {"name": "endless"}}
         noisy = blueprint("endless", ENDLESS), *(component(f"endless-{n}", sourceRef=source) for n in range(NOISY))
         for item in noisy:
@@ -41,9 +40,9 @@ async def neighbours() -> list[Figure]:
         statuses = [(await user.live("Component", f"endless-{n}", "noisy")).get("status") for n in range(NOISY)]
         assert "rendering took longer" in json.dumps(statuses), statuses
         return [
-            Figure("neighbours_usual_change", usual, "seconds"),
-            Figure("neighbours_change_beside_endless", median(beside) / usual, "times-usual", 2),
-            Figure("neighbours_slowest_change_beside_endless", max(beside) / usual, "times-usual"),
+            Figure("neighbours_usual_change", baseline, "seconds"),
+            Figure("neighbours_change_beside_endless", median(beside) / baseline, "times-usual", 2),
+            Figure("neighbours_slowest_change_beside_endless", max(beside) / baseline, "times-usual"),
             *refusals,
         ]
 
@@ -53,15 +52,16 @@ async def _change(user: User, pause: float) -> float:
     await asyncio.sleep(pause)
     revision, began = (await user.live("Component", "app"))["status"]["revision"] + 1, time.monotonic()
     await user.apply(blueprint("app", config_map("a", text=str(revision))))
-    async with asyncio.timeout(PATIENCE):
-        while True:
-            status = (await user.live("Component", "app"))["status"]
-            if (status["state"], status["revision"]) == ("Ready", revision):
-                return time.monotonic() - began
-            await asyncio.sleep(0.01)
+
+    async def is_ready() -> bool:
+        status = (await user.live("Component", "app"))["status"]
+        return (status["state"], status["revision"]) == ("Ready", revision)
+
+    await until(is_ready, TIMEOUT, every=0.01)
+    return time.monotonic() - began
 
 
-def _past_limits() -> dict[str, tuple[Object, Object, str]]:
+def _inputs_beyond_limits() -> dict[str, tuple[Object, Object, str]]:
     """Returns the files, the spec, and a part of the refusal."""
 
     def maps(count: int, prefix: str) -> Object:
@@ -79,22 +79,16 @@ def _past_limits() -> dict[str, tuple[Object, Object, str]]:
     }
 
 
-async def _refusal(user: User, hooks: Hooks, case: str, files: Object, spec: Object, told: str) -> Figure:
+async def _refusal(user: User, hooks: Process, case: str, files: Object, spec: Object, message: str) -> Figure:
     """Returns the CPU time of the webhooks and their workers from the Component's creation until its refusal."""
     name = case.replace("_", "-")
     await user.apply(blueprint(name) | {"spec": {"files": files}})
     await asyncio.sleep(2)
-    before = _cpu(hooks.pid)
+    before = tree_cpu_seconds(hooks.child.pid)
     await user.apply(component(name, **spec))
-    await user.until_state("Error", name, told, PATIENCE)
-    spent = _cpu(hooks.pid) - before
+    await user.until_state("Error", name, message, TIMEOUT)
+    spent = tree_cpu_seconds(hooks.child.pid) - before
     for kind in ("Component", "Blueprint"):
         await user.delete(kind, name)
         await user.until_gone(kind, name)
     return Figure(f"neighbours_refusal_{case}", spent, "cpu-seconds", 1)
-
-
-def _cpu(pid: int) -> float:
-    """Returns the CPU seconds of a process and its children, also of those that have ended."""
-    ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:15]
-    return sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK") + sum(map(_cpu, children(pid)))

@@ -17,7 +17,7 @@ from tests.support.types import Object
 
 T = TypeVar("T")
 PATHS = {kind.names.kind: f"/apis/{API_VERSION}/namespaces/default/{kind.names.plural}" for kind in discover()}
-PATIENCE = 600.0
+TIMEOUT = 600.0
 """Seconds to wait for the next object that becomes Active or disappears."""
 
 
@@ -51,8 +51,8 @@ class Objects:
         return (await self._kube.get(path_of(item), timeout=None)).raise_for_status().json()
 
     async def delete(self, item: Object) -> None:
-        answer = await self._kube.delete(path_of(item), timeout=None)
-        assert answer.status_code in (200, 202, 404), answer.text  # its parent may have deleted it already
+        response = await self._kube.delete(path_of(item), timeout=None)
+        assert response.status_code in (200, 202, 404), response.text  # its parent may have deleted it already
 
     async def until_active(self, items: list[Object]) -> None:
         await self._until(self._active, items, "Active")
@@ -76,7 +76,7 @@ class Objects:
         while not wanted <= reached:
             self._progress.clear()
             try:
-                await asyncio.wait_for(self._progress.wait(), PATIENCE)
+                await asyncio.wait_for(self._progress.wait(), TIMEOUT)
             except TimeoutError:
                 left = wanted - reached
                 example = (await self._kube.get(min(left))).text
@@ -85,8 +85,8 @@ class Objects:
     async def _watch(self, path: str, version: str) -> None:
         while True:
             query = {"watch": "true", "resourceVersion": version}
-            async with self._kube.stream("GET", path, params=query, timeout=None) as answer:
-                async for line in answer.raise_for_status().aiter_lines():
+            async with self._kube.stream("GET", path, params=query, timeout=None) as response:
+                async for line in response.raise_for_status().aiter_lines():
                     event = json.loads(line)
                     assert event["type"] != "ERROR", event
                     version = event["object"]["metadata"]["resourceVersion"]

@@ -25,8 +25,8 @@ from tests.bench.caller import HOST, TOKEN, Caller
 from tests.bench.figures import Figure
 from tests.bench.process import Process, cpu_seconds, running
 from tests.bench.shipped import metacontroller_flags, workers
-from tests.e2e.controlplane.cluster import Cluster, apply, free_ports
-from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, PATHS, install_controllers
+from tests.e2e.controlplane.cluster import ControlPlane, apply, free_ports
+from tests.e2e.metacontroller import BINARY, MC_ACCOUNT, MC_NAMESPACE, PATHS, install_controllers
 from tests.e2e.system import install
 
 Report = Callable[[], Awaitable[list[Figure]]]
@@ -74,28 +74,26 @@ class SmallPlane:
 class RealPlane:
     """Like `SmallPlane`, with etcd, the API server and the binary that METACONTROLLER names."""
 
-    def __init__(self, kube: AsyncClient, config: Path, cluster: Cluster) -> None:
+    def __init__(self, kube: AsyncClient, config: Path, cluster: ControlPlane) -> None:
         self.kube, self.kubeconfig, self._cluster = kube, config, cluster
 
     @classmethod
     async def start(cls, opened: AsyncExitStack, folder: Path) -> Self:
-        cluster = Cluster(folder)
-        opened.callback(cluster.stop)
-        await asyncio.to_thread(cluster.start)
+        cluster = opened.enter_context(ControlPlane(folder))
         kube = await opened.enter_async_context(cluster.client())
         await install(kube)
         await _share_token(kube)
-        return cls(kube, await cluster.account(NAMESPACE, ACCOUNT), cluster)
+        return cls(kube, await cluster.account_kubeconfig(NAMESPACE, ACCOUNT), cluster)
 
     @asynccontextmanager
     async def metacontroller(self, port: int) -> AsyncIterator[Report]:
         names = operator_names(discover(), f"http://{HOST}:{port}")
         await install_controllers(self.kube, composite_controllers(names, auth=WebhookAuth(bearer=SECRET)))
-        account, (metrics,) = await self._cluster.account(MC_NAMESPACE, MC_ACCOUNT), free_ports(1)
+        account, (metrics,) = await self._cluster.account_kubeconfig(MC_NAMESPACE, MC_ACCOUNT), free_ports(1)
         ports = (f"--metrics-address={HOST}:{metrics}", "--health-probe-bind-address=0")
         command = [BINARY, f"--kubeconfig={account}", *FLAGS, *ports]
         async with running(command, self._cluster.folder / "metacontroller.log", metrics) as process:
-            await process.ready("Waiting for CompositeController caches to sync", len(names.plurals))
+            await process.until_ready("Waiting for CompositeController caches to sync", len(names.plurals))
             await asyncio.sleep(1)  # it does not log when its caches are filled
             began, plane_began = process.cpu(), self._cpu()
 

@@ -6,16 +6,18 @@ import asyncio
 import os
 import subprocess
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from prometheus_client.parser import text_string_to_metric_families
 from prometheus_client.samples import Sample
 
 from tests.bench.caller import Caller
-from tests.e2e.controlplane.children import die_with_us
-from tests.e2e.waiting import until
+from tests.bench.shipped import PYTHON
+from tests.e2e.controlplane.processes import background_process
+from tests.process.serve.process import METRICS_SERVER, WEBHOOK_SERVER, ServeProcess
+from tests.support.waiting import until
 
 
 class Metrics(list[Sample]):
@@ -38,14 +40,14 @@ def cpu_seconds(pid: int) -> float:
     return sum(_times(pid)[:2])
 
 
-def family_cpu_seconds(pid: int) -> float:
-    """Includes all descendants, also those that have ended."""
-    return sum(sum(_times(item)) for item in family(pid))
+def tree_cpu_seconds(pid: int) -> float:
+    """Returns the CPU seconds of a process. Includes all descendants, also those that have ended."""
+    return sum(sum(_times(item)) for item in process_tree(pid))
 
 
-def family(pid: int) -> list[int]:
+def process_tree(pid: int) -> list[int]:
     """Returns a process and its descendants."""
-    return [pid, *(item for child in children(pid) for item in family(child))]
+    return [pid, *(item for child in children(pid) for item in process_tree(child))]
 
 
 def children(pid: int) -> list[int]:
@@ -63,6 +65,17 @@ class Process(NamedTuple):
     log: Path
     metrics_port: int
 
+    async def until_ready(self, line: str, times: int = 1) -> None:
+        """Waits until the log contains `line` often enough and the metrics are served."""
+
+        async def is_ready() -> bool:
+            assert self.child.poll() is None, self.log.read_text()[-2000:]
+            with suppress(OSError):
+                return self.log.read_text().count(line) >= times and bool(await self.metrics())
+            return False
+
+        await until(is_ready, describe=lambda: self.log.read_text()[-2000:])
+
     def cpu(self) -> float:
         return cpu_seconds(self.child.pid)
 
@@ -74,37 +87,22 @@ class Process(NamedTuple):
             page = (await caller.send("GET", "/metrics")).body.decode()
         return Metrics(sample for family in text_string_to_metric_families(page) for sample in family.samples)
 
-    async def ready(self, line: str, times: int = 1) -> None:
-        """Waits until the log contains `line` often enough and the metrics are served."""
-
-        async def answers() -> bool:
-            assert self.child.poll() is None, self.log.read_text()[-2000:]
-            try:
-                return self.log.read_text().count(line) >= times and bool(await self.metrics())
-            except OSError:
-                return False
-
-        await until(answers, lambda: self.log.read_text()[-2000:])
-
 
 @asynccontextmanager
 async def running(
     command: list[str], log: Path, metrics_port: int = 0, environ: dict[str, str] | None = None
 ) -> AsyncIterator[Process]:
-    child = _start(command, log, environ)
-    try:
+    with background_process(command, log, env=environ) as child:
         yield Process(child, log, metrics_port)
-    finally:
-        child.terminate()
-        await asyncio.to_thread(child.wait)
 
 
-def _start(command: list[str], log: Path, environ: dict[str, str] | None) -> subprocess.Popen[bytes]:
-    with log.open("wb") as file:
-        return subprocess.Popen(
-            command,
-            stdout=file,
-            stderr=file,
-            env=environ,
-            preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
-        )
+async def start_webhooks(opened: AsyncExitStack, folder: Path, *arguments: str, **options: Any) -> tuple[Process, str]:
+    """Runs a `ServeProcess` until the stack is closed. Returns the process and the URL of its webhooks."""
+    serve = ServeProcess(folder, *arguments, python=PYTHON, **options)
+    opened.push_async_callback(asyncio.to_thread, serve.stop)
+    urls = await asyncio.to_thread(serve.wait_until_serving)
+    return Process(serve.process, serve.log, port_of(urls[METRICS_SERVER])), urls[WEBHOOK_SERVER]
+
+
+def port_of(url: str) -> int:
+    return int(url.rpartition(":")[2])

@@ -14,11 +14,11 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.settings import Settings
 from hooks.fakes.metacontroller.token_bucket import TokenBucket
 from tests.bench.caller import Caller
-from tests.bench.families import PROJECTS, copied, founded, members, missing
+from tests.bench.environment import BenchEnvironment, bench_environment
+from tests.bench.families import PROJECTS, copy_address, create_families, members, missing_copies
 from tests.bench.figures import Figure, limited
 from tests.bench.objects import for_each
 from tests.bench.planes import WORKERS
-from tests.bench.rig import Rig, running_rig
 from tests.support.manifests import name_of
 from tests.support.types import Object
 
@@ -38,15 +38,15 @@ class Call(NamedTuple):
 
 
 async def restart(size: int) -> list[Figure]:
-    async with running_rig() as rig:
-        calls = await _calls(rig, size)
+    async with bench_environment() as env:
+        calls = await _calls(env, size)
         gc.collect()
-        rig.cloud.limit = TokenBucket(1 / Settings().rate_limit, BURST)
-        async with rig.hooks() as hooks, Caller(hooks.port) as caller:
+        env.cloud.limit = TokenBucket(1 / Settings().rate_limit, BURST)
+        async with env.hooks() as hooks, Caller(hooks.port) as caller:
             start, empty = await hooks.work(), hooks.process.peak_memory()
-            first_seconds = await _wave(caller, calls)
+            first_seconds = await _call_all(caller, calls)
             between = await hooks.work()
-            seconds = sum([await _wave(caller, calls[:PASSES]) for _ in range(ceil(PASSES / len(calls)))])
+            seconds = sum([await _call_all(caller, calls[:PASSES]) for _ in range(ceil(PASSES / len(calls)))])
             first, later = between.since(start), (await hooks.work()).since(between)
             figures = [
                 Figure("objects", len(calls), "objects"),
@@ -54,7 +54,7 @@ async def restart(size: int) -> list[Figure]:
                 Figure("first_wave_cpu", first.cpu, "seconds"),
                 Figure("first_wave_cloud_calls", first.cloud_calls, "calls"),
                 Figure("first_wave_kubernetes_calls", first.reads + first.writes, "calls"),
-                Figure("cloud_429", rig.cloud.throttled, "calls", 0),
+                Figure("cloud_429", env.cloud.throttled, "calls", 0),
                 Figure("cpu_per_pass", 1000 * later.cpu / later.passes, "ms"),
                 Figure("pass_rate", later.passes / seconds, "per-second"),
                 Figure("hooks_memory_at_start", empty, "MB"),
@@ -63,11 +63,11 @@ async def restart(size: int) -> list[Figure]:
     return limited(figures, **LIMITS.get(size, {}))
 
 
-async def _calls(rig: Rig, size: int) -> list[Call]:
+async def _calls(env: BenchEnvironment, size: int) -> list[Call]:
     """Returns one call for each object. The copies are not in the cluster, because a pass at rest does not look."""
-    families = await founded(rig, PROJECTS)
+    families = await create_families(env, PROJECTS)
     projects = {name_of(family.project): family.project for family in families}
-    namespace = (await rig.plane.kube.get("/api/v1/namespaces/default")).json()
+    namespace = (await env.plane.kube.get("/api/v1/namespaces/default")).json()
 
     def call(item: Object) -> Call:
         related = {"Namespace.v1": {"default": namespace}}
@@ -77,20 +77,23 @@ async def _calls(rig: Rig, size: int) -> list[Call]:
         body = {"controller": {}, "parent": item, "children": {}, "related": related, "finalizing": False}
         return Call(f"/v2/{item['kind'].lower()}s/sync", json.dumps(body).encode(), item["status"])
 
-    copies = (copied(rig, *wanted, str(UUID(int=number))) for number, wanted in enumerate(missing(families, size)))
+    copies = (
+        copy_address(env, *wanted, str(UUID(int=number)))
+        for number, wanted in enumerate(missing_copies(families, size))
+    )
     return [*map(call, members(families)), *map(call, copies)]
 
 
-async def _wave(caller: Caller, calls: list[Call]) -> float:
+async def _call_all(caller: Caller, calls: list[Call]) -> float:
     """Makes each call, checks that its object stays as it is, and returns the seconds for all."""
 
     async def make(call: Call) -> None:
         for _ in range(ATTEMPTS):
-            answer = await caller.send("POST", call.path, call.body)
-            if answer.status != 429:
+            response = await caller.send("POST", call.path, call.body)
+            if response.status != 429:
                 break
-            await asyncio.sleep(int(answer.headers["retry-after"]))
-        assert json.loads(answer.body).get("status") == call.status, f"not at rest: {call.status} got {answer}"
+            await asyncio.sleep(int(response.headers["retry-after"]))
+        assert json.loads(response.body).get("status") == call.status, f"not at rest: {call.status} got {response}"
 
     began = time.monotonic()
     await for_each(calls, make, WORKERS)

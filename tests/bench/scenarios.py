@@ -9,18 +9,18 @@ from tests.bench import large_cluster
 from tests.bench.commands import commands
 from tests.bench.components import many_components
 from tests.bench.deletion import delete_all, delete_project
-from tests.bench.fairness import FAILING, crowd, fairness
+from tests.bench.fairness import FAILING, busy_neighbour, fairness
 from tests.bench.figures import Figure
 from tests.bench.groups import groups
 from tests.bench.hostile import hostile
-from tests.bench.life import whole_life
 from tests.bench.lookups import lookups
 from tests.bench.neighbours import neighbours
 from tests.bench.platform import platform
+from tests.bench.realistic import realistic_stack
 from tests.bench.rendering import kustomizing, rendering
 from tests.bench.rest import at_rest
 from tests.bench.restart import restart
-from tests.bench.rivals import go_operator, races
+from tests.bench.rivals import comparisons, go_operator
 from tests.bench.stacks import stacks
 from tests.bench.startup import startup
 
@@ -40,7 +40,7 @@ class Scenario(NamedTuple):
 
 REAL = ("METACONTROLLER",)
 SCENARIOS = {
-    "realistic": Scenario(whole_life, virtual_time=True),
+    "realistic": Scenario(realistic_stack, virtual_time=True),
     "platform": Scenario(platform, virtual_time=True),
     "idle": Scenario(at_rest, virtual_time=True),
     "groups": Scenario(groups, virtual_time=True),
@@ -49,7 +49,7 @@ SCENARIOS = {
     "delete_all": Scenario(delete_all, (2_000,), either_plane=True, default=False),
     "delete_project": Scenario(delete_project, (5_000,), either_plane=True, default=False),
     "fairness": Scenario(fairness, virtual_time=True),
-    "crowd": Scenario(crowd, (FAILING,), either_plane=True, default=False),
+    "crowd": Scenario(busy_neighbour, (FAILING,), either_plane=True, default=False),
     "hostile": Scenario(hostile),
     "components": Scenario(many_components, (500,)),
     "neighbours": Scenario(neighbours),
@@ -58,17 +58,17 @@ SCENARIOS = {
     "lookups": Scenario(lookups),
     "startup": Scenario(startup),
     "commands": Scenario(commands, (10_000,), default=False),
-    "chart": Scenario(races.chart, needs=(*REAL, "CHART")),
-    "slow_chart": Scenario(races.slow_chart, needs=(*REAL, "CHART")),
-    "waves": Scenario(races.waves, (1_000,), needs=REAL),
-    "chain": Scenario(races.chain, (10,), needs=REAL),
-    "default_chain": Scenario(races.default_chain, (10,), needs=(*REAL, "KUSTOMIZE_CONTROLLER"), default=False),
-    "small": Scenario(races.small, (200,), needs=REAL),
-    "slow": Scenario(races.slow, (200,), needs=REAL),
-    "one_change": Scenario(races.one_change, (5_000,), needs=REAL, default=False),
-    "growth": Scenario(races.growth, (2_000,), needs=REAL, default=False),
+    "chart": Scenario(comparisons.chart, needs=(*REAL, "CHART")),
+    "slow_chart": Scenario(comparisons.slow_chart, needs=(*REAL, "CHART")),
+    "waves": Scenario(comparisons.waves, (1_000,), needs=REAL),
+    "chain": Scenario(comparisons.chain, (10,), needs=REAL),
+    "default_chain": Scenario(comparisons.default_chain, (10,), needs=(*REAL, "KUSTOMIZE_CONTROLLER"), default=False),
+    "small": Scenario(comparisons.small, (200,), needs=REAL),
+    "slow": Scenario(comparisons.slow, (200,), needs=REAL),
+    "one_change": Scenario(comparisons.one_change, (5_000,), needs=REAL, default=False),
+    "growth": Scenario(comparisons.growth, (2_000,), needs=REAL, default=False),
     "other_secrets": Scenario(large_cluster.secrets, (4_500,), needs=REAL, default=False),
     "other_jobs": Scenario(large_cluster.jobs, (3_000,), needs=REAL, default=False),
-    "replicas": Scenario(races.replicas, (50,), needs=REAL),
-    "go_operator": Scenario(go_operator.race, (20,), needs=(*REAL, "GO_OPERATOR", "GO_OPERATOR_CRDS")),
+    "replicas": Scenario(comparisons.replicas, (50,), needs=REAL),
+    "go_operator": Scenario(go_operator.compare, (20,), needs=(*REAL, "GO_OPERATOR", "GO_OPERATOR_CRDS")),
 }

@@ -12,9 +12,9 @@ from uuid import NAMESPACE_URL, uuid5
 
 from hooks.aruba.model.annotations import owner_tag, user_label
 from hooks.fakes.aruba_cloud.resource import Resource, link
-from tests.bench.families import copied
+from tests.bench.environment import BenchEnvironment
+from tests.bench.families import copy_address
 from tests.bench.objects import for_each
-from tests.bench.rig import Rig
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.manifests import name_of
 from tests.support.stacks import stack_of
@@ -37,45 +37,45 @@ class Shape(NamedTuple):
     commands: dict[str, str]
 
 
-async def first_stack(rig: Rig) -> list[Object]:
+async def first_stack(env: BenchEnvironment) -> list[Object]:
     """Returns the Active objects of a server. Their webhooks and their Metacontroller have stopped."""
     items = stack_of("full")
-    async with rig.hooks() as hooks, rig.plane.metacontroller(hooks.port), rig.objects.watching():
-        await for_each(items, rig.objects.create)
-        await rig.objects.until_active(items)
-    return [await rig.objects.get(item) for item in items]
+    async with env.hooks() as hooks, env.plane.metacontroller(hooks.port), env.objects.watching():
+        await for_each(items, env.objects.create)
+        await env.objects.until_active(items)
+    return [await env.objects.get(item) for item in items]
 
 
-def stacks(rig: Rig, stack: list[Object], size: int) -> Shape:
+def stacks(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
     """A stack in each of many Namespaces."""
-    objects = [item for number in range(size // len(stack)) for item in _copy(rig, stack, f"team-{number}")]
+    objects = [item for number in range(size // len(stack)) for item in _copy(env, stack, f"team-{number}")]
     files = {"one": stack_of("full", "other", "team-0"), "all": list(map(_manifest, objects))}
     commands = {"tree_one": "tree -n team-0", "why": "why -A cloudserver/shop"}
     return Shape(objects, files, commands | {"plan_one": "plan -f one", "plan_all": "plan -f all"})
 
 
-def project(rig: Rig, stack: list[Object], size: int) -> Shape:
+def project(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
     """One Project with thousands of addresses."""
-    owner, *addresses = _family(rig, stack, f"wide-{size}", size)
-    new = [_manifest(one, name=f"new-{number}") for number, one in enumerate(addresses)]
+    owner, *addresses = _family(env, stack, f"wide-{size}", size)
+    new = [_manifest(entry, name=f"new-{number}") for number, entry in enumerate(addresses)]
     commands = {"plan_new": "plan -f new", "plan_delete": "plan --delete -f owner"}
     commands["import"] = f"import --no-cluster --take-over --tenant t-100 --project {owner['status']['resourceID']}"
     return Shape([owner, *addresses], {"owner": [_manifest(owner)], "new": new}, commands)
 
 
-def failing(rig: Rig, stack: list[Object], size: int) -> Shape:
+def failing(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
     """One Component whose addresses all wait, half for a failed Project and half for missing ones."""
-    owner, *addresses = _family(rig, stack, f"failing-{size}", size - 1)
+    owner, *addresses = _family(env, stack, f"failing-{size}", size - 1)
     _report(owner, "Failed", "CloudFailed", "The cloud reports a failure.")
-    for number, one in enumerate(addresses):
-        wanted = one["spec"]["projectReference"]
+    for number, entry in enumerate(addresses):
+        wanted = entry["spec"]["projectReference"]
         wanted["name"] += f"-{number}" * (number % 2)
-        _report(one, "Pending", "WaitingForReferences", f"Waiting: Project {wanted['namespace']}/{wanted['name']}")
+        _report(entry, "Pending", "WaitingForReferences", f"Waiting: Project {wanted['namespace']}/{wanted['name']}")
     holder = _component("shop", [], [owner, *addresses])
     return Shape([holder, owner, *addresses], {}, {"why": "why shop", "why_json": "why shop -o json"})
 
 
-def components(rig: Rig, stack: list[Object], size: int) -> Shape:
+def components(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
     """A fifth as many Components, which all wait. Half form one chain, and the others need the first of it."""
     objects = []
     for number in range(count := size // 5):
@@ -85,26 +85,26 @@ def components(rig: Rig, stack: list[Object], size: int) -> Shape:
         objects.append(_component(f"app-{number}", needed, parts))
     source = {"blueprint": {"name": "app"}}
     new = [component(f"new-{number}", sourceRef=source) for number in range(count)]
-    for one, old in zip(new, objects, strict=True):
-        one["spec"]["dependencies"] = json.loads(json.dumps(old["spec"]["dependencies"]).replace("app-", "new-"))
+    for entry, old in zip(new, objects, strict=True):
+        entry["spec"]["dependencies"] = json.loads(json.dumps(old["spec"]["dependencies"]).replace("app-", "new-"))
     files = {"new": [blueprint("app", config_map("NAME").replace("NAME", "{{ name }}")), *new]}
     return Shape(objects, files, {"why": f"why app-{count // 2 - 1}", "plan_new": "plan -f new"})
 
 
-SHAPES: tuple[Callable[[Rig, list[Object], int], Shape], ...] = (stacks, project, failing, components)
+SHAPES: tuple[Callable[[BenchEnvironment, list[Object], int], Shape], ...] = (stacks, project, failing, components)
 
 
-def _copy(rig: Rig, stack: list[Object], name: str) -> list[Object]:
+def _copy(env: BenchEnvironment, stack: list[Object], name: str) -> list[Object]:
     """Adds copies of the objects' resources to the cloud, and returns objects for them in the Namespace `name`."""
-    world = rig.cloud.simulator.world
+    world = env.cloud.simulator.world
     old = [world.store.find(item["status"]["resourceID"]) for item in stack]
     ids = {item.id: world.ids.resource() for item in old}
     uids = {item["metadata"]["uid"]: _uid(ids[item["status"]["resourceID"]]) for item in stack}
-    words = ids | uids | {mark(a): mark(b) for a, b in uids.items() for mark in (owner_tag, user_label)}
-    pattern = re.compile("|".join(words))
+    arguments = ids | uids | {mark(a): mark(b) for a, b in uids.items() for mark in (owner_tag, user_label)}
+    pattern = re.compile("|".join(arguments))
 
     def renamed(value: object) -> Object:
-        return json.loads(pattern.sub(lambda found: words[found[0]], json.dumps(value)))
+        return json.loads(pattern.sub(lambda found: arguments[found[0]], json.dumps(value)))
 
     new: dict[str, Resource] = {}
     for entry in old:
@@ -117,12 +117,12 @@ def _copy(rig: Rig, stack: list[Object], name: str) -> list[Object]:
     return json.loads(re.sub(r'(?<="namespace": ")default|\bdefault(?=/)', name, json.dumps(renamed(stack))))
 
 
-def _family(rig: Rig, stack: list[Object], name: str, size: int) -> Iterator[Object]:
+def _family(env: BenchEnvironment, stack: list[Object], name: str, size: int) -> Iterator[Object]:
     """Yields a Project, and then its addresses."""
-    owner, address = _copy(rig, [item for item in stack if item["kind"] in ("Project", "ElasticIP")], name)
+    owner, address = _copy(env, [item for item in stack if item["kind"] in ("Project", "ElasticIP")], name)
     yield from (owner, address)
     for number in range(2, size):
-        yield copied(rig, address, f"ip-{number}", _uid(f"{name}/{number}")) | {"spec": deepcopy(address["spec"])}
+        yield copy_address(env, address, f"ip-{number}", _uid(f"{name}/{number}")) | {"spec": deepcopy(address["spec"])}
 
 
 def _uid(text: str) -> str:

@@ -9,9 +9,9 @@ import shutil
 from pathlib import Path
 from subprocess import DEVNULL
 
-from tests.bench.commands import filled
+from tests.bench.commands import filled_cluster
+from tests.bench.environment import bench_environment
 from tests.bench.figures import Figure
-from tests.bench.rig import running_rig
 from tests.bench.shapes import SHAPES, first_stack
 from tests.bench.shipped import PYTHON, ROOT
 
@@ -29,14 +29,16 @@ RUNS = 5
 
 async def startup() -> list[Figure]:
     figures = []
-    async with running_rig() as rig, filled(rig, SHAPES[0](rig, await first_stack(rig), 100)) as cluster:
-        baseline = await _least_cpu(rig.folder, "-c", "import argparse, asyncio, ssl")
-        for name, (words, limit) in COMMANDS.items():
+    async with bench_environment() as env, filled_cluster(env, SHAPES[0](env, await first_stack(env), 100)) as cluster:
+        baseline = await _least_cpu(env.folder, "-c", "import argparse, asyncio, ssl")
+        for name, (arguments, limit) in COMMANDS.items():
             before = cluster.requests
-            figures.append(Figure(name, await _least_cpu(rig.folder, "-m", "hooks", *words) / baseline, "times", limit))
+            figures.append(
+                Figure(name, await _least_cpu(env.folder, "-m", "hooks", *arguments) / baseline, "times", limit)
+            )
             if requests := cluster.requests - before:
                 figures.append(Figure(f"{name}_requests", requests / RUNS, "requests"))
-        return [*figures, *await _check(rig.folder, baseline)]
+        return [*figures, *await _check(env.folder, baseline)]
 
 
 async def _check(folder: Path, baseline: float) -> list[Figure]:
@@ -51,13 +53,13 @@ async def _check(folder: Path, baseline: float) -> list[Figure]:
     return [Figure("check", once / baseline, "times"), Figure("check_tenfold", tenfold / once, "times", 10)]
 
 
-async def _least_cpu(folder: Path, *words: str) -> float:
+async def _least_cpu(folder: Path, *arguments: str) -> float:
     """The first run may compile the modules, as an installation does."""
     env = os.environ | {"KUBECONFIG": "kubeconfig", "PYTHONPATH": str(ROOT), "PYTHONDONTWRITEBYTECODE": ""}
     seconds = []
     for _ in range(RUNS):
         before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-        child = await asyncio.create_subprocess_exec(PYTHON, *words, cwd=folder, env=env, stdout=DEVNULL)
-        assert await child.wait() == 0, words
+        child = await asyncio.create_subprocess_exec(PYTHON, *arguments, cwd=folder, env=env, stdout=DEVNULL)
+        assert await child.wait() == 0, arguments
         seconds.append(sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before)
     return min(seconds)

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from hooks.common.http import AsyncClient
-from tests.e2e.waiting import PATIENCE, until
+from tests.support.waiting import REAL_TIMEOUT, until
 
 FLAGS = (
     "--headless",
@@ -33,23 +33,23 @@ class Browser:
         self._http = http
 
     async def post(self, path: str, **content: Any) -> Any:
-        answer = await self._http.post(path, json=content)
-        assert answer.is_success, answer.text
-        return answer.json()["value"]
+        response = await self._http.post(path, json=content)
+        assert response.is_success, response.text
+        return response.json()["value"]
 
-    async def value(self, expression: str) -> Any:
+    async def evaluate(self, expression: str) -> Any:
         return await self.post("execute/sync", script=f"return {expression}", args=[])
 
-    async def shows(self, selector: str, pattern: str) -> str:
+    async def until_text(self, selector: str, pattern: str) -> str:
         """Waits until the text of an element matches, and returns it."""
         text = ""
 
         async def matches() -> bool:
             nonlocal text
-            text = " ".join((await self.value(f"document.querySelector({selector!r}).innerText")).split())
+            text = " ".join((await self.evaluate(f"document.querySelector({selector!r}).innerText")).split())
             return bool(re.search(pattern, text))
 
-        await until(matches, lambda: f"{selector} has no {pattern}: {text}")
+        await until(matches, describe=lambda: f"{selector} has no {pattern}: {text}")
         return text
 
     async def type(self, selector: str, text: str) -> None:
@@ -62,7 +62,7 @@ class Browser:
         (element,) = (await self.post("element", using="css selector", value=selector)).values()
         return element
 
-    async def picture(self, file: Path, width: int, height: int, scheme: str = "light") -> None:
+    async def screenshot(self, file: Path, width: int, height: int, scheme: str = "light") -> None:
         """Changes the size and the colours of the window, and saves a screenshot."""
         size = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False}
         colours = {"features": [{"name": "prefers-color-scheme", "value": scheme}]}
@@ -79,13 +79,13 @@ async def chromium(folder: Path) -> AsyncIterator[Browser]:
     with log.open("w") as out:
         driver = await asyncio.create_subprocess_exec("chromedriver", "--port=0", stdout=out, start_new_session=True)
 
-    async def port() -> re.Match[str] | None:
+    def port() -> re.Match[str] | None:
         assert driver.returncode is None, log.read_text()
         return re.search(r"successfully on port (\d+)\.", log.read_text())
 
     try:
-        url = f"http://127.0.0.1:{(await until(port, log.read_text))[1]}"
-        async with AsyncClient(base_url=url, timeout=PATIENCE, trust_env=False) as http:
+        url = f"http://127.0.0.1:{(await until(port, describe=log.read_text))[1]}"
+        async with AsyncClient(base_url=url, timeout=REAL_TIMEOUT, trust_env=False) as http:
             browser = Browser(http)
             options = {"goog:chromeOptions": {"args": [*FLAGS, f"--user-data-dir={folder / 'profile'}"]}}
             session = await browser.post("session", capabilities={"alwaysMatch": options})

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import io
 import json
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
@@ -25,8 +26,8 @@ from hooks.component.settings import Settings
 from hooks.kube.transport import MERGE_PATCH
 from hooks.manifests import all_controllers
 from hooks.server import assembly
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.installed import install_operator, metacontroller, serving
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.metacontroller import install_operator, metacontroller, serving
 from tests.support.component.app import AppUser
 from tests.support.component.scenarios_access import AuditedUser, AuditEntry
 from tests.support.rendering import InProcessWorker
@@ -70,23 +71,23 @@ class Replica:
 
 @asynccontextmanager
 async def real_components(
-    cluster: Cluster,
+    cluster: ControlPlane,
     folder: Path,
-    front: Callable[[Replica], Any] = lambda replica: replica,
+    wrap: Callable[[Replica], Any] = lambda replica: replica,
     *,
     processes: bool = False,
 ) -> AsyncIterator[AppUser]:
-    """Starts everything for the cluster, and stops it in order at the end. The user is the cluster's administrator.
+    """Runs the Component operator with Metacontroller, and yields the cluster's administrator as its user.
 
-    `front` returns the ASGI app that gets the calls of the webhooks.
+    `wrap` returns the ASGI app that gets the calls of the webhooks.
     """
     async with cluster.client() as admin:
         await install_components(admin)
-        account = await cluster.account(NAMESPACE, ACCOUNT)
+        account = await cluster.account_kubeconfig(NAMESPACE, ACCOUNT)
         async with cluster.client(account, lean=True) as kube, clients.outbound_client() as http:
             replica = Replica(kube, http, processes=processes)
             user = AppUser(admin, SystemClock(), lambda: replica.log.getvalue()[-3000:], replica.restart)
-            async with serving(front(replica)) as server:
+            async with serving(wrap(replica)) as server:
                 controllers = all_controllers(operator_names(server.url))
                 async with metacontroller(cluster, controllers, folder):
                     try:
@@ -97,7 +98,7 @@ async def real_components(
 
 
 @asynccontextmanager
-async def real_scene(cluster: Cluster, folder: Path) -> AsyncIterator[AuditedUser]:
+async def real_scene(cluster: ControlPlane, folder: Path) -> AsyncIterator[AuditedUser]:
     """Is like `real_components`, with the API server's audit log."""
 
     def audit() -> list[AuditEntry]:
@@ -108,12 +109,12 @@ async def real_scene(cluster: Cluster, folder: Path) -> AsyncIterator[AuditedUse
                 *(event["objectRef"].get(part, "") for part in ("resource", "namespace", "name")),
                 event["responseStatus"]["code"],
             )
-            for event in map(json.loads, cluster.audit()[earlier:])
+            for event in map(json.loads, cluster.audit_lines()[earlier:])
             if "objectRef" in event
         ]
 
     async with real_components(cluster, folder) as user:
-        earlier = len(cluster.audit())
+        earlier = len(cluster.audit_lines())
         yield AuditedUser(user, audit)
 
 
@@ -131,3 +132,10 @@ async def _clean_up(kube: AsyncClient) -> None:
             path = f"/apis/{API_VERSION}/namespaces/{meta['namespace']}/{plural}/{meta['name']}"
             await kube.delete(path)
             await kube.patch(path, json={"metadata": {"finalizers": None}}, headers={"Content-Type": MERGE_PATCH})
+
+
+async def run_concurrently(user: AppUser, scenarios: Mapping[str, Callable[[AppUser, str], Awaitable[None]]]) -> None:
+    """Runs scenarios at the same time, each with its own name. All run to their end, so one run shows all failures."""
+    results = await asyncio.gather(*(run(user, name) for name, run in scenarios.items()), return_exceptions=True)
+    if failures := {name: result for name, result in zip(scenarios, results, strict=True) if result}:
+        raise BaseExceptionGroup(", ".join(failures), list(failures.values()))

@@ -1,4 +1,4 @@
-"""One real control plane for the whole run. Each scenario starts its own cloud, webhooks and Metacontroller."""
+"""Offers the real control planes, and orders the tests. Each test starts its own cloud, webhooks and Metacontroller."""
 
 from __future__ import annotations
 
@@ -7,11 +7,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.programs import Unavailable
+from tests.e2e.controlplane.cluster import ControlPlane
 
-LONG = ("test_component_sources", "test_gitops", "test_stored")
-"""These use the shared cluster, but wait most of the time. That leaves the cores to other long tests."""
+MOSTLY_WAITING = ("test_component_sources", "test_gitops", "test_stored")
+"""These files use the shared cluster, but wait most of the time. That leaves the cores to other long tests."""
 
 
 def pytest_sessionstart() -> None:
@@ -29,16 +28,18 @@ def _rank(item: pytest.Item) -> int:
     """Tests with a cluster or an image of their own take longest. Those without a server are the shortest."""
     if item.get_closest_marker("real_time") is None:
         return 2
-    return 0 if item.path.stem in LONG or {"cluster", "other"}.isdisjoint(item.fixturenames) else 1
+    return 0 if item.path.stem in MOSTLY_WAITING or {"cluster", "remote_cluster"}.isdisjoint(item.fixturenames) else 1
 
 
 @pytest.fixture(scope="session")
-def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    made = Cluster(tmp_path_factory.mktemp("cluster"))
-    try:
-        made.start()
-        yield made
-    except Unavailable as fault:
-        pytest.fail(str(fault), pytrace=False)
-    finally:
-        made.stop()
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlPlane]:
+    """The control plane that all tests of one worker share."""
+    with ControlPlane(tmp_path_factory.mktemp("cluster")) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def empty_cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlPlane]:
+    """A control plane for one test, without the CRDs of other tests."""
+    with ControlPlane(tmp_path_factory.mktemp("empty")) as cluster:
+        yield cluster

@@ -8,47 +8,43 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping
 from types import MappingProxyType
 
-from tests.e2e.site import Desk
+from tests.e2e.install_environment import AdminShell
 from tests.support.pages import check_output, steps
 
-Instead = Mapping[str, Callable[[str], Awaitable[str]]]
-"""Replacements by a part of the command. Each gets the command and returns its output."""
-
-
-def as_it_is(_name: str, text: str) -> str:
-    return text
+Replacements = Mapping[str, Callable[[str], Awaitable[str]]]
+"""For a part of a command's text, the function that runs in its place and returns the output."""
 
 
 async def walk(
-    here: Desk,
+    env: AdminShell,
     page: str,
     sections: list[str],
-    instead: Instead = MappingProxyType({}),
-    edit: Callable[[str, str], str] = as_it_is,
+    instead: Replacements = MappingProxyType({}),
+    edit: Callable[[str, str], str] = lambda _name, text: text,
 ) -> str:
     """Runs everything in these sections and returns the output. `edit` can change each file.
 
     Fails if a section has no commands, if a command does not print what the page shows, or if a command in `instead`
     is no longer on the page.
     """
-    printed, met = [], set()
+    printed, replaced = [], set()
     for section in sections:
         found = [step for step in steps(page) if step.section == section]
         assert found, f"{page} has nothing to do under {section}"
         for step in found:
             if step.file:
-                here.write(step.file, edit(step.file, step.text))
+                env.write(step.file, edit(step.file, step.text))
                 continue
-            other = [part for part in instead if part in step.text]
-            met |= set(other)
-            said = await instead[other[0]](step.text) if other else await here.sh(step.text)
-            if not other:
-                check_output(step, said)
-            printed.append(f"$ {step.text}\n{said}")
-    assert met == set(instead), f"{page} no longer says {set(instead) - met}"
+            matches = [part for part in instead if part in step.text]
+            replaced |= set(matches)
+            output = await instead[matches[0]](step.text) if matches else await env.sh(step.text)
+            if not matches:
+                check_output(step, output)
+            printed.append(f"$ {step.text}\n{output}")
+    assert replaced == set(instead), f"{page} no longer says {set(instead) - replaced}"
     return "\n".join(printed)
 
 
-async def nothing(_command: str) -> str:
-    """Does nothing, for commands that only download what already exists."""
+async def skip_command(_command: str) -> str:
+    """A replacement that leaves a command out."""
     return ""

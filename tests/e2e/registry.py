@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import json
 import re
-import subprocess
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 import bcrypt
 
-from tests.e2e.waiting import PATIENCE
+from tests.e2e.controlplane.processes import background_process
+from tests.support.waiting import until_blocking
 
 
 @contextmanager
@@ -25,14 +24,5 @@ def running_registry(folder: Path, login: tuple[str, str] | None = None) -> Iter
         users.write_text(f"{login[0]}:{bcrypt.hashpw(login[1].encode(), bcrypt.gensalt(4)).decode()}\n")
         settings["auth"] = {"htpasswd": {"realm": "tests", "path": str(users)}}
     config.write_text(json.dumps(settings))
-    with log.open("w") as output:
-        process = subprocess.Popen(["docker-registry", "serve", config], stdout=output, stderr=output)
-    try:
-        deadline = time.monotonic() + PATIENCE
-        while not (listening := re.search(r"listening on ([0-9.:]+)", log.read_text())):
-            assert time.monotonic() < deadline, log.read_text()
-            time.sleep(0.05)
-        yield listening[1]
-    finally:
-        process.terminate()
-        process.wait()
+    with background_process(["docker-registry", "serve", config], log):
+        yield until_blocking(lambda: re.search(r"listening on ([0-9.:]+)", log.read_text()), describe=log.read_text)[1]

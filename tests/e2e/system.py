@@ -1,18 +1,22 @@
-"""Runs the shared scenarios on a real cluster, in real time, with only the rights of the generated roles."""
+"""Runs the Aruba operator on a real cluster, in real time, with only the permissions of the generated roles."""
 
 from __future__ import annotations
 
+import asyncio
 import io
+import json
 from collections import Counter
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
+from typing import Any
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
+from hooks.cli.local.stack import serve_app
 from hooks.common.clock import SystemClock, system_random
 from hooks.common.http import AsyncClient, clients
 from hooks.common.telemetry import Telemetry
@@ -20,20 +24,21 @@ from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.aruba_cloud import FAST, Simulator
 from hooks.manifests import composite_controllers, metacontroller_rbac, webhooks_rbac
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.installed import install_operator, metacontroller, serving
-from tests.e2e.passes import Passes
-from tests.process.local.system import Outside
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.metacontroller import install_operator, metacontroller
+from tests.process.local.system import RealTimeSystem
+from tests.support.types import Object
+from tests.support.waiting import until
 
 
-class RealSystem(Outside):
+class RealSystem(RealTimeSystem):
     """A system for one scenario on a shared cluster, which has no objects before and after."""
 
-    def __init__(self, cluster: Cluster, cloud: str, kube: AsyncClient) -> None:
+    def __init__(self, cluster: ControlPlane, cloud: str, kube: AsyncClient) -> None:
         super().__init__(AsyncClient(base_url=cloud, timeout=30), kube, io.StringIO())
         self.cluster = cluster
         self.passes: Counter[str] = Counter()
-        """The number of webhook calls for each object so far."""
+        """The number of sync and finalize calls for each object so far."""
         self.environ = {
             "ARUBA_API_GATEWAY": cloud,
             "ARUBA_KEYCLOAK_URL": f"{cloud}/auth",
@@ -41,17 +46,34 @@ class RealSystem(Outside):
             "ARUBA_CLIENT_SECRET": "aruba-local-secret",
         }
 
+    async def versions(self) -> dict[str, tuple[str, int]]:
+        """Returns the resourceVersion and the generation of each object."""
+        metadata = {display_name(item): item["metadata"] for item in await self.objects()}
+        return {name: (meta["resourceVersion"], meta["generation"]) for name, meta in metadata.items()}
+
+    async def until_no_writes(self) -> dict[str, tuple[str, int]]:
+        """Waits until no object was written for four seconds. Returns the versions."""
+        return await until_stable(self.versions, 4.0)
+
+    async def assert_idle(self) -> None:
+        """Checks for ten seconds that no object is written, and that none is reconciled in a loop."""
+        versions, passes = await self.until_no_writes(), self.passes.copy()
+        await asyncio.sleep(10)
+        assert await self.versions() == versions
+        # An idle object gets up to three calls: at its own request, for the resync, and for an earlier event.
+        assert {name: count for name, count in (self.passes - passes).items() if count > 3} == {}
+
 
 @asynccontextmanager
-async def real_system(cluster: Cluster, folder: Path) -> AsyncIterator[RealSystem]:
+async def real_system(cluster: ControlPlane, folder: Path) -> AsyncIterator[RealSystem]:
     """Starts everything for the cluster, and stops it in order at the end."""
     async with AsyncExitStack() as opened:
-        cloud = await opened.enter_async_context(serving(Simulator(SystemClock(), timings=FAST).app))
+        cloud = await serve_app(opened, Simulator(SystemClock(), timings=FAST).app)
         kube = await opened.enter_async_context(cluster.client())
-        system = RealSystem(cluster, cloud.url, kube)
+        system = RealSystem(cluster, cloud, kube)
         opened.push_async_callback(system.cloud.aclose)
         await install(kube)
-        hooks = await _hooks(opened, system)
+        hooks = await _start_webhooks(opened, system)
         controllers = composite_controllers(operator_names(discover(), hooks))
         await opened.enter_async_context(metacontroller(cluster, controllers, folder))
         try:
@@ -67,11 +89,11 @@ async def install(kube: AsyncClient) -> None:
     await install_operator(kube, names, crds(kinds), [*metacontroller_rbac(names), *webhooks_rbac(names)])
 
 
-async def _hooks(opened: AsyncExitStack, system: RealSystem) -> str:
+async def _start_webhooks(opened: AsyncExitStack, system: RealSystem) -> str:
     """Starts the webhooks with the rights of their own service account."""
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
-    account = await system.cluster.account(NAMESPACE, ACCOUNT)
+    account = await system.cluster.account_kubeconfig(NAMESPACE, ACCOUNT)
     operator = assemble(
         settings,
         kube=await opened.enter_async_context(system.cluster.client(account)),
@@ -83,6 +105,33 @@ async def _hooks(opened: AsyncExitStack, system: RealSystem) -> str:
     )
     system.operator = operator
     opened.push_async_callback(operator.limiter.drain, 2.0)
-    counted = Passes(operator.app)
-    system.passes = counted.seen
-    return (await opened.enter_async_context(serving(counted))).url
+
+    async def count_passes(scope: Any, receive: Any, send: Any) -> None:
+        body = bytearray()
+
+        async def read() -> Any:
+            message = await receive()
+            body.extend(message.get("body", b""))
+            return message
+
+        await operator.app(scope, read, send)
+        if scope["type"] == "http" and scope["path"].endswith(("/sync", "/finalize")):
+            system.passes[display_name(json.loads(body)["parent"])] += 1
+
+    return await serve_app(opened, count_passes)
+
+
+def display_name(item: Object) -> str:
+    return f"{item['kind']} {item['metadata']['name']}"
+
+
+async def until_stable(read: Callable[[], Awaitable[Any]], interval: float) -> Any:
+    """Waits until two results of `read` that are `interval` seconds apart are equal. Returns that result."""
+    results = [object()]
+
+    async def is_unchanged() -> bool:
+        results.append(await read())
+        return results[-1] == results[-2]
+
+    await until(is_unchanged, every=interval)
+    return results[-1]

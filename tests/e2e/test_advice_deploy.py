@@ -20,7 +20,16 @@ from hooks.common.advice import Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import Scripted, read_printed
 from tests.e2e.programs import binary
-from tests.e2e.test_deploy_published import PASSWORD, USER, WRONG, Shell, basic, published, use_own_configuration
+from tests.e2e.test_deploy_published import (
+    PASSWORD,
+    USER,
+    WRONG_PASSWORD,
+    ChartClient,
+    basic_auth,
+    published_charts,
+    use_own_configuration,
+)
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 
@@ -30,8 +39,7 @@ async def type_into_helm(line: str, user: str = "") -> None:
     keyboard, terminal = pty.openpty()
     process = await asyncio.create_subprocess_exec(binary("helm"), *shlex.split(line)[1:], stdin=terminal)
     os.write(keyboard, user.encode())
-    while process.returncode is None and termios.tcgetattr(terminal)[3] & termios.ECHO:  # noqa: ASYNC110
-        await asyncio.sleep(0.02)
+    await until(lambda: process.returncode is not None or not termios.tcgetattr(terminal)[3] & termios.ECHO)
     os.write(keyboard, f"{PASSWORD}\n".encode())
     assert await process.wait() == 0
     os.close(keyboard)
@@ -41,15 +49,15 @@ async def type_into_helm(line: str, user: str = "") -> None:
 @asynccontextmanager
 async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted]:
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
-        async with published(shell := use_own_configuration(Path(folder), monkeypatch)):
+        async with published_charts(shell := use_own_configuration(Path(folder), monkeypatch)):
             is_registry = remedy is remedies.LOG_IN_TO_REGISTRY
             source = f"oci://{shell.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
             if remedy is remedies.PULL_CHART:
                 source = f"web --repo {shell.repository}/public --version 1.0.0"
                 monkeypatch.setattr(remote, "PULL_TIMEOUT", 0)
             else:
-                spoil_logins(shell)
-            printed = [await shell.hooks(f"deploy web {source} -o yaml", 2)]
+                store_wrong_passwords(shell)
+            printed = [await shell.run_ours(f"deploy web {source} -o yaml", 2)]
 
             async def message() -> Message:
                 return read_printed(printed[0], [remedy])
@@ -57,14 +65,16 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
             async def run(line: str) -> None:
                 await type_into_helm(line, f"{USER}\n" * is_registry)
                 again = "web-1.0.0.tgz" if remedy is remedies.PULL_CHART else source
-                printed[0] = await shell.hooks(f"deploy web {again} -o yaml")
+                printed[0] = await shell.run_ours(f"deploy web {again} -o yaml")
 
             yield Scripted(message, run)
 
 
-def spoil_logins(shell: Shell) -> None:
+def store_wrong_passwords(shell: ChartClient) -> None:
     for file in (shell.folder / "HELM_REGISTRY_CONFIG", shell.folder / "HELM_CONFIG_HOME/repositories.yaml"):
-        file.write_text(file.read_text().replace(PASSWORD, WRONG).replace(basic(PASSWORD), basic(WRONG)))
+        file.write_text(
+            file.read_text().replace(PASSWORD, WRONG_PASSWORD).replace(basic_auth(PASSWORD), basic_auth(WRONG_PASSWORD))
+        )
 
 
 CASES = [

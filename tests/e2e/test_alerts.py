@@ -16,7 +16,8 @@ VPC = 'customresource_kind="VPC",namespace="shop",name="main"'
 FAILED, READY = f'aruba_object_phase{{{VPC},phase="Failed"}}', f"aruba_object_ready{{{VPC}}}"
 CALLS = 'aruba_hook_duration_seconds_count{outcome="ok"}'
 OVERDUE = 'aruba_schedule_overdue_timestamp_seconds{namespace="shop",name="nightly"}'
-NO, YES, RISING, ONCE, ABSENT = "0x70", "1x70", "0+1x70", "0x60 1x10", "_x70"
+NO, YES, RISING, RECENTLY, ABSENT = "0x70", "1x70", "0+1x70", "0x60 1x10", "_x70"
+"""Series of 70 minutes in the notation of promtool. RECENTLY is 1 only in the last ten minutes."""
 HEALTHY = {
     FAILED: NO,
     READY: YES,
@@ -33,7 +34,7 @@ HEALTHY = {
     [
         ({}, None),
         ({FAILED: YES, READY: NO}, "ArubaObjectFailed"),
-        ({FAILED: ONCE}, None),
+        ({FAILED: RECENTLY}, None),
         ({READY: NO}, "ArubaObjectStuck"),
         ({READY: NO, f"aruba_object_suspended{{{VPC}}}": YES}, None),
         ({f"aruba_schedule_last_run_failed{{{VPC}}}": YES}, "ArubaObjectStuck"),
@@ -44,7 +45,7 @@ HEALTHY = {
         ({CALLS: ABSENT}, "ArubaOperatorNotWorking"),
         (dict.fromkeys(HEALTHY, ABSENT), None),
         ({'aruba_credentials_total{outcome="refused"}': RISING}, "ArubaCredentialsFailing"),
-        ({'aruba_credentials_total{outcome="refused"}': ONCE}, None),
+        ({'aruba_credentials_total{outcome="refused"}': RECENTLY}, None),
         ({'aruba_cloud_requests_total{status="503"}': RISING}, "ArubaCloudFailing"),
         ({'aruba_cloud_requests_total{status="0"}': RISING}, "ArubaCloudFailing"),
     ],
@@ -65,7 +66,9 @@ def test_only_the_right_alert_fires(tmp_path, series, alert):
 @pytest.mark.parametrize("chart", ["aruba-cloud-operator", "component-operator"])
 def test_prometheus_accepts_all_rules_and_queries(tmp_path, chart):
     folder = TOP / "helm" / chart / "monitoring"
-    asked = [query.replace("$__rate_interval", "5m") for query, _ in queries(folder) if "label_values" not in query]
-    rules = [{"record": f"query{number}", "expr": query} for number, query in enumerate(asked)]
+    expressions = [
+        query.replace("$__rate_interval", "5m") for query, _ in queries(folder) if "label_values" not in query
+    ]
+    rules = [{"record": f"query{number}", "expr": query} for number, query in enumerate(expressions)]
     (tmp_path / "rules.yaml").write_text(yaml.safe_dump({"groups": [{"name": "queries", "rules": rules}]}))
     subprocess.run([promtool(), "check", "rules", folder / "alerts.yaml", tmp_path / "rules.yaml"], check=True)

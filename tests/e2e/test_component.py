@@ -11,33 +11,40 @@ import pytest
 from hooks.component.manifests import served_kinds
 from hooks.component.manifests.samples import BLUEPRINTS, COMPONENTS
 from hooks.component.model.names import API_VERSION
-from tests.e2e.components import install_components, real_components
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.installed import BINARY
+from tests.e2e.components import install_components, real_components, run_concurrently
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.kubelet import kubelet
+from tests.e2e.histories.kills import Router
+from tests.e2e.metacontroller import BINARY
 from tests.support import skips
-from tests.support.component import scenarios as component_scenarios
-from tests.support.component import scenarios_limits as component_scenarios_limits
-from tests.support.component import scenarios_ownership as component_scenarios_ownership
-from tests.support.component import scenarios_protection, scenarios_transitions
-from tests.support.component import scenarios_rendering as component_scenarios_rendering
-from tests.support.component import scenarios_secrets as component_scenarios_secrets
-from tests.support.component import scenarios_server as component_scenarios_server
-from tests.support.component import scenarios_watching as component_scenarios_watching
+from tests.support.component import (
+    scenarios,
+    scenarios_daily,
+    scenarios_edits,
+    scenarios_limits,
+    scenarios_ownership,
+    scenarios_protection,
+    scenarios_rendering,
+    scenarios_secrets,
+    scenarios_server,
+    scenarios_transitions,
+    scenarios_watching,
+)
 from tests.support.component.app import manifest
 from tests.support.component.scenarios_protection import change_manifests, remove, uid
-from tests.support.component.user import blueprint, component
+from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
 
 SCENARIOS = {
-    **component_scenarios.SCENARIOS,
-    **component_scenarios_server.SCENARIOS,
-    **component_scenarios_limits.SCENARIOS,
-    **component_scenarios_rendering.SCENARIOS,
-    **component_scenarios_secrets.SCENARIOS,
-    **component_scenarios_watching.SCENARIOS,
+    **scenarios.SCENARIOS,
+    **scenarios_server.SCENARIOS,
+    **scenarios_limits.SCENARIOS,
+    **scenarios_rendering.SCENARIOS,
+    **scenarios_secrets.SCENARIOS,
+    **scenarios_watching.SCENARIOS,
 }
-ODD = (
+UNUSUAL_SPECS = (
     {"values": None, "postBuild": {}, "digest": "", "revision": "", "path": "", "suspend": None},
     {"values": {"a": [1, {"b": None}]}, "valuesFrom": [], "dependencies": [], "additionalManagedTypes": []},
     {"sourceRef": {"blueprint": {"name": "x"}, "fluxBucket": None}},
@@ -47,56 +54,55 @@ ODD = (
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
-async def test_scenario(name: str, cluster: Cluster, tmp_path: Path) -> None:
+async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user:
         await SCENARIOS[name](user)
 
 
 @pytest.mark.skipif(not BINARY, reason=skips.NEEDS_METACONTROLLER)
-async def test_values_that_python_cannot_parse(cluster: Cluster, tmp_path: Path) -> None:
+async def test_values_that_python_cannot_parse_are_refused(cluster: ControlPlane, tmp_path: Path) -> None:
     """The small Metacontroller cannot parse them either."""
     async with real_components(cluster, tmp_path) as user:
-        await component_scenarios_limits.deep_values(user, 1200)
-        await component_scenarios_limits.deep_values(user, 3000, padding=200_000)
+        await scenarios_limits.deep_values(user, 1200)
+        await scenarios_limits.deep_values(user, 3000, padding=200_000)
 
 
-async def test_the_largest_status_that_is_accepted_can_be_stored(cluster: Cluster, tmp_path: Path) -> None:
+async def test_the_largest_status_that_is_accepted_can_be_stored(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user:
-        await component_scenarios_limits.largest_status(user)
+        await scenarios_limits.largest_status(user)
 
 
-async def test_scenarios_side_by_side(cluster: Cluster, tmp_path: Path) -> None:
-    """CS 61, 64-67, 71 and 74 use only names of their own, so they run at the same time."""
+async def test_the_scenarios_about_ownership_pass(cluster: ControlPlane, tmp_path: Path) -> None:
+    """These scenarios use only names of their own, so they run at the same time."""
     async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
-        for number, scenario in component_scenarios_ownership.SCENARIOS.items():
+        for number, scenario in scenarios_ownership.SCENARIOS.items():
             group.create_task(scenario(user), name=number)
 
 
-async def test_nothing_is_lost(cluster: Cluster, tmp_path: Path) -> None:
-    async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
-        for name, scenario in scenarios_protection.SCENARIOS.items():
-            group.create_task(scenario(user, name), name=name)
+async def test_protected_objects_and_data_are_not_deleted(cluster: ControlPlane, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user:
+        await run_concurrently(user, scenarios_protection.SCENARIOS)
 
 
-async def test_transitions_keep_data_and_content(cluster: Cluster, tmp_path: Path) -> None:
+async def test_transitions_keep_data_and_content(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
         for number, (name, scenario) in enumerate(scenarios_transitions.ON_A_REAL_SERVER.items()):
             group.create_task(scenario(user, f"transition-{number}"), name=name)
 
 
-async def test_the_definitions_accept_all_valid_objects(cluster: Cluster) -> None:
+async def test_the_definitions_accept_all_valid_objects(cluster: ControlPlane) -> None:
     """The API server reports unknown fields, because the validation is strict."""
     samples = [(kind.names["plural"], sample) for kind in served_kinds() for sample in kind.samples.values()]
-    odd = [("components", component(f"odd-{number}", **spec)) for number, spec in enumerate(ODD)]
+    odd = [("components", component(f"odd-{number}", **spec)) for number, spec in enumerate(UNUSUAL_SPECS)]
     async with cluster.client() as kube:
         await install_components(kube)
         for plural, item in (*samples, *odd):
             path = f"/apis/{API_VERSION}/namespaces/default/{plural}"
-            answer = await kube.post(path, json=item, params={"fieldValidation": "Strict", "dryRun": "All"})
-            assert (answer.status_code, answer.headers.get("Warning")) == (201, None), answer.text
+            response = await kube.post(path, json=item, params={"fieldValidation": "Strict", "dryRun": "All"})
+            assert (response.status_code, response.headers.get("Warning")) == (201, None), response.text
 
 
-async def test_a_component_with_all_fields(cluster: Cluster, tmp_path: Path) -> None:
+async def test_a_component_with_all_fields_waits_and_can_be_deleted(cluster: ControlPlane, tmp_path: Path) -> None:
     """The sample waits for what it refers to, and can be deleted without it."""
     async with real_components(cluster, tmp_path) as user:
         await user.apply(deepcopy(BLUEPRINTS["full"]), deepcopy(COMPONENTS["full"]))
@@ -106,7 +112,7 @@ async def test_a_component_with_all_fields(cluster: Cluster, tmp_path: Path) -> 
             await user.until_gone(kind, f"{kind.lower()}-sample")
 
 
-async def test_a_refused_change_of_a_claim_loses_nothing(cluster: Cluster, tmp_path: Path) -> None:
+async def test_a_refused_change_of_a_claim_loses_nothing(cluster: ControlPlane, tmp_path: Path) -> None:
     """Only a real API server knows the immutable fields and the valid values."""
 
     def claim(mode: str, **annotations: str) -> str:
@@ -127,3 +133,36 @@ async def test_a_refused_change_of_a_claim_loses_nothing(cluster: Cluster, tmp_p
         await user.patch("Component", "claims", {"spec": {"deletePolicy": "Orphan"}})
         await remove(user, "claims")
         assert await uid(user, "PersistentVolumeClaim", "data") == before
+
+
+async def test_ordinary_edits_are_applied_or_come_with_advice(cluster: ControlPlane, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user:
+        await run_concurrently(user, scenarios_edits.SCENARIOS)
+
+
+async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(
+    cluster: ControlPlane, tmp_path: Path
+) -> None:
+    router = Router(cluster)
+    async with real_components(cluster, tmp_path, router.with_default) as user, kubelet(cluster):
+        async with router.killing("default", seed=1) as killed:
+            await run_concurrently(user, scenarios_daily.SCENARIOS)
+    assert killed.kills > 10
+
+
+async def test_the_events_of_a_component_and_its_objects_are_accepted(cluster: ControlPlane, tmp_path: Path) -> None:
+    """A real API server validates Events, and allows more characters in names than the simulated server."""
+    role = manifest("ClusterRole", "reported:Reader", "rbac.authorization.k8s.io/v1")
+    wanted = {("reported", "Ready"), ("reported", "Created"), ("reported:Reader", "Created")}
+    async with real_components(cluster, tmp_path) as user:
+
+        async def recorded() -> bool:
+            events = (await user.client.get("/api/v1/namespaces/default/events")).json()["items"]
+            return wanted <= {(event["involvedObject"].get("name"), event.get("reason")) for event in events}
+
+        await user.restart_hooks(events="all")
+        await user.apply(blueprint("reported", config_map("reported"), role), component("reported"))
+        await user.until(recorded)
+        for kind in ("Component", "Blueprint"):
+            await user.delete(kind, "reported")
+            await user.until_gone(kind, "reported")

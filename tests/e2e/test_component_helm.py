@@ -1,4 +1,4 @@
-"""Follows docs/apps/from-helm.md from the real Helm to a Component and back, and checks Helm's order."""
+"""Compares Components with the real Helm: a take-over by docs/apps/from-helm.md, the order, and generated histories."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ import pytest
 import yaml
 
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
+from tests.e2e.histories.compare import compare_histories
+from tests.e2e.install_environment import AdminShell
 from tests.e2e.pages import walk
-from tests.e2e.site import Desk
-from tests.e2e.waiting import PATIENCE, until
 from tests.support.artifacts import ArtifactServer, serving_artifacts
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.runs import with_helm_annotations
@@ -21,6 +21,7 @@ from tests.support.component.user import config_map
 from tests.support.pages import steps
 from tests.support.rendering import chart
 from tests.support.types import Object
+from tests.support.waiting import REAL_TIMEOUT, until
 
 pytestmark = pytest.mark.real_time
 
@@ -91,7 +92,7 @@ webhooks:
 
 
 def hook(name: str, events: str) -> str:
-    """A Pod ends sooner than a Job."""
+    """Returns a Pod that is a hook for these events. A Pod ends sooner than a Job."""
     spec = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "example.org/hook:1"}]}
     return with_helm_annotations(manifest("Pod", name, spec=spec), hook=events)
 
@@ -106,10 +107,10 @@ SHOP = chart(
 ) | {"Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}", "values.yaml": "{debug: true, trace: true, size: 1}"}
 
 
-class Shop(Desk):
+class ShopRelease(AdminShell):
     """The release `shop` in a Namespace of its own."""
 
-    def __init__(self, cluster: Cluster, folder: Path, user: AppUser, node: Kubelet) -> None:
+    def __init__(self, cluster: ControlPlane, folder: Path, user: AppUser, node: Kubelet) -> None:
         folder.mkdir()
         super().__init__(cluster, folder)
         self.namespace, self.user, self.node = folder.name, user, node
@@ -121,64 +122,62 @@ class Shop(Desk):
     async def live(self, kind: str, name: str = "shop") -> Object:
         return await self.user.live(kind, name, self.namespace)
 
-    def hooks(self) -> list[str]:
-        return [run.owner.removeprefix("Pod/") for run in self.node.ran(self.namespace)]
+    def hook_runs(self) -> list[str]:
+        return [run.owner.removeprefix("Pod/") for run in self.node.finite_runs(self.namespace)]
 
     async def passwords(self) -> list[str]:
         return [(await self.live("Secret", name))["data"]["password"] for name in ("found", "generated")]
 
-    async def pods(self) -> list[Object]:
+    async def pod_templates(self) -> list[Object]:
         return [(await self.live(kind))["spec"]["template"] for kind in ("Deployment", "StatefulSet")]
 
     async def variables(self) -> set[str]:
-        return {item["name"] for pod in await self.pods() for item in pod["spec"]["containers"][0]["env"]}
+        return {item["name"] for pod in await self.pod_templates() for item in pod["spec"]["containers"][0]["env"]}
 
 
-async def test_a_release_is_taken_over_and_given_back(cluster: Cluster, tmp_path: Path) -> None:
-    cases = {
-        "server-side": "--set size=20260101",
-        "client-side": "--server-side=false",
-    }  # as Helm 3, and without values
+async def test_a_release_is_taken_over_and_given_back(cluster: ControlPlane, tmp_path: Path) -> None:
+    # The second case is like Helm 3, and has no values.
+    cases = {"server-side": "--set size=20260101", "client-side": "--server-side=false"}
     async with real_components(cluster, tmp_path) as user, kubelet(cluster) as node, serving_artifacts() as server:
-        shops = {Shop(cluster, tmp_path / name, user, node): flags for name, flags in cases.items()}
-        await asyncio.gather(*(_over_and_back(shop, flags, server) for shop, flags in shops.items()))
+        shops = {ShopRelease(cluster, tmp_path / name, user, node): flags for name, flags in cases.items()}
+        await asyncio.gather(*(_take_over_and_give_back(shop, flags, server) for shop, flags in shops.items()))
 
 
-async def _over_and_back(shop: Shop, flags: str, server: ArtifactServer) -> None:
+async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: ArtifactServer) -> None:
     for name, text in sorted(SHOP.items()):
         shop.write(f"shop/{name}", text)
     await shop.sh("helm package shop")
     url = server.put(f"/{shop.namespace}/shop-1.0.0.tgz", (shop.folder / "shop-1.0.0.tgz").read_bytes(), etag="1")
 
-    def here(text: str) -> str:
+    def with_local_url(text: str) -> str:
         return text.replace("https://charts.example/shop-1.0.0.tgz", url)
 
     await shop.sh(f"kubectl create namespace {shop.namespace}")
     await until(lambda: shop.user.get("ServiceAccount", "default", shop.namespace))
     await shop.sh(f"helm install shop {url} {flags} && helm upgrade shop {url} {flags}")
-    before = await shop.passwords(), await shop.pods()
+    before = await shop.passwords(), await shop.pod_templates()
 
     await walk(shop, PAGE, TAKEOVER)
-    assert (await shop.passwords(), await shop.pods()) == before
-    assert shop.hooks() == ["install", "upgrade"]
+    assert (await shop.passwords(), await shop.pod_templates()) == before
+    assert shop.hook_runs() == ["install", "upgrade"]
 
     await shop.sh(f"kubectl component deploy shop {url} --reuse-values --set debug=false")
     assert await shop.variables() == {"MODE", "TRACE"}
     assert list((await shop.live("Secret", "generated"))["data"]) == ["password"]
-    assert {pod["metadata"]["annotations"]["revision"] for pod in await shop.pods()} == {"3"}
+    assert {pod["metadata"]["annotations"]["revision"] for pod in await shop.pod_templates()} == {"3"}
     assert await shop.passwords() == before[0]
 
     shop.write("values.yaml", {"debug": False})
-    await walk(shop, PAGE, ["Undo"], {"charts.example": lambda command: shop.sh(here(command))})
+    await walk(shop, PAGE, ["Undo"], {"charts.example": lambda command: shop.sh(with_local_url(command))})
     assert (await shop.passwords())[0] == before[0][0]
     await shop.sh(f"helm upgrade shop {url} --set debug=false,trace=false")
     assert await shop.variables() == {"MODE"}
-    assert shop.hooks() == ["install", *["upgrade"] * 4]
+    assert shop.hook_runs() == ["install", *["upgrade"] * 4]
     assert "component-hooks" not in await shop.sh("kubectl get secrets")
     await shop.user.delete("Namespace", shop.namespace)
 
 
-async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: Cluster, tmp_path: Path) -> None:
+async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: ControlPlane, tmp_path: Path) -> None:
     """No server answers for the webhook, and Kubernetes deletes a token whose account is missing."""
     accounts = [f"robot-{number}" for number in range(10)]
     token = {"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token"}
@@ -195,7 +194,7 @@ async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: Cluster,
     )
     async with real_components(cluster, tmp_path) as user, kubelet(cluster):
         await user.deploy_files(files, namespace="ordered")
-        await user.until_ready(1, PATIENCE)
+        await user.until_ready(1, REAL_TIMEOUT)
 
         async def filled() -> bool:
             return all(["token" in (await user.live("Secret", name, "ordered")).get("data", {}) for name in accounts])
@@ -204,9 +203,18 @@ async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: Cluster,
         body = yaml.safe_load(config_map("late"))
 
         async def refuses() -> bool:
-            answer = await user.client.post("/api/v1/namespaces/ordered/configmaps?dryRun=All", json=body)
-            return "ordered.example.org" in answer.text
+            response = await user.client.post("/api/v1/namespaces/ordered/configmaps?dryRun=All", json=body)
+            return "ordered.example.org" in response.text
 
         await until(refuses)
         await user.remove()
         await user.delete("Namespace", "ordered")
+
+
+async def test_a_component_does_what_helm_does(cluster: ControlPlane, tmp_path: Path) -> None:
+    """Compares nine generated histories. `make compare-histories` compares more."""
+    results = await compare_histories(cluster, tmp_path, range(1, 10), at_once=9)
+    if reports := [result.difference for result in results if result.difference]:
+        pytest.fail("\n\n".join(reports), pytrace=False)
+    assert any(result.kills for result in results)
+    assert any(result.hooks for result in results)

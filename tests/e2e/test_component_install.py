@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
-from tests.e2e.pages import nothing, walk
-from tests.e2e.site import Site, metacontroller, site
-from tests.e2e.test_install import GUIDE, PAGE, UNINSTALL, upgrade
+from tests.e2e.helm_installation import GUIDE, HELM_GUIDE, UNINSTALL, upgrade_with_helm
+from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
+from tests.e2e.pages import skip_command, walk
 from tests.support.pages import TOP
 from tests.support.releases import RELEASES, extract_release
 
@@ -18,8 +18,8 @@ pytestmark = pytest.mark.real_time
 
 WITHOUT_HELM = "docs/operate/install-without-helm.md"
 RELEASE = f"component-operator --namespace {NAMESPACE}"
-PASSWORD = "kubectl -n shop get secret database --ignore-not-found -o jsonpath='{.data.password}'"
-FORBIDDEN = (
+GET_PASSWORD = "kubectl -n shop get secret database --ignore-not-found -o jsonpath='{.data.password}'"
+FORBIDDEN_REQUESTS = (
     "-n shop create configmaps",
     "-n shop list secrets",
     "-n default get secrets",
@@ -30,52 +30,54 @@ FORBIDDEN = (
 )
 
 
-async def test_install_restrict_upgrade_and_every_way_to_uninstall(tmp_path: Path) -> None:
+async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path) -> None:
     """One cluster for the whole page, because each way to uninstall must leave it fit for the next installation."""
-    async with site(tmp_path) as here:
-        await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000"])
-        await walk(here, PAGE, ["2. Install the Component operator"], edit=_for_this_cluster)
-        await _first_component(here)
-        await walk(here, "docs/reference/security.md", ["Run the Component operator without cluster-admin"])
-        await here.sh(f"kubectl -n {NAMESPACE} rollout status deployment/{ACCOUNT}")
-        await _without_all_rights(here)
-        password = await here.sh(PASSWORD)
+    async with install_environment(tmp_path) as env:
+        await install_metacontroller(env)
+        await walk(env, HELM_GUIDE, ["2. Install the Component operator"], edit=_for_this_cluster)
+        await _deploy_first_component(env)
+        await walk(env, "docs/reference/security.md", ["Run the Component operator without cluster-admin"])
+        await env.sh(f"kubectl -n {NAMESPACE} rollout status deployment/{ACCOUNT}")
+        await _check_restricted_operator(env)
+        password = await env.sh(GET_PASSWORD)
 
-        refusal = await here.sh(f"helm uninstall {RELEASE}", fails=True)
+        refusal = await env.sh(f"helm uninstall {RELEASE}", fails=True)
         assert (TOP / UNINSTALL).read_text().split("```text\n")[1].split("```")[0].strip() in refusal
-        await walk(here, UNINSTALL, ["If Helm refuses to uninstall"])
-        await upgrade(here, skipped="aruba")
-        await walk(here, UNINSTALL, ["Component operator: keep the applications"])
-        assert await here.sh("kubectl get -f shop.yaml -o jsonpath='{..metadata.finalizers}'") == ""
-        assert await here.sh(PASSWORD) == password
+        await walk(env, UNINSTALL, ["If Helm refuses to uninstall"])
+        await upgrade_with_helm(env, skipped="aruba")
+        await walk(env, UNINSTALL, ["Component operator: keep the applications"])
+        assert await env.sh("kubectl get -f shop.yaml -o jsonpath='{..metadata.finalizers}'") == ""
+        assert await env.sh(GET_PASSWORD) == password
 
-        await here.sh("kubectl -n shop delete secret database")
-        await walk(here, WITHOUT_HELM, ["3. Install the Component operator"], edit=_for_this_cluster)
+        await env.sh("kubectl -n shop delete secret database")
+        await walk(env, WITHOUT_HELM, ["3. Install the Component operator"], edit=_for_this_cluster)
         # Metacontroller's calls failed until the Pod was ready. A new label ends its backoff.
-        woken = f"kubectl -n shop label component shop --overwrite wake=$RANDOM > /dev/null; sleep 1; {PASSWORD}"
-        assert await here.until(lambda: here.sh(woken)) == password, "the key has outlived the release"
-        await here.sh("kubectl delete -f shop.yaml")
-        await walk(here, WITHOUT_HELM, ["Undo"], {"delete -k aruba": nothing})
-        assert await here.sh(PASSWORD) == ""
+        wake_and_read = (
+            f"kubectl -n shop label component shop --overwrite wake=$RANDOM > /dev/null; sleep 1; {GET_PASSWORD}"
+        )
+        assert await env.until(lambda: env.sh(wake_and_read)) == password, "the key has outlived the release"
+        await env.sh("kubectl delete -f shop.yaml")
+        await walk(env, WITHOUT_HELM, ["Undo"], {"delete -k aruba": skip_command})
+        assert await env.sh(GET_PASSWORD) == ""
 
-        await here.sh(f"helm install {RELEASE} ./helm/component-operator --values component-values.yaml --wait")
-        await here.sh("kubectl apply -f shop.yaml")
-        await here.until(lambda: here.sh(PASSWORD))
-        await walk(here, UNINSTALL, ["Component operator: delete the applications"])
-        assert await here.sh(PASSWORD) == ""
-        rest = await here.sh("kubectl get crd,compositecontrollers,clusterroles,roles,deployments -A -o name")
-        assert "component" not in rest
+        await env.sh(f"helm install {RELEASE} ./helm/component-operator --values component-values.yaml --wait")
+        await env.sh("kubectl apply -f shop.yaml")
+        await env.until(lambda: env.sh(GET_PASSWORD))
+        await walk(env, UNINSTALL, ["Component operator: delete the applications"])
+        assert await env.sh(GET_PASSWORD) == ""
+        remaining = await env.sh("kubectl get crd,compositecontrollers,clusterroles,roles,deployments -A -o name")
+        assert "component" not in remaining
 
 
-async def prepare(here: Site) -> None:
+async def prepare_installation(env: InstallEnvironment) -> None:
     """Creates the Namespace, the token and the values, but installs nothing."""
-    skipped = {"helm install": nothing, "rollout status": nothing}
-    await walk(here, PAGE, ["2. Install the Component operator"], skipped, _for_this_cluster)
+    skipped = {"helm install": skip_command, "rollout status": skip_command}
+    await walk(env, HELM_GUIDE, ["2. Install the Component operator"], skipped, _for_this_cluster)
 
 
-async def _first_component(here: Site) -> None:
-    await walk(here, PAGE, ["3. Prepare a Namespace for Components"])
-    await walk(here, GUIDE, ["Deploy a first Component"])
+async def _deploy_first_component(env: InstallEnvironment) -> None:
+    await walk(env, HELM_GUIDE, ["3. Prepare a Namespace for Components"])
+    await walk(env, GUIDE, ["Deploy a first Component"])
 
 
 def _for_this_cluster(name: str, text: str) -> str:
@@ -87,29 +89,28 @@ def _for_this_cluster(name: str, text: str) -> str:
     return yaml.safe_dump(values | {"controller": {"replicas": 1}})
 
 
-async def _without_all_rights(here: Site) -> None:
+async def _check_restricted_operator(env: InstallEnvironment) -> None:
     """The operator still creates its key and reads a Secret with values, but does nothing in other Namespaces."""
-    for question in FORBIDDEN:
-        answer = await here.sh(
-            f"kubectl auth can-i {question} --as=system:serviceaccount:{NAMESPACE}:{ACCOUNT}", fails=True
+    for request in FORBIDDEN_REQUESTS:
+        response = await env.sh(
+            f"kubectl auth can-i {request} --as=system:serviceaccount:{NAMESPACE}:{ACCOUNT}", fails=True
         )
-        assert answer.endswith("no\n"), question
-    before = await here.sh(PASSWORD)
-    await here.sh(f"kubectl -n {NAMESPACE} delete secret {KEY_SECRET}")
-    await here.sh("kubectl -n shop create secret generic values --from-literal=values='a: b'")
-    await here.sh("kubectl -n shop patch component shop --type=merge -p 'spec: {valuesFrom: [{name: values}]}'")
-    await here.sh("kubectl -n shop wait --for=jsonpath='{.status.observedGeneration}'=2 component/shop --timeout=60s")
-    asked = "kubectl -n shop get component shop -o jsonpath='{.status.conditions[0].message}' | sed -n /new-key/p"
-    await here.until(lambda: here.sh(asked))
-    await here.sh((await here.sh(asked)).split("`")[-2])  # the last command of the message
-    await here.sh("kubectl -n shop wait --for=condition=Ready component/shop --timeout=60s")
-    assert await here.sh(PASSWORD) not in ("", before)
+        assert response.endswith("no\n"), request
+    before = await env.sh(GET_PASSWORD)
+    await env.sh(f"kubectl -n {NAMESPACE} delete secret {KEY_SECRET}")
+    await env.sh("kubectl -n shop create secret generic values --from-literal=values='a: b'")
+    await env.sh("kubectl -n shop patch component shop --type=merge -p 'spec: {valuesFrom: [{name: values}]}'")
+    await env.sh("kubectl -n shop wait --for=jsonpath='{.status.observedGeneration}'=2 component/shop --timeout=60s")
+    get_message = "kubectl -n shop get component shop -o jsonpath='{.status.conditions[0].message}' | sed -n /new-key/p"
+    await env.sh((await env.until(lambda: env.sh(get_message))).split("`")[-2])  # the last command of the message
+    await env.sh("kubectl -n shop wait --for=condition=Ready component/shop --timeout=60s")
+    assert await env.sh(GET_PASSWORD) not in ("", before)
 
-    await here.sh("kubectl create rolebinding deployer --clusterrole=edit --serviceaccount=default:deployer")
-    await here.sh("sed 's/namespace: shop/namespace: default/' shop.yaml | tee other.yaml | kubectl apply -f -")
-    await here.until(lambda: here.sh("kubectl get component shop -o yaml | sed -n /impersonate/p"))
-    assert await here.sh("kubectl get secrets -o name") == ""
-    await here.sh("kubectl delete component shop --timeout=60s && kubectl delete blueprint shop --timeout=60s")
+    await env.sh("kubectl create rolebinding deployer --clusterrole=edit --serviceaccount=default:deployer")
+    await env.sh("sed 's/namespace: shop/namespace: default/' shop.yaml | tee other.yaml | kubectl apply -f -")
+    await env.until_prints("kubectl get component shop -o yaml", "impersonate")
+    assert await env.sh("kubectl get secrets -o name") == ""
+    await env.sh("kubectl delete component shop --timeout=60s && kubectl delete blueprint shop --timeout=60s")
 
 
 CHART = """
@@ -142,25 +143,27 @@ async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None
     source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"
     operations = "kubectl -n shop get components -o jsonpath='{..status.operation.stage}'"
-    async with site(tmp_path) as here:
-        await metacontroller(here, ["--discovery-interval=1s", "--client-go-qps=500", "--client-go-burst=1000"])
-        await prepare(here)
-        here.write("source.yaml", {"controller": {"extraEnv": source}})
-        await here.sh(
+    async with install_environment(tmp_path) as env:
+        await install_metacontroller(env)
+        await prepare_installation(env)
+        env.write("source.yaml", {"controller": {"extraEnv": source}})
+        await env.sh(
             f"helm install {RELEASE} {old}/helm/component-operator -f component-values.yaml -f source.yaml --wait"
         )
-        await _first_component(here)
-        here.write("chart.yaml", CHART)
-        await here.sh("kubectl apply -f chart.yaml")
-        await here.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
-        before = await here.sh(versions)
-        assert await here.sh(operations) == "", "the old webhooks run"
+        await _deploy_first_component(env)
+        env.write("chart.yaml", CHART)
+        await env.sh("kubectl apply -f chart.yaml")
+        await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
+        before = await env.sh(versions)
+        assert await env.sh(operations) == "", "the old webhooks run"
 
         without = "--set-json 'controller.extraEnv=[]'"
-        await here.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without} --wait")
-        woken = f"kubectl -n shop label components --all --overwrite wake=$RANDOM > /dev/null; sleep 1; {operations}"
-        await here.until(lambda: here.sh(f"{woken} | sed -n '/Done Done/p'"))
-        await here.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
-        assert await here.sh(versions) == before
-        await here.sh("kubectl delete -f chart.yaml -f shop.yaml --timeout=90s")
-        assert await here.sh("kubectl -n shop get secrets -o name") == ""
+        await env.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without} --wait")
+        wake_and_read = (
+            f"kubectl -n shop label components --all --overwrite wake=$RANDOM > /dev/null; sleep 1; {operations}"
+        )
+        await env.until_prints(wake_and_read, "Done Done")
+        await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
+        assert await env.sh(versions) == before
+        await env.sh("kubectl delete -f chart.yaml -f shop.yaml --timeout=90s")
+        assert await env.sh("kubectl -n shop get secrets -o name") == ""

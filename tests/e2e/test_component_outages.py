@@ -1,4 +1,4 @@
-"""What a real API server says about a group whose APIService has no server, and what the operator makes of it."""
+"""Tests the operator while an API group is unavailable on a real API server, because its APIService has no server."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 
 from hooks.kube.discovery import ACCEPT
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.support.component.scenarios_outages import GROUP, SCENARIOS
 
 pytestmark = pytest.mark.real_time
@@ -23,16 +23,16 @@ WITHOUT_SERVER = {
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
-async def test_an_outage_removes_nothing(name: str, cluster: Cluster, tmp_path: Path) -> None:
+async def test_an_outage_removes_nothing(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user:
 
         async def until_discovery_says(freshness: str) -> None:
-            async def says() -> bool:
+            async def has_freshness() -> bool:
                 groups = (await user.client.get("/apis", headers={"Accept": ACCEPT})).json()["items"]
                 found = (group["versions"][0] for group in groups if group["metadata"]["name"] == GROUP)
                 return any(item.get("freshness") == freshness for item in found)
 
-            await user.until(says)
+            await user.until(has_freshness)
 
         @asynccontextmanager
         async def outage() -> AsyncIterator[None]:

@@ -10,7 +10,7 @@ import yaml
 
 from hooks.__main__ import main
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.support.component.app import job
 from tests.support.component.plans import NAMESPACE, check_plans_of_a_lifecycle, plan
 from tests.support.component.user import blueprint, component, config_map
@@ -27,8 +27,8 @@ READER = """
 """
 
 
-async def test_plan(
-    cluster: Cluster, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+async def test_plan_predicts_changes_and_writes_nothing(
+    cluster: ControlPlane, tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with real_components(cluster, tmp_path) as user:
         await check_plans_of_a_lifecycle(user, real=True)
@@ -37,18 +37,18 @@ async def test_plan(
         # The API server adds many defaults to a Job, and refuses to change its template.
         await user.set_manifests(job("p-job", update_policy="recreate"))
         await user.until_status("Processing", "Job default/p-job is not ready")
-        shown = await plan(user, blueprint("app", job("p-job", "b:2", update_policy="recreate")))
-        assert shown.says("p-job ~ spec.template.spec.containers[main].image: example.org/job:1 → b:2 Delete")
+        result = await plan(user, blueprint("app", job("p-job", "b:2", update_policy="recreate")))
+        assert result.says("p-job ~ spec.template.spec.containers[main].image: example.org/job:1 → b:2 Delete")
         await user.remove()
 
         (tmp_path / "source").mkdir()
         (tmp_path / "source/a.yaml").write_text(config_map("a"))
         (tmp_path / "app.yaml").write_text(yaml.safe_dump(component("app")))
         monkeypatch.chdir(tmp_path)
-        words = ["plan", "-f", "app.yaml", "--files", "source", "-n", NAMESPACE, "--kubeconfig", str(cluster.admin)]
-        assert await asyncio.to_thread(main, words) == 0
+        arguments = ["plan", "-f", "app.yaml", "--files", "source", "-n", NAMESPACE, "--kubeconfig", str(cluster.admin)]
+        assert await asyncio.to_thread(main, arguments) == 0
         monkeypatch.setenv("COMPONENT_DEFAULT_SERVICE_ACCOUNT", "reader")
-        assert await asyncio.to_thread(main, words) == 1
+        assert await asyncio.to_thread(main, arguments) == 1
         assert '"system:serviceaccount:planned:reader" cannot patch' in " ".join(capsys.readouterr().out.split())
         assert await user.get("ConfigMap", "a", NAMESPACE) is None
         assert await user.get("Component", "app", NAMESPACE) is None

@@ -1,6 +1,6 @@
 """Runs the scenarios about sources with a real API server, Flux's real definitions, and archives behind a socket.
 
-Flux's source controller is played, or is the real one if SOURCE_CONTROLLER is the path of its binary.
+Flux's source controller is simulated, or is the real controller if SOURCE_CONTROLLER is the path of its binary.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster, documents
+from tests.e2e.controlplane.cluster import ControlPlane, documents
 from tests.e2e.flux.controller import BINARY, real_flux
 from tests.e2e.flux.definitions import flux_definitions
 from tests.support.artifacts import KINDS, FakeSourceController, serving_artifacts
@@ -32,16 +32,18 @@ def definitions() -> list[str]:
 
 
 @pytest.mark.component_scenario(10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21)
-async def test_flux_and_http_sources(definitions: list[str], cluster: Cluster, tmp_path: Path) -> None:
+async def test_components_follow_flux_and_http_sources(
+    definitions: list[str], cluster: ControlPlane, tmp_path: Path
+) -> None:
     """At the end Flux is removed, and all Components can still be deleted."""
     async with serving_artifacts() as artifacts, real_components(cluster, tmp_path) as user:
-        played = FakeSourceController(user, artifacts, definitions)
-        chosen = real_flux(user, artifacts, definitions, cluster, tmp_path) if BINARY else nullcontext(played)
+        simulated = FakeSourceController(user, artifacts, definitions)
+        chosen = real_flux(user, artifacts, definitions, cluster, tmp_path) if BINARY else nullcontext(simulated)
         async with chosen as flux:
             await scenarios.flux_comes_later(flux)
             async with asyncio.TaskGroup() as group:
-                for some, controller in ((scenarios.WITH_FLUX, flux), (scenarios.FORGED, played)):
-                    for scenario in some:
+                for group_of_scenarios, controller in ((scenarios.WITH_FLUX, flux), (scenarios.FORGED, simulated)):
+                    for scenario in group_of_scenarios:
                         group.create_task(scenario(controller), name=scenario.__name__)
 
             for name in (yaml.safe_load(text)["metadata"]["name"] for text in definitions):

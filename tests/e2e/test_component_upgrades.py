@@ -6,8 +6,8 @@ Each case returns what a user would see. The Component must do what Helm does, o
 from __future__ import annotations
 
 import asyncio
-import os
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable
+from contextlib import AsyncExitStack
 from pathlib import Path
 
 import pytest
@@ -15,10 +15,9 @@ import yaml
 
 from hooks.component.model.names import ROLLBACK
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import CONTROLLERS, Cluster
+from tests.e2e.controlplane.cluster import CONTROLLERS, ControlPlane, temporary_control_plane
 from tests.e2e.controlplane.kubelet import kubelet
-from tests.e2e.programs import binary
-from tests.e2e.waiting import PATIENCE, until
+from tests.e2e.controlplane.processes import run_helm
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.commands import Commands
@@ -37,29 +36,26 @@ from tests.support.component.upgrades import (
     workload,
 )
 from tests.support.component.user import blueprint, component, config_map, secret
+from tests.support.offline import write_files
 from tests.support.rendering import chart
 from tests.support.types import Object
+from tests.support.waiting import REAL_TIMEOUT, until
 
 pytestmark = pytest.mark.real_time
 
 RANDOM = "{{ randAlphaNum 8 | lower }}"
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
-NEVER = "3s"
+SHORT_TIMEOUT = "3s"
 """Helm's timeout for what never becomes ready."""
 
 
-@pytest.fixture(scope="module")
-def with_quotas(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    made = Cluster(tmp_path_factory.mktemp("quotas"), controllers=(*CONTROLLERS, "resourcequota-controller"))
-    try:
-        made.start()
-        yield made
-    finally:
-        made.stop()
-
-
 class Release:
-    def __init__(self, user: AppUser, cluster: Cluster, folder: Path, namespace: str) -> None:
+    """The release `app` in one Namespace.
+
+    Helm deploys it if the Namespace starts with `helm-`, and else a Component.
+    """
+
+    def __init__(self, user: AppUser, cluster: ControlPlane, folder: Path, namespace: str) -> None:
         self.user, self.namespace = user, namespace
         self.is_helm = namespace.startswith("helm-")
         self._cluster, self._folder = cluster, folder / namespace
@@ -69,20 +65,15 @@ class Release:
     async def deploy(self, *manifests: str, helm_timeout: str = "", **annotations: str) -> str:
         """Installs or upgrades a chart with these templates. Returns the error, or an empty text."""
         if not self.is_helm:
-            return await self._with_component(await self.set_manifests(*manifests), annotations)
-        files, folder = self._next_chart(manifests), self._folder / str(self._count)
-        for name, text in files.items():
-            (folder / name).parent.mkdir(parents=True, exist_ok=True)
-            (folder / name).write_text(text)
-        flags = "--install", "--wait", "--wait-for-jobs", f"--timeout={helm_timeout or f'{PATIENCE:g}s'}"
+            return await self._deploy_component(await self.set_manifests(*manifests), annotations)
+        folder = write_files(self._folder / str(self._count), self._next_chart(manifests))
+        flags = "--install", "--wait", "--wait-for-jobs", f"--timeout={helm_timeout or f'{REAL_TIMEOUT:g}s'}"
         return await self.helm("upgrade", "app", str(folder), *flags)
 
-    async def helm(self, *words: str) -> str:
-        own = {"HOME": str(self._folder), "KUBECONFIG": str(self._cluster.admin), "PATH": os.environ["PATH"]}
-        quiet = {"stdout": asyncio.subprocess.DEVNULL, "stderr": asyncio.subprocess.PIPE}
-        process = await asyncio.create_subprocess_exec(binary("helm"), *words, "-n", self.namespace, env=own, **quiet)
-        error = (await process.communicate())[1].decode()
-        return error if process.returncode else ""
+    async def helm(self, *arguments: str) -> str:
+        """Returns the error, or an empty text."""
+        result = await run_helm(self._cluster.admin, *arguments, "-n", self.namespace)
+        return result.stderr if result.returncode else ""
 
     async def run(self, line: str) -> None:
         own = {"HOME": str(self._folder), "KUBECONFIG": str(self._cluster.admin), "PATH": str(KUBECTL.parent)}
@@ -100,13 +91,13 @@ class Release:
         return await self.user.apply(blueprint("app") | {"metadata": meta, "spec": {"files": files}})
 
     async def suspend(self, suspend: bool) -> None:
-        async def is_shown() -> bool:
+        async def is_reported() -> bool:
             return ((await self.get("Component", "app"))["status"]["conditions"][0]["reason"] == "Suspended") == suspend
 
         await self.user.patch("Component", "app", {"spec": {"suspend": suspend}}, self.namespace)
-        await until(is_shown)
+        await until(is_reported)
 
-    async def _with_component(self, source: Object, annotations: Object) -> str:
+    async def _deploy_component(self, source: Object, annotations: Object) -> str:
         meta = {"name": "app", "namespace": self.namespace}
         await self.user.apply(component("app", **self.spec) | {"metadata": meta | {"annotations": annotations}})
 
@@ -116,7 +107,7 @@ class Release:
                 return None
             return {"Ready": [""], "Error": [status["conditions"][0]["message"]]}.get(status["state"])
 
-        return (await until(result, lambda: self.namespace))[0]
+        return (await until(result, describe=lambda: self.namespace))[0]
 
     async def get(self, kind: str, name: str) -> Object:
         return await self.user.live(kind, name, self.namespace)
@@ -126,13 +117,14 @@ class Release:
         return {item["metadata"]["uid"] for item in items if "deletionTimestamp" not in item["metadata"]}
 
     async def until_pods(self, count: int) -> None:
-        async def has_them() -> bool:
+        async def has_pods() -> bool:
             return len(await self.uids("pods")) == count
 
-        await until(has_them, lambda: f"{self.namespace} has not {count} Pods")
+        await until(has_pods, describe=lambda: f"{self.namespace} has not {count} Pods")
 
 
 async def random_triggers(release: Release) -> object:
+    """Returns the number of ReplicaSets after an upgrade with random values, and whether a new Job has run."""
     manifests = workload("web", pod_annotations={"rollme": RANDOM}), job(f"migrate-{RANDOM}")
     assert not await release.deploy(*manifests)
     jobs = await release.uids("jobs", "/apis/batch/v1")
@@ -142,6 +134,7 @@ async def random_triggers(release: Release) -> object:
 
 
 async def new_config(release: Release) -> object:
+    """Returns the number of ReplicaSets after a change of a Secret and one of a ConfigMap."""
     policy = {"component-operator.cs.sap.com/restart-policy": "on-config-change"}
     web = workload("web", pod_using(config_map="conf", secret="connection"))
     for text in ("one", "two"):
@@ -165,18 +158,19 @@ async def new_autoscaler(release: Release) -> object:
     return (await release.get("Deployment", "web"))["spec"]["replicas"]
 
 
-async def _with_database(release: Release, class_name: str) -> Callable[[str], Awaitable[str]]:
+async def _deploy_database(release: Release, class_name: str) -> Callable[[str], Awaitable[str]]:
     def deploy(size: str) -> Awaitable[str]:
         return release.deploy(database(size, class_name, **DELETES_CLAIMS), config_map("conf", text=size))
 
     assert not await deploy("2Gi")
     await scale(release.user, "statefulsets", "db", 2, release.namespace)
-    await _with_bound_claims(release, 2)
+    await _bind_claims(release, 2)
     return deploy
 
 
 async def larger_volumes(release: Release) -> object:
-    deploy = await _with_database(release, "expands")
+    """Returns whether each upgrade has failed, and the sizes of the PVCs."""
+    deploy = await _deploy_database(release, "expands")
     before = await release.uids("pods"), await release.uids("persistentvolumeclaims")
     errors = [bool(await deploy("3Gi")), bool(await deploy("3072Mi"))]
     assert (await release.uids("pods"), await release.uids("persistentvolumeclaims")) == before
@@ -185,22 +179,28 @@ async def larger_volumes(release: Release) -> object:
 
 
 async def refused_volumes(release: Release) -> object:
-    deploy = await _with_database(release, "fixed")
+    """Returns whether each error explains the refusal, and the size that the other objects have got."""
+    deploy = await _deploy_database(release, "fixed")
     advice = ["cannot shrink" in await deploy("1Gi"), "StorageClass fixed of" in await deploy("3Gi")]
     return advice, (await release.get("ConfigMap", "conf"))["data"]["text"]
 
 
 async def claim_without_a_pod(release: Release) -> object:
-    return bool(await release.deploy(manifest(PVC, "data", spec=claim_spec(storage_class="late")), helm_timeout=NEVER))
+    """Returns whether the installation fails."""
+    return bool(
+        await release.deploy(manifest(PVC, "data", spec=claim_spec(storage_class="late")), helm_timeout=SHORT_TIMEOUT)
+    )
 
 
 async def rollouts_that_wait_for_a_person(release: Release) -> object:
+    """Returns whether the upgrade fails."""
+
     def manifests(image: str, **paused: bool) -> list[str]:
         agent = yaml.safe_load(workload("agent", pod_using(image=image), spec={"updateStrategy": {"type": "OnDelete"}}))
         return [yaml.safe_dump(agent | {"kind": "DaemonSet"}), workload("web", pod_using(image=image), spec=paused)]
 
     assert not await release.deploy(*manifests("1"))
-    return bool(await release.deploy(*manifests("2", paused=True), helm_timeout=NEVER))
+    return bool(await release.deploy(*manifests("2", paused=True), helm_timeout=SHORT_TIMEOUT))
 
 
 async def chart_tests(release: Release) -> object:
@@ -209,12 +209,12 @@ async def chart_tests(release: Release) -> object:
     if release.is_helm:
         return not await release.helm("test", "app")
     printed = await Commands(release.user)(
-        f"component test app -n {release.namespace} --tail 0 --timeout {PATIENCE:g}s"
+        f"component test app -n {release.namespace} --tail 0 --timeout {REAL_TIMEOUT:g}s"
     )
     return "All tests passed (1)" in printed
 
 
-async def _with_bound_claims(release: Release, count: int) -> set[str]:
+async def _bind_claims(release: Release, count: int) -> set[str]:
     await release.until_pods(count)
     for ordinal in range(count):
         await set_phase(release.user, f"data-db-{ordinal}", "Bound", release.namespace)
@@ -229,7 +229,7 @@ async def _claims_of_successor(release: Release, old_uid: str) -> set[str]:
         is_new = live and live["metadata"]["uid"] != old_uid and "observedGeneration" in live["status"]
         return bool(is_new) and live["status"]["replicas"] == live["spec"]["replicas"]
 
-    await until(is_settled, lambda: f"{release.namespace} has no new StatefulSet")
+    await until(is_settled, describe=lambda: f"{release.namespace} has no new StatefulSet")
     return await release.uids("persistentvolumeclaims")
 
 
@@ -240,7 +240,7 @@ async def advised_replacement(release: Release) -> None:
     assert "--cascade=orphan" in await release.deploy(database(replicas=1, serviceName="other", **DELETES_CLAIMS))
     await release.suspend(True)
     await scale(user, "statefulsets", "db", 3, namespace)
-    before, old = await _with_bound_claims(release, 3), await release.get("StatefulSet", "db")
+    before, old = await _bind_claims(release, 3), await release.get("StatefulSet", "db")
     path = f"/apis/apps/v1/namespaces/{namespace}/statefulsets/db"
     (await user.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})).raise_for_status()
     await release.suspend(False)
@@ -252,7 +252,7 @@ async def advised_replacement_with_pods(release: Release) -> None:
     """The volumes grow, and the selector no longer matches the Pods."""
     small, large = (database(size, "expands", replicas=2, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
     assert not await release.deploy(small)
-    before, old = await _with_bound_claims(release, 2), await release.get("StatefulSet", "db")
+    before, old = await _bind_claims(release, 2), await release.get("StatefulSet", "db")
     message = await release.deploy(changed_database(large, {"tier": "data"}))
     assert "changed: spec.selector, the size of data in spec.volumeClaimTemplates;" in message
     await release.run(message.split("`")[-2])
@@ -266,7 +266,7 @@ async def rollback_during_a_growth(release: Release) -> None:
     release.spec = {"rollback": {"history": 5, "automatic": False}}
     for replicas in (2, 4):
         assert not await release.deploy(database("1Gi", "expands", replicas=replicas, **DELETES_CLAIMS))
-    before, old = await _with_bound_claims(release, 4), await release.get("StatefulSet", "db")
+    before, old = await _bind_claims(release, 4), await release.get("StatefulSet", "db")
     first = (await release.get("Component", "app"))["status"]["history"][0]["revision"]
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": ["example.org/hold"]}}, namespace)
     await release.set_manifests(database("2Gi", "expands", replicas=4, **DELETES_CLAIMS))
@@ -298,23 +298,28 @@ CASES = {
     claim_without_a_pod: (True, False),
     rollouts_that_wait_for_a_person: (True, False),
 }
-"""The results with Helm and with a Component."""
+"""What each case returns with Helm, and with a Component."""
 
 
-async def test_upgrades_beside_helm(with_quotas: Cluster, tmp_path: Path) -> None:
-    async def play(case: Callable[[Release], Awaitable[object]], side: str) -> object:
+async def test_a_component_upgrades_as_helm_does_or_better(tmp_path: Path) -> None:
+    async def run_case(case: Callable[[Release], Awaitable[object]], side: str) -> object:
         namespace = f"{side}-{case.__name__.replace('_', '-')}"
         await user.apply(manifest("Namespace", namespace))
         await until(lambda: user.get("ServiceAccount", "default", namespace))
-        return await case(Release(user, with_quotas, tmp_path, namespace))
+        return await case(Release(user, cluster, tmp_path, namespace))
 
-    async with real_components(with_quotas, tmp_path) as user, kubelet(with_quotas):
+    async with AsyncExitStack() as stack:
+        cluster = stack.enter_context(temporary_control_plane(controllers=(*CONTROLLERS, "resourcequota-controller")))
+        user = await stack.enter_async_context(real_components(cluster, tmp_path))
+        await stack.enter_async_context(kubelet(cluster))
         await user.apply(
             storage_class("expands", allowVolumeExpansion=True),
             storage_class("fixed"),
             storage_class("late", volumeBindingMode="WaitForFirstConsumer"),
         )
-        both = (asyncio.gather(play(case, "helm"), play(case, "ours"), return_exceptions=True) for case in CASES)
-        found, *_ = await asyncio.gather(asyncio.gather(*both), *(play(case, "ours") for case in REPLACEMENTS))
+        both = (
+            asyncio.gather(run_case(case, "helm"), run_case(case, "ours"), return_exceptions=True) for case in CASES
+        )
+        found, *_ = await asyncio.gather(asyncio.gather(*both), *(run_case(case, "ours") for case in REPLACEMENTS))
         results = dict(zip(CASES, map(tuple, found), strict=True))
     assert {case.__name__: found for case, found in results.items() if found != CASES[case]} == {}

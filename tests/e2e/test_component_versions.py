@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import asyncio
 from functools import partial
 from pathlib import Path
 
 import pytest
 
-from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.site import Desk
+from tests.e2e.components import real_components, run_concurrently
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.install_environment import AdminShell
 from tests.support.component.app import AppUser
 from tests.support.component.scenarios_versions import CHART, NEW, OLD, SCENARIOS, Gadgets, take_over
 from tests.support.rendering import chart
@@ -19,14 +18,14 @@ from tests.support.types import Object
 pytestmark = pytest.mark.real_time
 
 
-async def test_removed_versions(cluster: Cluster, tmp_path: Path) -> None:
-    desk = Desk(cluster, tmp_path)
+async def test_a_removed_api_version_blocks_nothing(cluster: ControlPlane, tmp_path: Path) -> None:
+    shell = AdminShell(cluster, tmp_path)
 
     async def install(name: str, files: Object, flags: str, values: Object) -> None:
         for path, content in sorted(files.items()):
-            desk.write(f"{name}/{path}", content)
-        desk.write(f"{name}.yaml", values)
-        await desk.sh(f"helm install {name} ./{name} -f {name}.yaml {flags}")
+            shell.write(f"{name}/{path}", content)
+        shell.write(f"{name}.yaml", values)
+        await shell.sh(f"helm install {name} ./{name} -f {name}.yaml {flags}")
 
     async def same_chart(flags: str, user: AppUser, name: str) -> None:
         await take_over(Gadgets(user, name), partial(install, name, CHART, flags))
@@ -39,12 +38,10 @@ async def test_removed_versions(cluster: Cluster, tmp_path: Path) -> None:
         await gadgets.deploy(1, gadgets.manifest(NEW, "a", {"extra": 2}))
         assert await gadgets.spec("a") == {"extra": 2, "mode": "auto"}
 
-    plays = SCENARIOS | {
+    scenarios = SCENARIOS | {
         "server-side": partial(same_chart, "--server-side=true"),
         "client-side": partial(same_chart, "--server-side=false"),
         "corrected-chart": corrected_chart,
     }
     async with real_components(cluster, tmp_path) as user:
-        results = await asyncio.gather(*(play(user, name) for name, play in plays.items()), return_exceptions=True)
-    if failures := {name: result for name, result in zip(plays, results, strict=True) if result}:
-        raise BaseExceptionGroup(", ".join(failures), list(failures.values()))
+        await run_concurrently(user, scenarios)

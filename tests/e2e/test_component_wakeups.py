@@ -1,4 +1,4 @@
-"""What the wake-ups and the deletion without a wait assume of a real API server and a real Helm."""
+"""Checks what the watches of sources, and deletions that do not wait, assume of a real API server and a real Helm."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from hooks.kube.dynamic import DynamicClient
 from hooks.manifests import all_controllers
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
 from tests.e2e.components import install_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.programs import binary
 from tests.manifests.component.test_chart import CHART, controller_specs
 from tests.support.component import scenarios_watching
@@ -45,14 +45,14 @@ def test_the_kinds_of_flux_get_a_decorator_only_if_they_are_served(tmp_path: Pat
     assert wanted[0]["spec"] != all_controllers(operator_names(), auth=auth)[0]["spec"], "Metacontroller must reload it"
 
 
-async def test_the_search_for_users_reads_none_of_a_source_with_the_same_name_elsewhere(cluster: Cluster) -> None:
+async def test_the_search_for_the_components_of_a_source_ignores_other_namespaces(cluster: ControlPlane) -> None:
     async with cluster.client() as kube:
         await install_components(kube)
         await scenarios_watching.only_the_users_of_a_source_are_read(AppUser(kube, SystemClock(), str, None))
 
 
 @pytest.mark.parametrize("policy", ["ssa-override", "replace"])
-async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy: str, cluster: Cluster) -> None:
+async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy: str, cluster: ControlPlane) -> None:
     metadata = {"name": policy, "namespace": "default", "annotations": {UPDATE_POLICY: policy}}
     (role,) = read({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
     body = role.body | {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role"}  # a PUT can create this kind

@@ -9,7 +9,7 @@ import yaml
 
 from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.support.component import pod_states as states
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.commands import Commands
@@ -21,8 +21,8 @@ pytestmark = pytest.mark.real_time
 
 PODS = "/api/v1/namespaces/why/pods"
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "storageClassName": "none"}
-FAR = {"nodeName": "far", "terminationGracePeriodSeconds": 0}
-"""No kubelet has this node, and none must confirm a deletion."""
+ON_MISSING_NODE = {"nodeName": "far", "terminationGracePeriodSeconds": 0}
+"""No kubelet serves this node, so a deletion must not wait for its confirmation."""
 STATES = {
     "image": states.BAD_IMAGE,
     "crash": states.scheduled_pod("Running", states.crashing(137, "OOMKilled")),
@@ -34,13 +34,13 @@ STATES = {
 
 def workload(kind: str, name: str, spec: Object | None = None, **pod: object) -> str:
     labels, containers = {"app": name}, [{"name": "main", "image": states.IMAGE}]
-    template = {"metadata": {"labels": labels}, "spec": {"containers": containers, **FAR, **pod}}
+    template = {"metadata": {"labels": labels}, "spec": {"containers": containers, **ON_MISSING_NODE, **pod}}
     selector = {} if kind == "Job" else {"selector": {"matchLabels": labels}}
     version = "batch/v1" if kind == "Job" else "apps/v1"
     return manifest(kind, name, version, {"template": template, **selector, **(spec or {})})
 
 
-async def report(user: AppUser) -> None:
+async def write_pod_statuses(user: AppUser) -> None:
     """Gives each Pod its status, and an Event to those that cannot get their image."""
     for pod in (await user.client.get(PODS)).json()["items"]:
         meta, app = pod["metadata"], pod["metadata"]["labels"]["app"]
@@ -48,11 +48,11 @@ async def report(user: AppUser) -> None:
         (await user.client.patch(path, json={"status": STATES[app]}, headers=headers)).raise_for_status()
         if app == "image":
             about = {"kind": "Pod", "namespace": "why", "name": meta["name"], "uid": meta["uid"]}
-            said = {"type": "Warning", "reason": "Failed", "message": f"Failed to pull image: {states.NO_IMAGE}"}
-            await user.apply(bare_object("Event", meta["name"], "why") | said | {"involvedObject": about})
+            event = {"type": "Warning", "reason": "Failed", "message": f"Failed to pull image: {states.NO_IMAGE}"}
+            await user.apply(bare_object("Event", meta["name"], "why") | event | {"involvedObject": about})
 
 
-async def test_why_reaches_each_root_cause(cluster: Cluster, tmp_path: Path) -> None:
+async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path) -> None:
     disk = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
     manifests = (
         workload("Deployment", "image", {"replicas": 3}),
@@ -84,11 +84,11 @@ async def test_why_reaches_each_root_cause(cluster: Cluster, tmp_path: Path) -> 
 
         async def explained() -> bool:
             found = await kubectl.root_causes("component why app")
-            roots = {name.partition("-")[0]: " ".join(map(str, one.values())) for name, one in found.items()}
+            roots = {name.partition("-")[0]: " ".join(map(str, cause.values())) for name, cause in found.items()}
             return roots.keys() == wanted.keys() and all(text in roots[name] for name in roots for text in wanted[name])
 
         await user.until(created)
-        await report(user)
+        await write_pod_statuses(user)
         await user.until(explained)
 
         await user.patch("ConfigMap", "text", {"data": {"text": "edited"}}, "why")

@@ -4,19 +4,18 @@ from __future__ import annotations
 
 import json
 import random
-import subprocess
 from datetime import UTC, datetime
 from itertools import islice, product
 
 import pytest
 
 from hooks.aruba.schedules.times import parse_timetable
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.programs import binary
-from tests.e2e.test_whole_status import GROUP, define
-from tests.e2e.waiting import until
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.oracles import ask_oracle
+from tests.e2e.test_whole_status import GROUP, install_crd_copy
 from tests.support.pages import TOP
 from tests.support.schedules import schedule
+from tests.support.waiting import until
 
 START = datetime(2027, 1, 1, tzinfo=UTC)
 """The oracle starts here too."""
@@ -35,26 +34,26 @@ REFUSED = {
 }
 MONTHS = ("jan", "FEB", "Apr", "jun", "sep", "nov", "dec")
 VALUES = ((*range(25),), (0, 1, 2, 15, 29, 30, 31, 32), (*range(14), *MONTHS), (*range(7), 8, "sun", "MON", "Fri"))
+"""Valid and invalid values for the hour, the day, the month and the weekday."""
 
 
-def random_field(chance: random.Random, values: tuple[object, ...]) -> str:
+def random_field(rng: random.Random, values: tuple[object, ...]) -> str:
     def term() -> str:
-        first, last = chance.choices(values, k=2)
-        base = chance.choice(["*", "?", f"{first}", f"{first}", f"{first}-{last}"])
-        return base + chance.choice(["", "", f"/{chance.choice([0, 1, 1, 2, 2, 3, 5, 7, 40])}"])
+        first, last = rng.choices(values, k=2)
+        base = rng.choice(["*", "?", f"{first}", f"{first}", f"{first}-{last}"])
+        return base + rng.choice(["", "", f"/{rng.choice([0, 1, 1, 2, 2, 3, 5, 7, 40])}"])
 
-    return ",".join(term() for _ in range(chance.choice([1, 1, 2])))
+    return ",".join(term() for _ in range(rng.choice([1, 1, 2])))
 
 
 def test_the_times_are_those_of_the_library_of_cronjob() -> None:
-    chance = random.Random(1)  # noqa: S311 - repeatable test data
-    generated = [f"5 {' '.join(random_field(chance, values) for values in VALUES)}" for _ in range(1500)]
+    rng = random.Random(1)  # noqa: S311 - repeatable test data
+    generated = [f"5 {' '.join(random_field(rng, values) for values in VALUES)}" for _ in range(1500)]
     ranges = product((30, 31), (2, 4, 6, 9, 11), ("", *(f"-{end}" for end in range(2, 13))), range(1, 14))
     expressions = [*ACCEPTED, *generated, *(f"0 0 {day} {start}{end}/{step} *" for day, start, end, step in ranges)]
-    lines = "\n".join(map(json.dumps, expressions)).encode()
-    answers = subprocess.run([binary("cron")], input=lines, capture_output=True, check=True).stdout.splitlines()
-    for expression, answer in zip(expressions, answers, strict=True):
-        expected, timetable = json.loads(answer), parse_timetable(expression, "UTC")
+    answers = ask_oracle("cron", expressions)
+    for expression, response in zip(expressions, answers, strict=True):
+        expected, timetable = json.loads(response), parse_timetable(expression, "UTC")
         if expected:
             assert not isinstance(timetable, str), timetable
             times = islice(timetable.times_after(START), len(expected))
@@ -62,11 +61,11 @@ def test_the_times_are_those_of_the_library_of_cronjob() -> None:
 
 
 @pytest.mark.real_time
-async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: Cluster) -> None:
+async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: ControlPlane) -> None:
     pod = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "a"}]}
     job = {"jobTemplate": {"spec": {"template": {"spec": pod}}}}
     async with cluster.client() as kube:
-        await define(kube, (TOP / "crds/operations/backupschedules.yaml").read_text())
+        await install_crd_copy(kube, (TOP / "crds/operations/backupschedules.yaml").read_text())
         path = f"/apis/{GROUP}/v1alpha1/namespaces/default/backupschedules"
 
         async def try_schedule(expression: str):

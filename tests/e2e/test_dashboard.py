@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
+from contextlib import closing
 
 import pytest
 
-from hooks.common.http import AsyncClient
 from tests.e2e.browser import chromium
-from tests.process.local.conftest import STATE, Newcomer, checkout, newcomer, reader_type
+from tests.process.local.conftest import checkout, new_reader, reader_type
+from tests.process.local.reader import STATE, GuideReader
 
-__all__ = ["checkout", "newcomer", "reader_type"]
+__all__ = ["checkout", "new_reader", "reader_type"]
 pytestmark = pytest.mark.real_time
 
-HOSTILE = "<img src=x onerror=alert(1)><script>alert(2)</script>" + "W" * 120
+HTML_INJECTION = "<img src=x onerror=alert(1)><script>alert(2)</script>" + "W" * 120
 SERVER = """kubectl apply -f hooks/cli/first-steps.yaml
 kubectl wait --for=condition=Ready cloudservers.arubacloud.com/shop-web --timeout=10m"""
 SUBNET = """kubectl apply -f - <<'YAML'
@@ -44,102 +46,103 @@ kubectl patch blueprint hello --type=merge -p "spec: {files: {secret.yaml: '$sec
 EDIT = """kubectl patch secret hello --field-manager='<img src=x onerror=alert(1)>' --type=merge \\
   -p '{"data": {"password": "ZXhhbXBsZS0y"}}'"""
 ENTER = "\ue007"
-TOO_WIDE = "[...document.querySelectorAll('html, ul, section')].some((one) => one.scrollWidth > one.clientWidth)"
+OVERFLOWS = "[...document.querySelectorAll('html, ul, section')].some((one) => one.scrollWidth > one.clientWidth)"
 
 
 @pytest.fixture
-def second(checkout):
-    made = Newcomer(checkout)
-    yield made
-    made.end()
+def second_reader(checkout):
+    """Another reader, whose first terminal runs `dashboard`."""
+    with closing(GuideReader(checkout)) as reader:
+        yield reader
 
 
-def address(terminal: Newcomer) -> str:
-    return re.findall(r"ive page.* (http://127.0.0.1:\d+)", terminal.said)[0]
+def page_url(reader: GuideReader) -> str:
+    return re.findall(r"ive page.* (http://127.0.0.1:\d+)", reader.output)[0]
 
 
-async def fail_in_the_cloud(terminal: Newcomer, name: str, reason: str) -> None:
-    admin, found = terminal.run(f"echo $SIMULATOR_ADMIN; kubectl get {name} -o jsonpath={{.status.resourceID}}").split()
-    async with AsyncClient(timeout=90, trust_env=False) as http:
-        await http.post(f"{admin}/resources/{found}", json={"state": "Failed", "failureReason": reason})
-    terminal.run(f"kubectl annotate {name} arubacloud.com/reconcile-at=now")
+def fail_in_the_cloud(reader: GuideReader, name: str, reason: str) -> None:
+    resource_id = reader.run(f"kubectl get {name} -o jsonpath={{.status.resourceID}}")
+    reader.simulator("POST", f"resources/{resource_id}", {"state": "Failed", "failureReason": reason})
+    reader.run(f"kubectl annotate {name} arubacloud.com/reconcile-at=now")
 
 
-async def test_the_page_follows_a_stack_from_apply_to_deletion(newcomer, second, tmp_path):
-    newcomer.start_local_mode()
+async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, second_reader, tmp_path):
+    new_reader.start_local_mode()
     async with chromium(tmp_path) as page:
-        await page.post("url", url=address(newcomer))
-        await page.shows("#note", "No objects yet")
-        newcomer.run(f"{SERVER}\n{SUBNET}")
-        await page.shows("#summary", "9 of 10 ready, 1 failed")
-        await page.shows("[aria-level='4']", "SecurityRule allow-https Active")
-        await page.shows("#events", "shop-back.*CloudServer shop-web|CloudServer shop-web.*shop-back")
-        assert "GET" not in await page.shows("#calls", r"POST …/cloudServers 20\d")
+        await page.post("url", url=page_url(new_reader))
+        await page.until_text("#note", "No objects yet")
+        new_reader.run(f"{SERVER}\n{SUBNET}")
+        await page.until_text("#summary", "9 of 10 ready, 1 failed")
+        await page.until_text("[aria-level='4']", "SecurityRule allow-https Active")
+        await page.until_text("#events", "shop-back.*CloudServer shop-web|CloudServer shop-web.*shop-back")
+        assert "GET" not in await page.until_text("#calls", r"POST …/cloudServers 20\d")
         await page.type("#reads", " ")
-        await page.shows("#calls", "GET")
+        await page.until_text("#calls", "GET")
 
-        await fail_in_the_cloud(newcomer, "cloudservers.arubacloud.com/shop-web", HOSTILE)
+        await asyncio.to_thread(fail_in_the_cloud, new_reader, "cloudservers.arubacloud.com/shop-web", HTML_INJECTION)
         for part in ("#objects", "#events"):
-            await page.shows(part, "<img src=x")
-        assert await page.value("document.querySelectorAll('main img, main script').length") == 0
-        for name, *look in (("phone", 390, 1400), ("projector", 1024, 768, "dark")):
-            await page.picture(tmp_path / f"{name}.png", *look)
-            assert not await page.value(TOO_WIDE), name
+            await page.until_text(part, "<img src=x")
+        assert await page.evaluate("document.querySelectorAll('main img, main script').length") == 0
+        for name, *window in (("phone", 390, 1400), ("projector", 1024, 768, "dark")):
+            await page.screenshot(tmp_path / f"{name}.png", *window)
+            assert not await page.evaluate(OVERFLOWS), name
         await page.type("#filter", "failed subnet")
-        await page.shows("#objects", "^Subnet shop-back Failed")
+        await page.until_text("#objects", "^Subnet shop-back Failed")
         # A script error or a blocked request to another host would be in the browser's log.
         assert await page.post("se/log", type="browser") == []
 
-        second.start(f"source ~/{STATE}/env\naruba-hooks dashboard")
-        await page.post("url", url=address(second).replace("127.0.0.1", "rebound.example") + "/state")
-        await page.shows("body", "^Open this page at")
-        await page.post("url", url=address(second))
-        await page.shows("#summary", "8 of 10 ready")
-        newcomer.run("kubectl delete subnets.arubacloud.com/shop-back projects.arubacloud.com/shop-prod")
-        await page.shows("#note", "No objects yet")
-        await page.shows("#calls", "DELETE /projects/")
-        newcomer.interrupt()
-        await page.shows("#problems", "request to the Kubernetes API failed")
-        second.interrupt()
-        await page.shows("#problems", "command that serves this page is not responding")
-    assert "Traceback" not in newcomer.said + second.said
+        second_reader.start(f"source ~/{STATE}/env\naruba-hooks dashboard")
+        await page.post("url", url=page_url(second_reader).replace("127.0.0.1", "rebound.example") + "/state")
+        await page.until_text("body", "^Open this page at")
+        await page.post("url", url=page_url(second_reader))
+        await page.until_text("#summary", "8 of 10 ready")
+        new_reader.run("kubectl delete subnets.arubacloud.com/shop-back projects.arubacloud.com/shop-prod")
+        await page.until_text("#note", "No objects yet")
+        await page.until_text("#calls", "DELETE /projects/")
+        new_reader.interrupt()
+        await page.until_text("#problems", "request to the Kubernetes API failed")
+        second_reader.interrupt()
+        await page.until_text("#problems", "command that serves this page is not responding")
+    assert "Traceback" not in new_reader.output + second_reader.output
 
 
-async def test_a_component_has_its_own_view_with_an_address(newcomer, tmp_path):
-    newcomer.start_local_mode()
-    newcomer.run(COMPONENTS)
+async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path):
+    new_reader.start_local_mode()
+    new_reader.run(COMPONENTS)
     async with chromium(tmp_path) as page:
-        await page.post("url", url=f"{address(newcomer)}/#component=default/nothing")
-        await page.shows("#note", "^There is no Component default/nothing")
+        await page.post("url", url=f"{page_url(new_reader)}/#component=default/nothing")
+        await page.until_text("#note", "^There is no Component default/nothing")
         await page.click("#back")
-        await page.shows("#objects", "^Component zebra Error .* Component hello Ready")
-        await page.picture(tmp_path / "all.png", 1400, 900)
-        assert await page.value("document.querySelector('#objects .good').offsetHeight") < 30
+        await page.until_text("#objects", "^Component zebra Error .* Component hello Ready")
+        await page.screenshot(tmp_path / "all.png", 1400, 900)
+        assert await page.evaluate("document.querySelector('#objects .good').offsetHeight") < 30
 
         await page.type("#filter", "hello")
-        await page.shows("#objects", "^Component hello")
+        await page.until_text("#objects", "^Component hello")
         await page.type("#objects a", ENTER)
-        await page.shows("#title", "^Component default/hello$")
-        assert await page.value("location.hash") == "#component=default/hello"
-        await page.shows("#objects", "^Component hello .* ConfigMap hello Ready Deployment hello Ready Secret hello")
-        await page.shows("#history", r"^Revision \d+ .* in use .*Revision 1 ")
-        assert "zebra" not in await page.shows("#events", "Component hello")
-        await page.shows("#edits-note", "^Nobody has edited")
+        await page.until_text("#title", "^Component default/hello$")
+        assert await page.evaluate("location.hash") == "#component=default/hello"
+        await page.until_text(
+            "#objects", "^Component hello .* ConfigMap hello Ready Deployment hello Ready Secret hello"
+        )
+        await page.until_text("#history", r"^Revision \d+ .* in use .*Revision 1 ")
+        assert "zebra" not in await page.until_text("#events", "Component hello")
+        await page.until_text("#edits-note", "^Nobody has edited")
 
-        newcomer.run(EDIT)
-        await page.shows("#edits", "^Secret default/hello <img src=x .* changed data.password It will be reverted")
-        await page.shows("#edits-advice code", "^kubectl component suspend hello -n default")
-        assert await page.value("document.querySelectorAll('main img').length") == 0
-        assert not re.search("example-[12]|ZXhhbXBsZS0", await page.value("document.body.innerHTML"))
-        for name, *look in (("one-phone", 390, 1400), ("one", 1400, 900, "dark")):
-            await page.picture(tmp_path / f"{name}.png", *look)
-            assert not await page.value(TOO_WIDE), name
+        new_reader.run(EDIT)
+        await page.until_text("#edits", "^Secret default/hello <img src=x .* changed data.password It will be reverted")
+        await page.until_text("#edits-advice code", "^kubectl component suspend hello -n default")
+        assert await page.evaluate("document.querySelectorAll('main img').length") == 0
+        assert not re.search("example-[12]|ZXhhbXBsZS0", await page.evaluate("document.body.innerHTML"))
+        for name, *window in (("one-phone", 390, 1400), ("one", 1400, 900, "dark")):
+            await page.screenshot(tmp_path / f"{name}.png", *window)
+            assert not await page.evaluate(OVERFLOWS), name
 
         await page.post("back")
-        await page.shows("#title", "^Aruba Cloud and")
-        await page.shows("#objects", "^Component hello")
-        assert await page.value("[filter.value, document.activeElement.innerText]") == ["hello", "hello"]
+        await page.until_text("#title", "^Aruba Cloud and")
+        await page.until_text("#objects", "^Component hello")
+        assert await page.evaluate("[filter.value, document.activeElement.innerText]") == ["hello", "hello"]
         await page.click("#objects li")
-        await page.shows("#edits", "data.password")
+        await page.until_text("#edits", "data.password")
         assert await page.post("se/log", type="browser") == []
-    assert "Traceback" not in newcomer.said
+    assert "Traceback" not in new_reader.output

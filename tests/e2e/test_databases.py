@@ -1,4 +1,4 @@
-"""Follows docs/cloud/database.md on a real cluster with a real Helm, and enables and disables groups."""
+"""Enables and disables groups of kinds with Helm, and follows the guides about databases, peering and VPNs."""
 
 from __future__ import annotations
 
@@ -7,50 +7,45 @@ from pathlib import Path
 
 import pytest
 
-from hooks.fakes.aruba_cloud import ADMIN_PATH
+from tests.e2e.helm_installation import GUIDE, HELM_GUIDE, INSTALL_SECTION
+from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import walk
-from tests.e2e.site import Site, site
-from tests.e2e.test_install import FIRST_PART, GUIDE
-from tests.e2e.test_install import PAGE as INSTALL
 from tests.manifests.chart.charted import BASE
+from tests.support.pages import steps
 from tests.support.releases import extract_release
 
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/cloud/database.md"
 MORE_KINDS = "Enable more kinds"
-AS_HOOKS = "kubectl --as system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
+KUBECTL_AS_OPERATOR = "kubectl --as system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
 UPGRADE = "helm upgrade aruba ./helm/aruba-cloud-operator -n aruba-system --reuse-values"
-OFF = f"{UPGRADE} --set enableGroups.databases=false"
+DISABLE_DATABASES = f"{UPGRADE} --set enableGroups.databases=false"
 
 
-async def install_with_network(here: Site) -> None:
+async def install_with_network(env: InstallEnvironment) -> None:
     """Installs the operator, and creates the project and the network of the tutorial."""
-    here.keys()
-    await walk(here, INSTALL, FIRST_PART, edit=lambda _, text: here.with_cloud(text))
-    await walk(here, "docs/cloud/tutorial.md", ["2. Create the project and its network"])
-    await here.sh("kubectl wait --for=condition=Ready -f website/ --timeout=5m")
+    await walk(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _, text: env.with_simulator_url(text))
+    await walk(env, "docs/cloud/tutorial.md", ["2. Create the project and its network"])
+    await env.sh("kubectl wait --for=condition=Ready -f website/ --timeout=5m")
 
 
-async def password(here: Site, secret: str) -> str:
-    return await here.sh(f"kubectl get secret {secret} --template='{{{{.data.password | base64decode}}}}'")
-
-
-async def arrived(here: Site) -> bool:
-    (user,) = (row for row in await here.resources() if row["kind"] == "DBaaSUser")
-    in_cloud = (await here.books.get(f"{ADMIN_PATH}/resources/{user['id']}/password")).json()["password"]
-    return in_cloud == await password(here, "shop-password") == await password(here, "shop-database")
+async def is_password_in_sync(env: InstallEnvironment) -> bool:
+    (user,) = (row for row in await env.cloud_resources() if row["kind"] == "DBaaSUser")
+    in_cloud = (await env.simulator_client.get(f"resources/{user['id']}/password")).json()["password"]
+    in_secrets = [await env.secret_value("default", name, "password") for name in ("shop-password", "shop-database")]
+    return in_cloud == in_secrets[0] == in_secrets[1]
 
 
 @pytest.mark.sample(0)
 async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(tmp_path: Path) -> None:
-    """The release is one whose chart has only the list, so the values that Helm reuses lack the switches."""
+    """The old chart has only `kindGroups`, so the values that Helm reuses lack `enableGroups`."""
     folder = "helm/aruba-cloud-operator"
-    async with site(tmp_path) as here:
+    async with install_environment(tmp_path) as env:
         values = tmp_path / "base.json"
         values.write_text(json.dumps(BASE | {"compositeControllers": {"enabled": False}}))
         chart = extract_release("dc96a66", tmp_path / "released", folder) / folder
-        await here.sh(
+        await env.sh(
             f"helm install aruba {chart} -n aruba-system --create-namespace -f {values} --set 'kindGroups={{keys}}'"
         )
         variable = '{.spec.template.spec.containers[0].env[?(@.name=="ARUBA_KIND_GROUPS")].value}'
@@ -60,34 +55,60 @@ async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(t
             ("kindGroups={operations}", "connectivity,databases,operations"),
             ("enableGroups.databases=false", "connectivity,operations"),
         ):
-            await here.sh(f"{UPGRADE} --set '{change}'")
-            shown = f"kubectl -n aruba-system get deployment aruba-cloud-operator-hooks -o jsonpath='{variable}'"
-            assert (await here.sh(shown)).strip() == groups, change
+            await env.sh(f"{UPGRADE} --set '{change}'")
+            get_groups = f"kubectl -n aruba-system get deployment aruba-cloud-operator-hooks -o jsonpath='{variable}'"
+            assert (await env.sh(get_groups)).strip() == groups, change
 
 
 @pytest.mark.sample(0)
-async def test_a_database_from_enabling_its_group_to_disabling_it(tmp_path: Path) -> None:
-    """The CI has the life of a database, and the limits of the access to Secrets, in test_shop.py."""
-    async with site(tmp_path) as here:
-        await install_with_network(here)
-        assert "dbaas" not in await here.sh("kubectl get crd -o name")
+async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> None:
+    """In the CI, test_shop.py covers databases and the limits of the access to Secrets."""
+    async with install_environment(tmp_path) as env:
+        await install_with_network(env)
+        assert "dbaas" not in await env.sh("kubectl get crd -o name")
 
-        printed = await walk(here, GUIDE, [MORE_KINDS])
-        printed += await walk(here, PAGE, ["1. Create a password", "2. Create the database", "Check the result"])
+        printed = await walk(env, GUIDE, [MORE_KINDS])
+        printed += await walk(env, PAGE, ["1. Create a password", "2. Create the database", "Check the result"])
         assert "Warning" not in printed
-        assert await arrived(here)
-        assert "ok    the group databases is enabled" in await here.sh("aruba-hooks doctor")
-        await walk(here, PAGE, ["Change the password"])
-        await here.sh("kubectl annotate dbaasuser shop arubacloud.com/reconcile-at=now")  # saves the wait for a poll
-        await here.until(lambda: arrived(here))
+        assert await is_password_in_sync(env)
+        assert "ok    the group databases is enabled" in await env.sh("aruba-hooks doctor")
+        await walk(env, PAGE, ["Change the password"])
+        await env.sh("kubectl annotate dbaasuser shop arubacloud.com/reconcile-at=now")  # saves the wait for a poll
+        await env.until(lambda: is_password_in_sync(env))
         rename = """kubectl patch dbaasgrant shop --type=merge -p '{"spec":{"connectionSecret":{"name":"renamed"}}}'"""
-        await here.sh(f"{rename} && kubectl wait --for=delete secret/shop-database --timeout=60s")
-        assert "kindGroups lacks databases, but the cluster has objects" in await here.sh(OFF, fails=True)
+        await env.sh(f"{rename} && kubectl wait --for=delete secret/shop-database --timeout=60s")
+        assert "kindGroups lacks databases, but the cluster has objects" in await env.sh(DISABLE_DATABASES, fails=True)
 
-        await walk(here, PAGE, ["Undo"])
-        await here.sh("kubectl wait --for=delete secret/renamed --timeout=60s")
-        assert sorted(row["kind"] for row in await here.resources()) == ["Project", "Subnet", "VPC"]
-        await here.sh(OFF)
-        assert "dbaas" not in await here.sh("kubectl get compositecontrollers -o name")
-        await here.sh(f"{AS_HOOKS} get dbaases")
-        assert "Forbidden" in await here.sh(f"{AS_HOOKS} get secret renamed", fails=True)
+        await walk(env, PAGE, ["Undo"])
+        await env.sh("kubectl wait --for=delete secret/renamed --timeout=60s")
+        assert sorted(row["kind"] for row in await env.cloud_resources()) == ["Project", "Subnet", "VPC"]
+        await env.sh(DISABLE_DATABASES)
+        assert "dbaas" not in await env.sh("kubectl get compositecontrollers -o name")
+        await env.sh(f"{KUBECTL_AS_OPERATOR} get dbaases")
+        assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} get secret renamed", fails=True)
+
+
+PEERING = ["1. Describe the second VPC", "2. Add a peering and a route", "Check the result"]
+VPN = ["1. Create the pre-shared key", "2. Create the tunnel"]
+WITH_BOTH_FIELDS = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metadata: {name: /&new-/' office.yaml"
+
+
+@pytest.mark.sample(0)
+async def test_the_guides_connect_two_vpcs_and_an_office(tmp_path: Path) -> None:
+    enable, binding = (step.text for step in steps(GUIDE) if step.section == MORE_KINDS)
+    async with install_environment(tmp_path) as env:
+        await install_with_network(env)
+        printed = await env.sh(enable.replace("databases", "connectivity"))
+        printed += await walk(env, "docs/cloud/peering.md", PEERING)
+        await env.sh(binding)
+        printed += await walk(env, "docs/cloud/vpn.md", VPN)
+        assert "Warning" not in printed
+        address = await env.sh("kubectl get elasticip office -o jsonpath={.status.address}")
+        assert address.strip() in await env.sh("kubectl get vpntunnel office")
+        kinds = {row["kind"] for row in await env.cloud_resources()}
+        assert {"VPCPeering", "VPCPeeringRoute", "VPNTunnel", "VPNRoute"} <= kinds
+        refusal = await env.sh(f"{WITH_BOTH_FIELDS} | kubectl apply --dry-run=server -f -", fails=True)
+        assert "set either subnetReference or localCIDR" in refusal
+
+        await env.sh("kubectl delete project.arubacloud.com website --timeout=300s")
+        assert await env.cloud_resources() == []

@@ -9,21 +9,21 @@ from base64 import b64encode
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, redirect_stderr, redirect_stdout
 from pathlib import Path
-from subprocess import PIPE
 
 import pytest
 from starlette.responses import Response
 
 from hooks.__main__ import main
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.processes import run_program
 from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
 from tests.support.artifacts import pack, serving_artifacts
 
 pytestmark = pytest.mark.real_time
 
-USER, PASSWORD, WRONG = "reader", "made-up-right", "made-up-wrong"
+USER, PASSWORD, WRONG_PASSWORD = "reader", "made-up-right", "made-up-wrong"
 TEMPLATE = """
 {apiVersion: v1, kind: ConfigMap, metadata: {name: published}, data: {version: "{{ .Chart.Version }}"}}
 ---
@@ -36,47 +36,47 @@ def chart(version: str, padding: bytes = b"", name: str = "web") -> bytes:
     return pack({f"{name}/{path}": content for path, content in {**files, "padding.txt": padding}.items()})
 
 
-def basic(password: str) -> str:
+def basic_auth(password: str) -> str:
     return b64encode(f"{USER}:{password}".encode()).decode()
 
 
-class Shell:
+class ChartClient:
     """Runs Helm and our commands. `registry` is a host, and `repository` a URL."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         self.registry = self.repository = ""
 
-    async def helm(self, line: str, given: str = "") -> None:
-        process = await asyncio.create_subprocess_exec(binary("helm"), *line.split(), stdin=PIPE)
-        await process.communicate(given.encode())
-        assert process.returncode == 0
+    async def helm(self, line: str, stdin: str = "") -> None:
+        result = await run_program(binary("helm"), *line.split(), stdin=stdin.encode())
+        assert result.returncode == 0, result.stderr
 
-    async def hooks(self, line: str, code: int = 0) -> str:
+    async def run_ours(self, line: str, code: int = 0) -> str:
+        """Runs one of our commands in this process. Checks its exit code, and that it prints no password."""
         with redirect_stdout(io.TextIOWrapper(output := io.BytesIO(), write_through=True)) as stream:
             with redirect_stderr(stream):
-                ended = await asyncio.to_thread(main, line.split())
-            said = output.getvalue().decode()
-        assert (ended, "made-up" in said) == (code, False), said
-        return said
+                exit_code = await asyncio.to_thread(main, line.split())
+            text = output.getvalue().decode()
+        assert (exit_code, "made-up" in text) == (code, False), text
+        return text
 
 
 @pytest.fixture
-def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Shell:
+def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ChartClient:
     return use_own_configuration(tmp_path, monkeypatch)
 
 
-def use_own_configuration(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Shell:
+def use_own_configuration(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ChartClient:
     """Gives Helm a configuration of its own."""
     monkeypatch.chdir(tmp_path)
     for name in ("HELM_CONFIG_HOME", "HELM_CACHE_HOME", "HELM_DATA_HOME", "DOCKER_CONFIG", "HELM_REGISTRY_CONFIG"):
         monkeypatch.setenv(name, str(tmp_path / name))
     monkeypatch.delenv("HELM_REPOSITORY_CONFIG", raising=False)
-    return Shell(tmp_path)
+    return ChartClient(tmp_path)
 
 
 @asynccontextmanager
-async def published(shell: Shell) -> AsyncIterator[None]:
+async def published_charts(shell: ChartClient) -> AsyncIterator[None]:
     """Publishes a small chart as 1.0.0, and a large one as 2.0.0. The repository has a public and a private folder."""
     (charts := shell.folder / "charts").mkdir()
     (charts / "web-1.0.0.tgz").write_bytes(chart("1.0.0"))
@@ -88,7 +88,7 @@ async def published(shell: Shell) -> AsyncIterator[None]:
             server.put(f"/public/{file.name}", file.read_bytes())
 
             async def private(scope, receive, send, name=file.name):
-                allowed = dict(scope["headers"]).get(b"authorization") == f"Basic {basic(PASSWORD)}".encode()
+                allowed = dict(scope["headers"]).get(b"authorization") == f"Basic {basic_auth(PASSWORD)}".encode()
                 await (server.answers[f"/public/{name}"] if allowed else Response(None, 401))(scope, receive, send)
 
             server.answers[f"/private/{file.name}"] = private
@@ -102,34 +102,34 @@ async def published(shell: Shell) -> AsyncIterator[None]:
 
 
 async def test_a_chart_is_installed_previewed_upgraded_and_removed(
-    cluster: Cluster, shell: Shell, monkeypatch: pytest.MonkeyPatch
+    cluster: ControlPlane, shell: ChartClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async with published(shell), real_components(cluster, shell.folder) as user:
+    async with published_charts(shell), real_components(cluster, shell.folder) as user:
         monkeypatch.setenv("KUBECONFIG", str(cluster.admin))
 
         async def version() -> str:
             return str((await user.live("ConfigMap", "published"))["data"]["version"])
 
         first = f"deploy published oci://{shell.registry}/charts/web --plain-http --set password=made-up-1"
-        assert "the chart web 1.0.0" in await shell.hooks(first)
+        assert "the chart web 1.0.0" in await shell.run_ours(first)
         second = "deploy published ours/web --version 2.x --set password=made-up-2"
-        diff = await shell.hooks(f"{second} --diff")
+        diff = await shell.run_ours(f"{second} --diff")
         assert ('version: "1.0.0" → "2.0.0"' in diff, "password: (hidden)" in diff) == (True, True), diff
         assert (await user.live("Component", "published"))["metadata"]["generation"] == 1
         assert await version() == "1.0.0"
-        assert "KiB compressed" in await shell.hooks(second)
+        assert "KiB compressed" in await shell.run_ours(second)
         assert await version() == "2.0.0"
-        await shell.hooks("remove published")
+        await shell.run_ours("remove published")
         for kind in ("Component", "Blueprint", "ConfigMap", "Secret"):
             assert await user.get(kind, "published") is None
 
 
-async def test_each_kind_of_address_works_or_says_why_not(shell: Shell) -> None:
-    async with published(shell):
+async def test_each_kind_of_address_works_or_says_why_not(shell: ChartClient) -> None:
+    async with published_charts(shell):
         oci, url = f"oci://{shell.registry}/charts", shell.repository
 
         async def check(source: str, expected: str, code: int = 2) -> None:
-            assert expected in await shell.hooks(f"deploy web {source} -o yaml", code)
+            assert expected in await shell.run_ours(f"deploy web {source} -o yaml", code)
 
         await check(f"web --repo {url}/public --version 1.0.0", "version: 1.0.0", 0)
         await check(f"{url}/private/web-1.0.0.tgz", "version: 1.0.0", 0)
@@ -141,24 +141,26 @@ async def test_each_kind_of_address_works_or_says_why_not(shell: Shell) -> None:
         await check(f"{url}/huge.tgz", "larger than 32 MiB when it is unpacked")
 
 
-async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registry(shell: Shell) -> None:
-    async with published(shell), serving_artifacts() as repository:
+async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registry(shell: ChartClient) -> None:
+    async with published_charts(shell), serving_artifacts() as repository:
         oci, entries = f"oci://{shell.registry}/charts", []
         for version in ("1.2.0", "1.10.0+b1", "2.0.0-rc.1"):
             (shell.folder / "web.tgz").write_bytes(chart(version))
             await shell.helm(f"push web.tgz {oci} --plain-http")
             entries.append({"name": "web", "version": version, "urls": [f"{oci}/web:{version.replace('+', '_')}"]})
         repository.put("/index.yaml", json.dumps({"apiVersion": "v1", "entries": {"web": entries}}).encode())
-        await shell.helm(f"repo add mixed {repository.url} --username other --password-stdin", WRONG)
-        for words, version in (("--version 1.2.x", "1.2.0"), ("", "1.10.0+b1"), ("--devel", "2.0.0-rc.1")):
-            await shell.helm(f"pull {oci}/web --plain-http {words}")
+        await shell.helm(f"repo add mixed {repository.url} --username other --password-stdin", WRONG_PASSWORD)
+        for arguments, version in (("--version 1.2.x", "1.2.0"), ("", "1.10.0+b1"), ("--devel", "2.0.0-rc.1")):
+            await shell.helm(f"pull {oci}/web --plain-http {arguments}")
             assert (shell.folder / f"web-{version}.tgz").exists()
-            assert f"version: {version}}}" in await shell.hooks(f"deploy web mixed/web --plain-http {words} -o yaml")
+            assert f"version: {version}}}" in await shell.run_ours(
+                f"deploy web mixed/web --plain-http {arguments} -o yaml"
+            )
         await shell.helm(f"registry logout {shell.registry}")
-        assert "helm registry login" in await shell.hooks("deploy web mixed/web --plain-http -o yaml", 2)
+        assert "helm registry login" in await shell.run_ours("deploy web mixed/web --plain-http -o yaml", 2)
 
 
-async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: Shell) -> None:
+async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: ChartClient) -> None:
     logins = []
 
     async def archive(scope, receive, send):
@@ -170,5 +172,5 @@ async def test_a_login_is_not_sent_to_the_server_of_an_archive(shell: Shell) -> 
         entry = {"name": "web", "version": "1.0.0", "urls": [f"{other.url}/web.tgz"]}
         repository.put("/index.yaml", json.dumps({"apiVersion": "v1", "entries": {"web": [entry]}}).encode())
         await shell.helm(f"repo add ours {repository.url} --username {USER} --password-stdin", PASSWORD)
-        await shell.hooks("deploy web ours/web --version 1.x -o yaml")
+        await shell.run_ours("deploy web ours/web --version 1.x -o yaml")
     assert logins == [None]

@@ -1,6 +1,6 @@
-"""Compares our substitution with drone/envsubst on generated texts.
+"""Compares our substitution with drone/envsubst on generated texts, and `syntax: Flux` with Flux's own libraries.
 
-The differences are intended:
+These differences from drone/envsubst are intended:
 
 - Where the library panics (a negative length), we report an error.
 - The library counts bytes and we count characters, so only the text around expressions has other letters than ASCII.
@@ -11,26 +11,26 @@ from __future__ import annotations
 
 import json
 import random
-import subprocess
 from collections import Counter
+from typing import Any
 
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
-from tests.e2e.programs import binary
+from hooks.component.render.flux_substitution import substitute_as_flux
+from tests.e2e.oracles import ask_oracle
 
 TEXTS = 20_000
 NAMES = ("a", "B_1", "n", "unknown")
-SIGNS = (*"aabbB./\\$*?[]^-:#%{}=, \n", "$$", "${", "\\\\", "\\/")
+SYMBOLS = (*"aabbB./\\$*?[]^-:#%{}=, \n", "$$", "${", "\\\\", "\\/")
 PATTERNS = (*"ab.**?[]\\", "[ab]", "[^a]", "[a-c]", "[c-a]", "[^c-a]", "]ba[", "[a-]", "[\\]]", "[^]", "\\*", "[*]")
 NUMBERS = ("0", "1", "2", "+3", "9", "-1", "-2", "-9", " 1", "x", "${n}")
 
 
 def test_generated_texts_expand_as_in_the_library() -> None:
-    chance = random.Random(1)  # noqa: S311 - repeatable test data
-    cases = [(random_text(chance), random_variables(chance)) for _ in range(TEXTS)]
-    lines = "".join(json.dumps({"text": text, "variables": variables}) + "\n" for text, variables in cases)
-    done = subprocess.run([binary("envsubst")], input=lines.encode(), capture_output=True, check=True)
-    answers = [json.loads(line) for line in done.stdout.splitlines()]
+    rng = random.Random(1)  # noqa: S311 - repeatable test data
+    cases = [(random_text(rng), random_variables(rng)) for _ in range(TEXTS)]
+    inputs = ({"text": text, "variables": variables} for text, variables in cases)
+    answers = list(map(json.loads, ask_oracle("envsubst", inputs)))
     for (text, variables), (outcome, expected) in zip(cases, answers, strict=True):
         try:
             found = expand(text, variables)
@@ -41,38 +41,82 @@ def test_generated_texts_expand_as_in_the_library() -> None:
     assert outcomes["text"] > TEXTS / 2 > outcomes["error"] > outcomes["panic"] > 0
 
 
-def _some(chance: random.Random, parts: tuple[str, ...], most: int) -> str:
-    return "".join(chance.choices(parts, k=chance.randint(0, most)))
+def _random_string(rng: random.Random, parts: tuple[str, ...], most: int) -> str:
+    return "".join(rng.choices(parts, k=rng.randint(0, most)))
 
 
-def random_variables(chance: random.Random) -> dict[str, str]:
-    return {"a": _some(chance, tuple("aabB./"), 8), "B_1": _some(chance, SIGNS, 6), "n": chance.choice(NUMBERS)}
+def random_variables(rng: random.Random) -> dict[str, str]:
+    return {
+        "a": _random_string(rng, tuple("aabB./"), 8),
+        "B_1": _random_string(rng, SYMBOLS, 6),
+        "n": rng.choice(NUMBERS),
+    }
 
 
-def random_text(chance: random.Random) -> str:
-    text = _some(chance, SIGNS, 2) + _expression(chance) + _some(chance, (*SIGNS, _expression(chance)), 3)
-    if chance.random() < 0.2:
-        at = chance.randrange(len(text))
-        text = text[:at] + _some(chance, SIGNS, 1) + text[at + chance.randint(0, 1) :]
-    return chance.choice(("", "é", "$😀")) + text
+def random_text(rng: random.Random) -> str:
+    text = _random_string(rng, SYMBOLS, 2) + _expression(rng) + _random_string(rng, (*SYMBOLS, _expression(rng)), 3)
+    if rng.random() < 0.2:
+        at = rng.randrange(len(text))
+        text = text[:at] + _random_string(rng, SYMBOLS, 1) + text[at + rng.randint(0, 1) :]
+    return rng.choice(("", "é", "$😀")) + text
 
 
-def _expression(chance: random.Random) -> str:
-    def word(parts: tuple[str, ...] = SIGNS) -> str:
-        return _expression(chance) if chance.random() < 0.15 else chance.choice(parts) + _some(chance, parts, 1)
+def _expression(rng: random.Random) -> str:
+    def word(parts: tuple[str, ...] = SYMBOLS) -> str:
+        return _expression(rng) if rng.random() < 0.15 else rng.choice(parts) + _random_string(rng, parts, 1)
 
-    body = chance.choice(NAMES)
-    match chance.randrange(7):
+    body = rng.choice(NAMES)
+    match rng.randrange(7):
         case 0:
-            body = chance.choice(("", "#")) + body
+            body = rng.choice(("", "#")) + body
         case 1:
-            body += _some(chance, ("^", ","), 2)
+            body += _random_string(rng, ("^", ","), 2)
         case 2:
-            body += "".join(f":{number}" for number in chance.choices(NUMBERS, k=chance.randint(1, 2)))
+            body += "".join(f":{number}" for number in rng.choices(NUMBERS, k=rng.randint(1, 2)))
         case 3:
-            body += chance.choice(("=", ":=", ":-", ":?", ":+", "-")) + _some(chance, (word(), word()), 3)
+            body += rng.choice(("=", ":=", ":-", ":?", ":+", "-")) + _random_string(rng, (word(), word()), 3)
         case 4:
-            body += chance.choice(("/", "//", "/#", "/%")) + word() + "/" + chance.choice(("", word()))
+            body += rng.choice(("/", "//", "/#", "/%")) + word() + "/" + rng.choice(("", word()))
         case _:
-            body += chance.choice(("#", "##", "%", "%%")) + word(PATTERNS)
+            body += rng.choice(("#", "##", "%", "%%")) + word(PATTERNS)
     return f"${{{body}}}"
+
+
+OBJECTS = 1500
+EXPRESSIONS = ("${v}", "${v}", "${q}${v}${q}", "${#v}", "${v:1}", "${v:0:2}", "${v^^}", "${none:=a b}", "$${v}", "$v")
+WORDS = (*" \n\t'\"#:é😀", " ", " ", ": ", " #", "- ", "C:\\\\tmp", "a\\/b", "$$", "word", "long " * 9, "012")
+VALUES = (
+    *("012345", "1.10", "1e3", "0x1F", "1_000", "yes", "null", "", "2001-01-01", "12:30", "9007199254740993", "éa"),
+    *("[a, 1]", "{a: b}", "a: b", "a # b", "it's", '"3"', "'3'", "a\nb\n", "a\\nb", " a ", "*a", "plain", "two words"),
+)
+
+
+def test_generated_objects_are_substituted_as_in_flux() -> None:
+    rng = random.Random(1)  # noqa: S311 - repeatable test data
+    cases = [(_random_object(rng), _flux_variables(rng)) for _ in range(OBJECTS)]
+    inputs = ({"object": obj, "variables": variables} for obj, variables in cases)
+    answers = list(map(json.loads, ask_oracle("fluxsubst", inputs)))
+    for (obj, variables), expected in zip(cases, answers, strict=True):
+        try:
+            (found,) = substitute_as_flux([obj], variables, [])
+        except BadInput:
+            found = None
+        assert found == expected, (obj, variables)
+    assert OBJECTS / 2 > answers.count(None) > OBJECTS / 20
+
+
+def _flux_variables(rng: random.Random) -> dict[str, str]:
+    return random_variables(rng) | {"v": rng.choice(VALUES), "q": rng.choice("\"'")}
+
+
+def _random_object(rng: random.Random) -> dict[str, Any]:
+    def text() -> str:
+        if rng.random() < 0.3:
+            return random_text(rng)
+        parts = [rng.choice(EXPRESSIONS), *rng.choices(WORDS + EXPRESSIONS, k=rng.choice((0, 0, 2, 6)))]
+        rng.shuffle(parts)
+        return "".join(parts)
+
+    key = text() if rng.random() < 0.1 else "key"
+    value = rng.choice((text(), [text(), None, 1.5, 21600000, {}], {"nested": {"deeper": text(), "empty": None}}))
+    return {"apiVersion": "v1", "kind": "Example", rng.choice(("data", "spec")): {key: value}}

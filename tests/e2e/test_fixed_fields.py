@@ -16,19 +16,19 @@ from hooks.aruba.model.marks import PASSWORD
 from hooks.aruba.model.remedies import RETYPE_SECRET
 from hooks.common.advice import ObjectName, Subject
 from hooks.component.render.sandbox import kubectl_path
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.test_whole_status import Stored, define
-from tests.e2e.waiting import until
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.test_whole_status import StoredObject, install_crd_copy
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
-async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster: Cluster) -> None:
+async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster: ControlPlane) -> None:
     kind = discover()["CloudServer"]
     async with cluster.client() as kube:
-        definition = await define(kube, yaml.safe_dump(crds([kind])[0]))
-        server = Stored(kube, definition, samples(kind)["full"]["spec"])
+        definition = await install_crd_copy(kube, yaml.safe_dump(crds([kind])[0]))
+        server = StoredObject(kube, definition, samples(kind)["full"]["spec"])
 
         async def created() -> bool:
             return (await server.apply(server.manifest, "gitops")).is_success
@@ -37,18 +37,20 @@ async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster:
             return (await kube.patch(server.path, json={"spec": spec}, headers=MERGE)).status_code
 
         await until(created)
-        await server.reply({"resourceID": "abc"})
+        await server.write_status({"resourceID": "abc"})
         assert (await edit(flavorName="CSO1A2"), await edit(keyPairReference=None)) == (422, 422)
         assert await edit(vpcReference={"name": "renamed"}) == 200
-        await server.reply({"resourceID": "abc", "differingFields": ["flavorName"]})
+        await server.write_status({"resourceID": "abc", "differingFields": ["flavorName"]})
         assert (await edit(flavorName="CSO1A2"), await edit(zone="ITBG-3")) == (200, 422)
         for other in crds(discover()):
             dry = {"dryRun": "All"}
-            answer = await kube.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=other, params=dry)
-            assert answer.status_code in (201, 409), answer.text
+            response = await kube.post(
+                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", json=other, params=dry
+            )
+            assert response.status_code in (201, 409), response.text
 
 
-async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_value(cluster: Cluster) -> None:
+async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_value(cluster: ControlPlane) -> None:
     data, path = {"password": b64encode(b"Example-only-1").decode()}, "/api/v1/namespaces/default/secrets"
     environ = {
         "KUBECONFIG": str(cluster.admin),

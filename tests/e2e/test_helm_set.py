@@ -11,14 +11,14 @@ from tests.e2e.programs import binary
 from tests.support.helm_set import OTHER_OPTIONS, READ, REFUSED, VALUES
 
 
-def test_helm_agrees(tmp_path):
+def test_helm_reads_and_refuses_the_same_arguments(tmp_path):
     (tmp_path / "templates").mkdir()
     (tmp_path / "templates/values.yaml").write_text("{{ toJson .Values }}")
     (tmp_path / "Chart.yaml").write_text("{apiVersion: v2, name: values, version: 1.0.0}")
 
     def template(*options):
-        words = [binary("helm"), "template", tmp_path, "--values=-", *options]
-        return subprocess.run(words, input=VALUES, capture_output=True, encoding="utf-8", check=False)
+        arguments = [binary("helm"), "template", tmp_path, "--values=-", *options]
+        return subprocess.run(arguments, input=VALUES, capture_output=True, encoding="utf-8", check=False)
 
     for line in REFUSED:
         assert "failed parsing --set" in template("--set", line).stderr, line

@@ -5,16 +5,13 @@ from __future__ import annotations
 import copy
 import json
 import random
-import subprocess
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from typing import Any
 
-import pytest
-
 from hooks.component.engine.observe.kstatus import compute_readiness
 from hooks.component.model.status import Readiness
-from tests.e2e.programs import Unavailable, binary
+from tests.e2e.oracles import ask_oracle
 from tests.support.ready_objects import READY, ready_object
 
 OBJECTS = 50_000
@@ -37,63 +34,58 @@ VALUES: dict[object, list[Any]] = {
     "deletionTimestamp": ["2026-07-01T08:00:00Z", ""],
     "progressDeadlineSeconds": [2**31 - 1],
 }
-"""Values that the rules know, by field. The creation times are far away from now, which is another one in Go."""
-ANY: list[Any] = [None, True, "3", "", 2.5, [], [None], ["text"], {}, {"a": 1}, "OnDelete", "ClusterIP"]
+"""Values that the rules know, by field. The creation times are far from now, so the oracle's clock does not matter."""
+ARBITRARY_VALUES: list[Any] = [None, True, "3", "", 2.5, [], [None], ["text"], {}, {"a": 1}, "OnDelete", "ClusterIP"]
 
 
 def test_random_objects_have_the_readiness_that_the_library_computes() -> None:
-    try:
-        library = binary("kstatus")
-    except Unavailable as fault:
-        pytest.fail(str(fault), pytrace=False)
     objects = list(_objects(random.Random(7)))  # noqa: S311 - repeatable, not secret
-    lines = "".join(f"{json.dumps(obj)}\n" for obj in objects)
-    answers = subprocess.run([library], input=lines, capture_output=True, text=True, check=True).stdout.splitlines()
+    answers = map(bytes.decode, ask_oracle("kstatus", objects))
     now = datetime.now(UTC)
     seen = set()
-    for obj, answer in zip(objects, answers, strict=True):
+    for obj, response in zip(objects, answers, strict=True):
         found = compute_readiness(obj, now).readiness
-        if answer == "panic":  # the library has no result for some malformed Pods
+        if response == "panic":  # the library has no result for some malformed Pods
             assert found is not Readiness.CURRENT, json.dumps(obj)
             continue
-        expected = Readiness.UNKNOWN if answer == "error" else Readiness(answer)
+        expected = Readiness.UNKNOWN if response == "error" else Readiness(response)
         assert found is expected, json.dumps(obj)
         seen.add(expected)
     assert seen == set(Readiness) - {Readiness.NOT_FOUND}
 
 
-def _objects(chance: random.Random) -> Iterator[Any]:
+def _objects(rng: random.Random) -> Iterator[Any]:
     kinds = list(READY)
     for _ in range(OBJECTS):
-        obj = ready_object(chance.choice(kinds))
-        if chance.random() < 0.3:
-            condition = {field: chance.choice(values) for field, values in CONDITION.items()}
+        obj = ready_object(rng.choice(kinds))
+        if rng.random() < 0.3:
+            condition = {field: rng.choice(values) for field, values in CONDITION.items()}
             obj["status"].setdefault("conditions", []).append(condition)
-            chance.shuffle(obj["status"]["conditions"])
-        for _ in range(chance.choice((0, 1, 1, 2, 2, 3, 5))):
-            _change(obj, chance)
+            rng.shuffle(obj["status"]["conditions"])
+        for _ in range(rng.choice((0, 1, 1, 2, 2, 3, 5))):
+            _change_random_field(obj, rng)
         yield obj
 
 
-def _change(obj: Any, chance: random.Random) -> None:
+def _change_random_field(obj: Any, rng: random.Random) -> None:
     """Removes or replaces a random field. Most new values are close to the old one or known to the rules."""
-    parent, field = chance.choice(list(_places(obj)))
-    old, kind = parent[field], chance.random()
-    if kind < 0.1:
+    parent, field = rng.choice(list(_fields(obj)))
+    old, draw = parent[field], rng.random()
+    if draw < 0.1:
         del parent[field]
-    elif kind < 0.2:
-        parent[field] = copy.deepcopy(chance.choice(ANY))
+    elif draw < 0.2:
+        parent[field] = copy.deepcopy(rng.choice(ARBITRARY_VALUES))
     elif type(old) is int:
-        parent[field] = old + chance.choice((-1, 1))
+        parent[field] = old + rng.choice((-1, 1))
     elif field in VALUES:
-        parent[field] = chance.choice(VALUES[field])
+        parent[field] = rng.choice(VALUES[field])
     elif field == "metadata":
         parent[field] = {**(old if isinstance(old, dict) else {}), "deletionTimestamp": "2026-07-01T08:00:00Z"}
 
 
-def _places(value: Any) -> Iterator[tuple[Any, Any]]:
+def _fields(value: Any) -> Iterator[tuple[Any, Any]]:
     """Yields each container and key inside the value."""
     if isinstance(value, dict | list):
         for key in value if isinstance(value, dict) else range(len(value)):
             yield value, key
-            yield from _places(value[key])
+            yield from _fields(value[key])

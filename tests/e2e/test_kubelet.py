@@ -8,64 +8,69 @@ import pytest
 import yaml
 
 from hooks.common.clock import SystemClock
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.controlplane.kubelet import EXIT_CODE, READY_AFTER, kubelet
-from tests.e2e.waiting import until
+from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.kubelet import EXIT_CODE, kubelet
 from tests.support.component.user import User
 from tests.support.types import Object
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 
-HERE = "kubelet"
+NAMESPACE = "kubelet"
 
 
-def workload(kind: str, name: str, notes: Object, policy: str = "Never", **spec: object) -> Object:
+def workload(kind: str, name: str, annotations: Object, policy: str = "Never", **spec: object) -> Object:
     pod = {"containers": [{"name": "main", "image": "example.org/app:1"}], "restartPolicy": policy}
     spec |= {"template": {"metadata": {"labels": {"app": name}}, "spec": pod}}
     if kind != "Job":
         spec |= {"selector": {"matchLabels": {"app": name}}}
-    meta = {"name": name, "namespace": HERE, "annotations": notes}
+    meta = {"name": name, "namespace": NAMESPACE, "annotations": annotations}
     return {"apiVersion": "batch/v1" if kind == "Job" else "apps/v1", "kind": kind, "metadata": meta, "spec": spec}
 
 
-async def test_workloads_end_as_their_annotations_say(cluster: Cluster) -> None:
+async def test_workloads_end_as_their_annotations_say(cluster: ControlPlane) -> None:
     async with cluster.client() as kube, kubelet(cluster) as node:
         user = User(kube, SystemClock())
 
-        async def reaches(item: Object, part: str) -> None:
-            async def shown() -> bool:
-                live = await user.live(item["kind"], item["metadata"]["name"], HERE)
-                return part in yaml.safe_dump(live)
+        async def apply_and_wait(item: Object, text: str) -> None:
+            async def has_text() -> bool:
+                live = await user.live(item["kind"], item["metadata"]["name"], NAMESPACE)
+                return text in yaml.safe_dump(live)
 
             await user.apply(item)
-            await until(shown, lambda: f"{item['metadata']['name']} lacks {part}")
+            await until(has_text, describe=lambda: f"{item['metadata']['name']} lacks {text}")
 
-        async def ended() -> bool:
-            return all(run.end for run in node.ran(HERE))
+        async def have_all_ended() -> bool:
+            return all(run.end for run in node.finite_runs(NAMESPACE))
 
-        await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": HERE}})
-        await until(lambda: user.get("ServiceAccount", "default", HERE))
-        notes = {"kubernetes.io/service-account.name": "default"}
+        await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+        await until(lambda: user.get("ServiceAccount", "default", NAMESPACE))
+        annotations = {"kubernetes.io/service-account.name": "default"}
         token = {"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token"}
         await user.apply(workload("Job", "brief", {}, ttlSecondsAfterFinished=0))
         await asyncio.gather(
-            reaches(token | {"metadata": {"name": "robot", "namespace": HERE, "annotations": notes}}, "  token: "),
-            reaches(workload("Job", "good", {READY_AFTER: "100ms"}), "type: Complete"),
-            reaches(workload("Job", "bad", {EXIT_CODE: "3"}, backoffLimit=0), "type: Failed"),
-            reaches(workload("Job", "again", {READY_AFTER: "failed"}, "OnFailure", backoffLimit=1), "type: Failed"),
-            reaches(workload("Job", "endless", {READY_AFTER: "never"}), "ready: 1"),
-            reaches(workload("Deployment", "web", {READY_AFTER: "100ms"}, "Always"), "availableReplicas: 1"),
-            reaches(workload("StatefulSet", "db", {}, "Always"), "availableReplicas: 1"),
-            reaches(workload("DaemonSet", "agent", {}, "Always"), "numberAvailable: 1"),
-            user.until_gone("Job", "brief", HERE),
+            apply_and_wait(
+                token | {"metadata": {"name": "robot", "namespace": NAMESPACE, "annotations": annotations}}, "  token: "
+            ),
+            apply_and_wait(workload("Job", "good", {READY_AFTER: "100ms"}), "type: Complete"),
+            apply_and_wait(workload("Job", "bad", {EXIT_CODE: "3"}, backoffLimit=0), "type: Failed"),
+            apply_and_wait(
+                workload("Job", "again", {READY_AFTER: "failed"}, "OnFailure", backoffLimit=1), "type: Failed"
+            ),
+            apply_and_wait(workload("Job", "endless", {READY_AFTER: "never"}), "ready: 1"),
+            apply_and_wait(workload("Deployment", "web", {READY_AFTER: "100ms"}, "Always"), "availableReplicas: 1"),
+            apply_and_wait(workload("StatefulSet", "db", {}, "Always"), "availableReplicas: 1"),
+            apply_and_wait(workload("DaemonSet", "agent", {}, "Always"), "numberAvailable: 1"),
+            user.until_gone("Job", "brief", NAMESPACE),
         )
-        await user.delete("Job", "endless", HERE)
-        await until(ended)
-        assert sorted((run.owner, run.code, run.killed) for run in node.ran(HERE)) == [
+        await user.delete("Job", "endless", NAMESPACE)
+        await until(have_all_ended)
+        assert sorted((run.owner, run.code, run.killed) for run in node.finite_runs(NAMESPACE)) == [
             ("Job/again", 143, True),
             ("Job/bad", 3, False),
             ("Job/brief", 0, False),
             ("Job/endless", 143, True),
             ("Job/good", 0, False),
         ]
-        await user.delete("Namespace", HERE)
+        await user.delete("Namespace", NAMESPACE)

@@ -9,10 +9,18 @@ import pytest
 import yaml
 
 from hooks.aruba.model.groups import GROUPS
-from tests.e2e.pages import nothing, walk
-from tests.e2e.site import Site, metacontroller, site
-from tests.e2e.test_install import OPTIONS, TREE, edited, live, refused, uids
-from tests.e2e.test_install import PAGE as WITH_HELM
+from tests.e2e.helm_installation import (
+    HELM_GUIDE,
+    REFERENCE,
+    TREE,
+    create_objects_and_wait,
+    edit_vpc_and_wait,
+    is_token_refused,
+    read_hook_token,
+    read_uids,
+)
+from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
+from tests.e2e.pages import skip_command, walk
 from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
@@ -22,81 +30,81 @@ STEPS = ["1. Install Metacontroller", "2. Install the Aruba operator", "Check th
 
 
 @pytest.mark.sample(0)
-async def test_install_look_switch_on_upgrade_and_take_away(tmp_path: Path) -> None:
-    async with site(tmp_path) as here:
-        await _installed(here)
-        await here.sh("kubectl apply -f tree.yaml")
-        await here.until(lambda: _says_what_it_would_send(here))
-        assert await here.writes() == []
-        _switch_on(here)
-        await _add_groups(here)
-        await walk(here, PAGE, STEPS[1:2], edit=lambda name, _: (here.folder / name).read_text())
-        assert (await here.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
-        await live(here)
-        await _rotated(here)
-        before, calls = await uids(here), await here.writes()
-        await walk(here, PAGE, ["Undo"], {"delete -k component": nothing})
-        assert (await uids(here), await here.writes()) == (before, calls)
-        await here.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
-        await here.sh("kubectl delete project shop --wait=false && kubectl apply -k aruba")
-        await here.sh("kubectl wait --for=delete -f tree.yaml --timeout=90s")
-        assert await here.resources() == []
+async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path: Path) -> None:
+    async with install_environment(tmp_path) as env:
+        await _install(env)
+        await env.sh("kubectl apply -f tree.yaml")
+        await env.until_prints("kubectl get project shop -o jsonpath='{.status.message}'", "Would send POST")
+        assert await env.cloud_writes() == []
+        _leave_observe_mode(env)
+        await _add_groups(env)
+        await walk(env, PAGE, STEPS[1:2], edit=lambda name, _: (env.folder / name).read_text())
+        assert (await env.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
+        await create_objects_and_wait(env)
+        await _rotate_token(env)
+        before, calls = await read_uids(env), await env.cloud_writes()
+        await walk(env, PAGE, ["Undo"], {"delete -k component": skip_command})
+        assert (await read_uids(env), await env.cloud_writes()) == (before, calls)
+        await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
+        await env.sh("kubectl delete project shop --wait=false && kubectl apply -k aruba")
+        await env.sh("kubectl wait --for=delete -f tree.yaml --timeout=90s")
+        assert await env.cloud_resources() == []
 
 
-async def _installed(here: Site) -> None:
-    async def engine(_command: str) -> str:
+async def _install(env: InstallEnvironment) -> None:
+    async def replace_manifests(_command: str) -> str:
         """The manifests are in a public repository, so they are replaced, with the page's flags."""
-        (patch,) = yaml.safe_load((here.folder / "engine" / "kustomization.yaml").read_text())["patches"]
-        await metacontroller(here, yaml.safe_load(patch["patch"])[0]["value"])
+        (patch,) = yaml.safe_load((env.folder / "engine" / "kustomization.yaml").read_text())["patches"]
+        await install_metacontroller(env, yaml.safe_load(patch["patch"])[0]["value"])
         return ""
 
-    here.keys()
-    here.write("tree.yaml", TREE)
-    await walk(here, WITH_HELM, ["1. Install the Aruba operator"], {"helm install": nothing, "rollout status": nothing})
-    sections = {"kubectl apply -k engine": engine}
-    printed = await walk(here, PAGE, STEPS, sections, lambda name, text: _with_cloud(here, name, text))
+    env.write("tree.yaml", TREE)
+    await walk(
+        env,
+        HELM_GUIDE,
+        ["1. Install the Aruba operator"],
+        {"helm install": skip_command, "rollout status": skip_command},
+    )
+    sections = {"kubectl apply -k engine": replace_manifests}
+    printed = await walk(env, PAGE, STEPS, sections, lambda name, text: _with_cloud(env, name, text))
     assert "fail" not in printed.partition("aruba-hooks doctor")[2]
 
 
-def _with_cloud(here: Site, name: str, text: str) -> str:
+def _with_cloud(env: InstallEnvironment, name: str, text: str) -> str:
     """Adds the simulated cloud to the settings in the page's kustomization."""
     if name != "aruba/kustomization.yaml":
         return text
-    made = yaml.safe_load(text)
-    patch = yaml.safe_load(made["patches"][0]["patch"])
-    patch["data"] |= {"api-gateway": here.cloud, "keycloak-url": f"{here.cloud}/auth"}
-    made["patches"][0]["patch"] = yaml.safe_dump(patch)
-    return yaml.safe_dump(made)
+    kustomization = yaml.safe_load(text)
+    patch = yaml.safe_load(kustomization["patches"][0]["patch"])
+    patch["data"] |= {"api-gateway": env.cloud, "keycloak-url": f"{env.cloud}/auth"}
+    kustomization["patches"][0]["patch"] = yaml.safe_dump(patch)
+    return yaml.safe_dump(kustomization)
 
 
-def _switch_on(here: Site) -> None:
+def _leave_observe_mode(env: InstallEnvironment) -> None:
     """Changes the mode as the page says."""
-    file = here.folder / "aruba" / "kustomization.yaml"
+    file = env.folder / "aruba" / "kustomization.yaml"
     assert "mode: observe" in file.read_text()
     file.write_text(file.read_text().replace("mode: observe", "mode: manage"))
 
 
-async def _add_groups(here: Site) -> None:
+async def _add_groups(env: InstallEnvironment) -> None:
     """Enables all groups of kinds as the page says."""
-    file = here.folder / "aruba" / "kustomization.yaml"
-    made = yaml.safe_load(file.read_text())
-    made["resources"].append("../metacontroller/secrets")
-    file.write_text(yaml.safe_dump(made | {"components": [f"../metacontroller/overlays/{group}" for group in GROUPS]}))
-    await here.sh(" && ".join(f"kubectl apply -k crds/{group}" for group in GROUPS))
-
-
-async def _rotated(here: Site) -> None:
-    """Checks that the new token works and that the old one is rejected."""
-    old = await here.sh(
-        "kubectl -n aruba-system get secret aruba-hook-token --template='{{.data.token | base64decode}}'"
+    file = env.folder / "aruba" / "kustomization.yaml"
+    kustomization = yaml.safe_load(file.read_text())
+    kustomization["resources"].append("../metacontroller/secrets")
+    file.write_text(
+        yaml.safe_dump(kustomization | {"components": [f"../metacontroller/overlays/{group}" for group in GROUPS]})
     )
-    without_helm = (step.text for step in steps(OPTIONS) if step.section == "Rotating the token with kustomize")
+    await env.sh(" && ".join(f"kubectl apply -k crds/{group}" for group in GROUPS))
+
+
+async def _rotate_token(env: InstallEnvironment) -> None:
+    """Checks that the new token works and that the old one is rejected."""
+    old = await read_hook_token(env)
+    without_helm = (step.text for step in steps(REFERENCE) if step.section == "Rotating the token with kustomize")
     for step in steps("docs/operate/rotate.md"):
         if step.section == "The webhook token":
-            await here.sh(re.sub("helm upgrade.*", lambda _: next(without_helm), step.text))
-    await here.until(lambda: refused(here, old))
-    await edited(here, "rotated")
-
-
-async def _says_what_it_would_send(here: Site) -> bool:
-    return "Would send POST" in await here.sh("kubectl get project shop -o jsonpath='{.status.message}'")
+            await env.sh(re.sub("helm upgrade.*", lambda _: next(without_helm), step.text))
+    await env.until(lambda: is_token_refused(env, old))
+    await edit_vpc_and_wait(env, "rotated")

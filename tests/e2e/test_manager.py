@@ -1,8 +1,4 @@
-"""The Go operator's acceptance test 00-Manager (go §4.2).
-
-In a `restricted` Namespace the webhooks and Metacontroller are Ready, and `/metrics` answers. The names of the metrics
-must be those in docs/reference/metrics.md.
-"""
+"""Checks an installation in `restricted` Namespaces, as the Go operator's acceptance test 00-Manager does."""
 
 from __future__ import annotations
 
@@ -11,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.site import Site, site
-from tests.e2e.test_install import live, newcomer
+from tests.e2e.helm_installation import create_objects_and_wait, install_with_helm
+from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.support.pages import TOP
 
 pytestmark = pytest.mark.real_time
@@ -21,29 +17,29 @@ RESTRICTED = "pod-security.kubernetes.io/enforce=restricted"
 METRICS = "/api/v1/namespaces/aruba-system/services/aruba-cloud-operator-hooks-metrics:8081/proxy/metrics"
 
 
-async def test_00_manager(tmp_path: Path) -> None:
-    async with site(tmp_path) as here:
-        await newcomer(here)
-        strict = await here.sh(f"kubectl get namespaces -l {RESTRICTED} -o name")
-        assert strict.split() == ["namespace/aruba-system", "namespace/metacontroller"]
-        await here.sh("kubectl -n metacontroller wait --for=condition=Ready pod/metacontroller-0 --timeout=60s")
+async def test_the_pods_are_ready_and_serve_the_documented_metrics(tmp_path: Path) -> None:
+    async with install_environment(tmp_path) as env:
+        await install_with_helm(env)
+        restricted = await env.sh(f"kubectl get namespaces -l {RESTRICTED} -o name")
+        assert restricted.split() == ["namespace/aruba-system", "namespace/metacontroller"]
+        await env.sh("kubectl -n metacontroller wait --for=condition=Ready pod/metacontroller-0 --timeout=60s")
         pods = "kubectl -n aruba-system get pods -l app.kubernetes.io/component=hooks"
-        assert len((await here.sh(f"{pods} --field-selector=status.phase=Running -o name")).split()) == 2
-        await here.until(lambda: _endpoints(here))
-        await live(here)
-        await _teams(here)
+        assert len((await env.sh(f"{pods} --field-selector=status.phase=Running -o name")).split()) == 2
+        await env.until(lambda: _have_both_endpoints(env))
+        await create_objects_and_wait(env)
+        await _check_aggregated_roles(env)
         served: set[str] = set()
-        await here.until(lambda: _served(here, served))
+        await env.until(lambda: _collect_metrics(env, served))
         ours = {name for name in served if name.startswith("aruba_") and not name.endswith("_created")}
-        assert ours <= _told("ours")
-        assert not served & _told("theirs")
+        assert ours <= _documented_metrics("ours")
+        assert not served & _documented_metrics("theirs")
 
 
-async def _endpoints(here: Site) -> bool:
+async def _have_both_endpoints(env: InstallEnvironment) -> bool:
     """Checks that both Services have both Pods."""
     ready = []
     for name in ("aruba-cloud-operator-hooks", "aruba-cloud-operator-hooks-metrics"):
-        found = await here.sh(
+        found = await env.sh(
             f"kubectl -n aruba-system get endpointslices -l kubernetes.io/service-name={name} "
             "-o jsonpath='{.items[*].endpoints[*].conditions.ready}'"
         )
@@ -51,33 +47,31 @@ async def _endpoints(here: Site) -> bool:
     return ready == [["true", "true"]] * 2
 
 
-async def _teams(here: Site) -> None:
+async def _check_aggregated_roles(env: InstallEnvironment) -> None:
     """Users who may view or edit a Namespace can do so with this operator's objects (aggregated roles)."""
     for role, allowed in (("view", {"list": "yes", "delete": "no"}), ("edit", {"list": "yes", "delete": "yes"})):
-        await here.sh(f"kubectl create serviceaccount {role}er")
-        await here.sh(f"kubectl create rolebinding {role}er --clusterrole={role} --serviceaccount=default:{role}er")
-        for verb, told in allowed.items():
-            who = f"--as=system:serviceaccount:default:{role}er"
-            await here.until(lambda who=who, verb=verb, told=told: _may(here, who, verb, told))
+        await env.sh(f"kubectl create serviceaccount {role}er")
+        await env.sh(f"kubectl create rolebinding {role}er --clusterrole={role} --serviceaccount=default:{role}er")
+        for verb, expected in allowed.items():
+            # The API server applies a new RoleBinding after a moment.
+            account = f"--as=system:serviceaccount:default:{role}er"
+            await env.until_prints(
+                f'echo "<$(kubectl auth can-i {verb} vpcs.arubacloud.com {account} 2>&1)>"', f"<{expected}>"
+            )
 
 
-async def _may(here: Site, who: str, verb: str, told: str) -> bool:
-    """The API server applies a new RoleBinding after a moment."""
-    return (await here.sh(f"kubectl auth can-i {verb} vpcs.arubacloud.com {who} || true")).strip() == told
-
-
-async def _served(here: Site, families: set[str]) -> bool:
+async def _collect_metrics(env: InstallEnvironment, families: set[str]) -> bool:
     """Adds the metrics of one replica. Returns True when those that every busy replica has are there."""
-    page = await here.sh(f"kubectl get --raw {METRICS}")
+    page = await env.sh(f"kubectl get --raw {METRICS}")
     families |= set(re.findall(r"^# TYPE (\w+?)(?:_total)? ", page, re.MULTILINE))
     return families >= {"aruba_hook_duration_seconds", "aruba_reconcile_step_duration_seconds", "process_cpu_seconds"}
 
 
-def _told(whose: str) -> set[str]:
+def _documented_metrics(whose: str) -> set[str]:
     """Returns the names in docs/reference/metrics.md: ours, or controller-runtime's that are missing here."""
     ours, _, theirs = (TOP / "docs" / "reference" / "metrics.md").read_text().partition("## Coming")
     if whose == "ours":
         return {name.removesuffix("_total") for name in re.findall(r"^\| `(aruba_\w+)`", ours, re.MULTILINE)}
     rows = re.findall(r"^\| (`.*?`) \|", theirs, re.MULTILINE)
     names = {name for row in rows for name in re.findall(r"`(\w+)`", row)}
-    return {name.removesuffix("_total") for name in names} - _told("ours")
+    return {name.removesuffix("_total") for name in names} - _documented_metrics("ours")

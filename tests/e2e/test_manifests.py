@@ -1,4 +1,4 @@
-"""On a real API server: warnings about names and tags, the samples, and the right to read user data."""
+"""Checks on a real API server: warnings, validation rules, conditional patches, and the access to user data."""
 
 from __future__ import annotations
 
@@ -13,19 +13,21 @@ from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.marks import USER_DATA
-from hooks.common.clock import seeded_random
+from hooks.aruba.names import ACCOUNT, NAMESPACE
+from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient, Response
 from tests.behaviour.operations.test_jobs import ACCEPTED, REFUSED
-from tests.e2e.controlplane.cluster import Cluster, apply
-from tests.e2e.system import ACCOUNT, NAMESPACE, install, real_system
-from tests.e2e.waiting import until
+from tests.e2e.controlplane.cluster import ControlPlane, apply
+from tests.e2e.system import install, real_system
 from tests.manifests.chart.charted import BASE, objects, only
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
+from tests.support.conditional_patch import check_conditional_patch
 from tests.support.impossible_values import CASES, changed_sample
 from tests.support.manifests import cloud_object, name_of
 from tests.support.system import API
 from tests.support.types import MERGE_PATCH_HEADERS
+from tests.support.waiting import until
 from tools.charts import merge_values
 
 pytestmark = pytest.mark.real_time
@@ -36,56 +38,58 @@ ADMISSION = {
     "ValidatingAdmissionPolicy": "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies",
     "ValidatingAdmissionPolicyBinding": "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings",
 }
-DRY = {"dryRun": "All"}
+DRY_RUN = {"dryRun": "All"}
 
 
-def warned(answer: Response, old: Any = None) -> int:
+def count_warnings(response: Response, old: Any = None) -> int:
     """Checks that the write succeeded with the warnings of local mode, and counts them."""
-    assert answer.is_success, answer.text
-    texts = [text.partition(f"binding '{POLICY}': ")[2].rstrip('"') for text in answer.headers.get_list("warning")]
-    assert texts == list(admission_warnings(warning_rules(discover()), answer.json(), old))
+    assert response.is_success, response.text
+    texts = [text.partition(f"binding '{POLICY}': ")[2].rstrip('"') for text in response.headers.get_list("warning")]
+    assert texts == list(admission_warnings(warning_rules(discover()), response.json(), old))
     return len(texts)
 
 
-async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_valid(cluster: Cluster) -> None:
+async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_valid(cluster: ControlPlane) -> None:
     wrong = cloud_object("Project", "db", {"tags": ["fine", "a b"]})
     async with cluster.client() as kube:
         await install(kube)
         for kind, path in ADMISSION.items():
             await apply(kube, path, only(kind, objects(BASE | {"kindGroups": list(GROUPS)}), POLICY))
 
-        async def in_force() -> bool:
-            return "warning" in (await kube.post(PROJECTS, json=wrong, params=DRY)).headers
+        async def is_enforced() -> bool:
+            return "warning" in (await kube.post(PROJECTS, json=wrong, params=DRY_RUN)).headers
 
-        await until(in_force, lambda: "the policy is not in force")
+        await until(is_enforced, describe=lambda: "the policy is not enforced")
         for annotation, count in ((RESOURCE_ID, 0), (RESOURCE_NAME, 1)):
             item = merge_values(wrong, {"metadata": {"annotations": {annotation: "abcd"}}})
-            assert warned(await kube.post(PROJECTS, json=item, params=DRY)) == count
-        answer = await kube.post(PROJECTS, json=wrong)
-        assert warned(answer) == 2
+            assert count_warnings(await kube.post(PROJECTS, json=item, params=DRY_RUN)) == count
+        response = await kube.post(PROJECTS, json=wrong)
+        assert count_warnings(response) == 2
         for tags, count in ((["a b", "more"], 0), (None, 0), (["web"], 1)):
-            old = answer.json()
-            answer = await kube.patch(f"{PROJECTS}/db", json={"spec": {"tags": tags}}, headers=MERGE_PATCH_HEADERS)
-            assert warned(answer, old) == count
-        await _impossible_values(kube)
+            old = response.json()
+            response = await kube.patch(f"{PROJECTS}/db", json={"spec": {"tags": tags}}, headers=MERGE_PATCH_HEADERS)
+            assert count_warnings(response, old) == count
+        await _check_impossible_values(kube)
         for path in (f"{PROJECTS}/db", *(f"{path}/{POLICY}" for path in ADMISSION.values())):
             assert (await kube.delete(path)).is_success
 
 
-async def _impossible_values(kube: AsyncClient) -> None:
+async def _check_impossible_values(kube: AsyncClient) -> None:
     for kind, change, field in CASES:
         url = f"{API}/namespaces/default/{discover()[kind].names.plural}"
-        assert bool(warned(await kube.post(url, json=changed_sample(kind, change), params=DRY))) == bool(field), change
+        assert bool(count_warnings(await kube.post(url, json=changed_sample(kind, change), params=DRY_RUN))) == bool(
+            field
+        ), change
     url = f"{API}/namespaces/default/blockstorages"
-    answer = await kube.post(url, json=changed_sample("BlockStorage", {}))
+    response = await kube.post(url, json=changed_sample("BlockStorage", {}))
     for change, count in (({"billingPeriod": "Month"}, 1), ({"sizeGB": 50}, 0), ({"billingPeriod": "Hour"}, 0)):
-        old = answer.json()
-        answer = await kube.patch(f"{url}/sample", json={"spec": change}, headers=MERGE_PATCH_HEADERS)
-        assert warned(answer, old) == count
+        old = response.json()
+        response = await kube.patch(f"{url}/sample", json={"spec": change}, headers=MERGE_PATCH_HEADERS)
+        assert count_warnings(response, old) == count
     assert (await kube.delete(f"{url}/sample")).is_success
 
 
-async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cluster: Cluster) -> None:
+async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cluster: ControlPlane) -> None:
     url = f"{API}/namespaces/default/kaases"
     async with cluster.client() as kube:
         await install(kube)
@@ -102,26 +106,28 @@ async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cl
             ("highAvailability", None, ""),
             ("nodePools", item["spec"]["nodePools"] * 2, "Duplicate value"),
         ):
-            answer = await kube.patch(
-                f"{url}/shop", json={"spec": {field: value}}, headers=MERGE_PATCH_HEADERS, params=DRY
+            response = await kube.patch(
+                f"{url}/shop", json={"spec": {field: value}}, headers=MERGE_PATCH_HEADERS, params=DRY_RUN
             )
-            assert (answer.is_success, refusal in answer.text) == (not refusal, True), answer.text
+            assert (response.is_success, refusal in response.text) == (not refusal, True), response.text
         assert (await kube.delete(f"{url}/shop")).is_success
 
 
-async def test_the_schedule_of_a_job_is_checked(cluster: Cluster) -> None:
+async def test_the_schedule_of_a_job_is_checked(cluster: ControlPlane) -> None:
     url = f"{API}/namespaces/default/scheduledjobs"
     async with cluster.client() as kube:
         await install(kube)
         assert (await kube.post(url, json=kinds.subject("ScheduledJob"))).is_success
         for spec, refusal in (*REFUSED, *((item, "") for item in ACCEPTED)):
-            answer = await kube.patch(f"{url}/shop", json={"spec": spec}, headers=MERGE_PATCH_HEADERS, params=DRY)
-            assert (answer.is_success, refusal in answer.text) == (not refusal, True), answer.text
+            response = await kube.patch(f"{url}/shop", json={"spec": spec}, headers=MERGE_PATCH_HEADERS, params=DRY_RUN)
+            assert (response.is_success, refusal in response.text) == (not refusal, True), response.text
         assert (await kube.delete(f"{url}/shop")).is_success
 
 
-async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluster: Cluster, tmp_path: Path) -> None:
-    """The kinds of groups need another right, which test_databases.py grants."""
+async def test_the_samples_become_active_once_the_chart_allows_the_secret(
+    cluster: ControlPlane, tmp_path: Path
+) -> None:
+    """The kinds of groups need another permission, which test_databases.py grants."""
     items = [item for kind in discover() if not kind.group for item in stack_samples(discover(), kind).values()]
     server = next(item for item in items if item["kind"] == "CloudServer")
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, "type": USER_DATA}
@@ -136,7 +142,7 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluste
             kinds.subject("SecurityRule", target={"type": "Ip"}),
             kinds.subject("SecurityRule", target={"type": "Ip", "securityGroupReference": {"name": "shop"}}),
         ):
-            assert "Forbidden: set " in (await system.kube.post(system.path(item), json=item, params=DRY)).text
+            assert "Forbidden: set " in (await system.kube.post(system.path(item), json=item, params=DRY_RUN)).text
         await apply(system.kube, "/api/v1/namespaces/default/secrets", {**secret, "stringData": {"text": text}})
         await system.apply(*items)
 
@@ -151,3 +157,9 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(cluste
         await delete_all(system, seeded_random(1))
         for item in chart:
             await system.kube.delete(f"{rights}/{item['kind'].lower()}s/{name_of(item)}")
+
+
+async def test_a_patch_applies_only_if_the_object_matches_the_webhook_call(cluster: ControlPlane) -> None:
+    async with cluster.client() as kube:
+        await install(kube)
+        await check_conditional_patch(kube, SystemClock())

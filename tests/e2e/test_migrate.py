@@ -6,20 +6,20 @@ necessary.
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Mapping
+from functools import partial
 from pathlib import Path
 from types import MappingProxyType
 
 import pytest
 
 from tests.behaviour.go_operator.test_takeover import theirs
-from tests.e2e.gooperator.before import KINDS, Before, kinds, left_by_go, objects, told
+from tests.e2e.gooperator.baseline import KINDS, Baseline, crd_uids, create_baseline, objects, read_states
 from tests.e2e.gooperator.install import CHART, chart, kustomization
-from tests.e2e.gooperator.left import leave, tree
+from tests.e2e.gooperator.objects import create_objects, sample_objects
+from tests.e2e.install_environment import KEYS, InstallEnvironment, install_environment, replace_metacontroller_chart
 from tests.e2e.pages import walk
-from tests.e2e.site import KEYS, Site, metacontroller, site
 from tests.support.adoption import Key, kind_and_name
 from tests.support.checks import is_current
 from tests.support.system import API, GROUP, PLURALS
@@ -28,71 +28,72 @@ pytestmark = pytest.mark.real_time
 
 PAGE = "docs/cloud/from-go-operator.md"
 WAITING: Key = ("ElasticIP", "waiting")
-ITS = f"arubacloud-operator {CHART} --namespace aruba-system"
-INSTALL, UPGRADE = f"helm install {ITS} --create-namespace --values its-values.yaml", f"helm upgrade {ITS}"
-OURS = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system --values values.yaml"
-RUNS = "kubectl -n aruba-system wait --for=condition=Available deployment --all --timeout=60s"
+GO_RELEASE = f"arubacloud-operator {CHART} --namespace aruba-system"
+INSTALL, UPGRADE = (
+    f"helm install {GO_RELEASE} --create-namespace --values its-values.yaml",
+    f"helm upgrade {GO_RELEASE}",
+)
+INSTALL_OURS = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system --values values.yaml"
+WAIT_FOR_DEPLOYMENTS = "kubectl -n aruba-system wait --for=condition=Available deployment --all --timeout=60s"
 
 
-async def changed_over(before: Before, section: str) -> str:
+async def migrate_to_observe_mode(baseline: Baseline, section: str) -> str:
     """Runs the page's steps until the operator observes. Returns the output of step 4."""
-    here = before.here
+    env = baseline.env
 
-    async def engine(command: str) -> str:
-        """The chart is in a public registry, so it is installed differently, with the page's flags."""
-        (flags,) = re.findall(r"commandArgs=\{(.*?)\}", command)
-        await metacontroller(here, flags.split(","))
-        return ""
-
-    async def before_it_is_there(command: str) -> str:
-        return await here.sh(command, fails=True)
-
-    looked = await walk(here, PAGE, ["1. Check the cluster"], {"doctor": before_it_is_there})
-    assert "the Go operator is running" in looked
-    await walk(here, PAGE, [section])
+    report = await walk(env, PAGE, ["1. Check the cluster"], {"doctor": partial(env.sh, fails=True)})
+    assert "the Go operator is running" in report
+    await walk(env, PAGE, [section])
     third = ["3. Install this operator in observe mode"]
-    await walk(here, PAGE, third, {"oci://": engine}, lambda _name, text: here.with_cloud(text))
-    await here.until(lambda: _watched(before))
-    return await walk(here, PAGE, ["4. Check the result"])
+    await walk(
+        env,
+        PAGE,
+        third,
+        {"oci://": partial(replace_metacontroller_chart, env)},
+        lambda _name, text: env.with_simulator_url(text),
+    )
+    await env.until(lambda: _are_all_observed(baseline))
+    return await walk(env, PAGE, ["4. Check the result"])
 
 
-async def _taken_up(here: Site) -> bool:
+async def _are_all_claimed(env: InstallEnvironment) -> bool:
     """Checks that each object has Metacontroller's finalizer and the label of its owner."""
-    found = [item["metadata"] for item in await objects(here)]
-    held = [any(name.startswith("metacontroller.io/") for name in meta.get("finalizers", ())) for meta in found]
+    found = [item["metadata"] for item in await objects(env)]
+    kept = [any(name.startswith("metacontroller.io/") for name in meta.get("finalizers", ())) for meta in found]
     owned = [meta for meta in found if any("/owner-" in name for name in meta.get("labels", {}))]
-    return all(held) and len(owned) == len(found) - 1
+    return all(kept) and len(owned) == len(found) - 1
 
 
-async def _watched(before: Before) -> bool:
+async def _are_all_observed(baseline: Baseline) -> bool:
     """Checks that each object was reconciled and shows what the operator would do."""
-    now = await told(before.here)
-    return {name: said[:2] for name, said in now.items()} == {
-        kind_and_name(one.item): BY_NAME.get(kind_and_name(one.item), RESTING)[:2] for one in before.ones
+    now = await read_states(baseline.env)
+    return {name: text[:2] for name, text in now.items()} == {
+        kind_and_name(entry.item): EXPECTED_STATES.get(kind_and_name(entry.item), AT_REST)[:2]
+        for entry in baseline.go_objects
     }
 
 
-def read_well(read: str) -> None:
+def check_report(report: str) -> None:
     """Checks that `doctor` reports no failure but the expected warning, and that all planned calls are listed."""
-    assert not re.search("^fail", read, re.MULTILINE), read
-    assert "warn  the Go operator's finalizer is on" in read
-    for said in ("Would send DELETE", "Would send POST", "Would adopt"):
-        assert said in read, said
+    assert not re.search("^fail", report, re.MULTILINE), report
+    assert "warn  the Go operator's finalizer is on" in report
+    for text in ("Would send DELETE", "Would send POST", "Would adopt"):
+        assert text in report, text
 
 
-async def watched(before: Before) -> None:
+async def check_observe_mode(baseline: Baseline) -> None:
     """Checks that idle objects are Active, the others show what the operator would do, and nothing was sent."""
-    await before.unchanged()
-    assert await before.here.writes() == []
-    now = await told(before.here)
-    for one in before.ones:
-        found, expected = now[kind_and_name(one.item)], BY_NAME.get(kind_and_name(one.item), RESTING)
-        assert found[:2] == expected[:2], (one.item, found)
+    await baseline.assert_unchanged()
+    assert await baseline.env.cloud_writes() == []
+    now = await read_states(baseline.env)
+    for entry in baseline.go_objects:
+        found, expected = now[kind_and_name(entry.item)], EXPECTED_STATES.get(kind_and_name(entry.item), AT_REST)
+        assert found[:2] == expected[:2], (entry.item, found)
         assert found[2].startswith(expected[2]), found
 
 
-RESTING = ("Active", "Available", "")
-BY_NAME: Mapping[Key, tuple[str, str, str]] = MappingProxyType(
+AT_REST = ("Active", "Available", "")
+EXPECTED_STATES: Mapping[Key, tuple[str, str, str]] = MappingProxyType(
     {
         WAITING: ("Pending", "Observing", "Would send POST"),
         ("ElasticIP", "half-way"): ("Pending", "Observing", "Would adopt"),
@@ -101,146 +102,151 @@ BY_NAME: Mapping[Key, tuple[str, str, str]] = MappingProxyType(
         ("CloudServer", "shop"): ("Active", "Drifted", "Drift: spec.dataVolumeReferences"),
     }
 )
-"""All other objects are Active and Ready. The Go operator never attached the server's data volume (W12)."""
+"""The phase, the reason and the start of the message in observe mode. All other objects have those of AT_REST.
+
+The Go operator never attached the server's data volume.
+"""
 
 
-async def switched_on(before: Before) -> None:
+async def leave_observe_mode(baseline: Baseline) -> None:
     """Checks that pending deletions and creates are sent, nothing else changes, and an edit works."""
-    here = before.here
+    env = baseline.env
 
-    async def one_namespace_is_on(command: str) -> str:
-        await here.until(lambda: _settled(here, len(before.ones) - 1))
-        return await here.sh(command)
+    async def after_the_first_namespace(command: str) -> str:
+        await env.until(lambda: _are_all_active(env, len(baseline.go_objects) - 1))
+        return await env.sh(command)
 
-    await walk(here, PAGE, ["5. Let the operator manage the resources"], {"helm upgrade aruba": one_namespace_is_on})
-    await before.unchanged(gone=True)
-    now = {kind_and_name(item): item for item in await objects(here)}
-    for one in before.ones:
-        if one.left.there and not one.going:
-            status = now[kind_and_name(one.item)]["status"]
-            assert (status["resourceID"], status["origin"]) == (before.ids[kind_and_name(one.item)], "TakenOver")
-    path = f"/projects/{before.ids['Project', 'shop']}/providers/Aruba.Network/elasticIps"
-    asked = await here.writes()
-    assert sorted(asked) == [f"DELETE {path}/{before.ids['ElasticIP', 'going']}", f"POST {path}"]
-    await here.sh("""kubectl patch vpc half-way --type=merge --patch '{"spec": {"tags": ["edited"]}}'""")
-    await here.until(lambda: _sent(here, f"PUT {path.replace('elasticIps', 'vpcs')}/{before.ids['VPC', 'half-way']}"))
-    await here.sh("kubectl wait vpc/half-way --for=condition=Ready --timeout=60s")
+    await walk(
+        env, PAGE, ["5. Let the operator manage the resources"], {"helm upgrade aruba": after_the_first_namespace}
+    )
+    await baseline.assert_unchanged(gone=True)
+    now = {kind_and_name(item): item for item in await objects(env)}
+    for entry in baseline.go_objects:
+        if entry.left.there and not entry.is_deleting:
+            status = now[kind_and_name(entry.item)]["status"]
+            assert (status["resourceID"], status["origin"]) == (baseline.ids[kind_and_name(entry.item)], "TakenOver")
+    path = f"/projects/{baseline.ids['Project', 'shop']}/providers/Aruba.Network/elasticIps"
+    writes = await env.cloud_writes()
+    assert sorted(writes) == [f"DELETE {path}/{baseline.ids['ElasticIP', 'going']}", f"POST {path}"]
+    await env.sh("""kubectl patch vpc half-way --type=merge --patch '{"spec": {"tags": ["edited"]}}'""")
+
+    async def is_sent() -> bool:
+        return f"PUT {path.replace('elasticIps', 'vpcs')}/{baseline.ids['VPC', 'half-way']}" in await env.cloud_writes()
+
+    await env.until(is_sent)
+    await env.sh("kubectl wait vpc/half-way --for=condition=Ready --timeout=60s")
 
 
-async def _sent(here: Site, call: str) -> bool:
-    return call in await here.writes()
-
-
-async def _settled(here: Site, count: int) -> bool:
+async def _are_all_active(env: InstallEnvironment, count: int) -> bool:
     """Checks that all objects are Active and that their origin is recorded."""
-    found = await objects(here)
+    found = await objects(env)
     done = [item for item in found if item["status"]["phase"] == "Active" and "origin" in item["status"]]
     return len(found) == len(done) == count and all(map(is_current, done))
 
 
-async def test_from_its_helm_release_back_and_for_good(tmp_path: Path) -> None:
+async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_path: Path) -> None:
     """At the end, deleting the Project deletes everything, as with the Go operator."""
-    async with site(tmp_path) as here:
-        chart(here.folder)
-        its_values(here)
-        await here.sh(f"{INSTALL} && {RUNS}")
-        before = await left_by_go(here)
-        read_well(await changed_over(before, "2. Stop the Go operator"))
-        held = await here.sh("helm get manifest arubacloud-operator --namespace aruba-system")
-        assert "replicas: 0" in held
-        assert "CustomResourceDefinition" not in held
-        await watched(before)
-        await switched_on(before)
-        await gone_back(before, "Undo: restart the Go operator")
-        await here.sh(f"{UPGRADE} --reuse-values --set controller.replicas=0 && {OURS}")
-        await here.until(lambda: _taken_up(here))
-        await walk(here, PAGE, ["6. Remove the Go operator"])
-        await before.unchanged(gone=True)
-        assert await here.sh("helm list -A --short") == "aruba\n"
-        assert len(await here.writes()) == 3, "those of the switch, and the edit"
-        await here.sh("kubectl delete project shop --timeout=90s")
-        assert await objects(here) == []
-        assert await here.resources() == []
-        await with_kinds_of_their_own(here)
-        await without_the_steps(here)
+    async with install_environment(tmp_path) as env:
+        chart(env.folder)
+        write_go_values(env)
+        await env.sh(f"{INSTALL} && {WAIT_FOR_DEPLOYMENTS}")
+        baseline = await create_baseline(env)
+        check_report(await migrate_to_observe_mode(baseline, "2. Stop the Go operator"))
+        kept = await env.sh("helm get manifest arubacloud-operator --namespace aruba-system")
+        assert "replicas: 0" in kept
+        assert "CustomResourceDefinition" not in kept
+        await check_observe_mode(baseline)
+        await leave_observe_mode(baseline)
+        await undo_migration(baseline, "Undo: restart the Go operator")
+        await env.sh(f"{UPGRADE} --reuse-values --set controller.replicas=0 && {INSTALL_OURS}")
+        await env.until(lambda: _are_all_claimed(env))
+        await walk(env, PAGE, ["6. Remove the Go operator"])
+        await baseline.assert_unchanged(gone=True)
+        assert await env.sh("helm list -A --short") == "aruba\n"
+        assert len(await env.cloud_writes()) == 3, "one create, one deletion and the edit"
+        await env.sh("kubectl delete project shop --timeout=90s")
+        assert await objects(env) == []
+        assert await env.cloud_resources() == []
+        await check_separate_crd_release(env)
+        await check_uninstall_without_the_guide(env)
 
 
-async def gone_back(before: Before, section: str) -> None:
+async def undo_migration(baseline: Baseline, section: str) -> None:
     """The Go operator runs again and no other finalizer is left. The test adds those of the Go operator."""
-    here = before.here
-    asked = await here.writes()
-    printed = await walk(here, PAGE, ["Undo", section])
+    env = baseline.env
+    writes = await env.cloud_writes()
+    printed = await walk(env, PAGE, ["Undo", section])
     assert "Not released" not in printed
-    await here.sh(RUNS)
-    await before.unchanged(gone=True)
-    for item in await objects(here):
+    await env.sh(WAIT_FOR_DEPLOYMENTS)
+    await baseline.assert_unchanged(gone=True)
+    for item in await objects(env):
         assert item["status"]["phase"] == "Active"
         assert not item["metadata"].get("finalizers"), item["metadata"]
-        its_own = {"metadata": {"finalizers": [theirs(item["kind"])]}}
+        patch = {"metadata": {"finalizers": [theirs(item["kind"])]}}
         url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{item['metadata']['name']}"
-        await here.kube.patch(url, json=its_own, headers={"Content-Type": "application/merge-patch+json"})
-    assert await here.writes() == asked
+        await env.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
+    assert await env.cloud_writes() == writes
 
 
-async def with_kinds_of_their_own(here: Site) -> None:
+async def check_separate_crd_release(env: InstallEnvironment) -> None:
     """If the CRDs are a separate release, Helm forgets the release and the CRDs stay."""
-    await here.sh("helm uninstall aruba --namespace aruba-system")
-    before = await kinds(here)
-    await here.sh(f"helm install its-kinds {CHART}-crd --namespace aruba-system --take-ownership")
-    await here.sh("kubectl -n aruba-system delete secret --selector owner=helm,name=its-kinds")
-    assert await here.sh("helm list -A --short") == ""
-    assert await kinds(here) == before
+    await env.sh("helm uninstall aruba --namespace aruba-system")
+    baseline = await crd_uids(env)
+    await env.sh(f"helm install its-kinds {CHART}-crd --namespace aruba-system --take-ownership")
+    await env.sh("kubectl -n aruba-system delete secret --selector owner=helm,name=its-kinds")
+    assert await env.sh("helm list -A --short") == ""
+    assert await crd_uids(env) == baseline
 
 
-async def without_the_steps(here: Site) -> None:
+async def check_uninstall_without_the_guide(env: InstallEnvironment) -> None:
     """Without the steps, uninstalling the Go operator deletes the CRDs and all objects, despite the annotation."""
-    await here.sh(f"{INSTALL} --take-ownership")
-    await leave(here, tree()[:1], {("Project", "shop"): "any"})
-    await objects(here)  # wait until every kind is served again, since deleting a CRD takes long otherwise
-    await here.sh(f"kubectl annotate crd {' '.join(KINDS)} helm.sh/resource-policy=keep --overwrite")
-    await here.sh("helm uninstall arubacloud-operator --namespace aruba-system")
-    await here.until(lambda: _on_their_way(here))
+    await env.sh(f"{INSTALL} --take-ownership")
+    await create_objects(env, sample_objects()[:1], {("Project", "shop"): "any"})
+    await objects(env)  # wait until every kind is served again, since deleting a CRD takes long otherwise
+    await env.sh(f"kubectl annotate crd {' '.join(KINDS)} helm.sh/resource-policy=keep --overwrite")
+    await env.sh("helm uninstall arubacloud-operator --namespace aruba-system")
+    await env.until(lambda: _are_being_deleted(env))
 
 
-async def _on_their_way(here: Site) -> bool:
+async def _are_being_deleted(env: InstallEnvironment) -> bool:
     """Checks that the Go operator's CRDs and the Project are being deleted.
 
     Only its finalizer still holds the Project. The Go operator would delete its resource now.
     """
-    items = json.loads(await here.sh("kubectl get crd -o json"))["items"]
+    items = await env.items("crd")
     left = [item for item in items if item["metadata"]["name"] in KINDS]
-    (project,) = json.loads(await here.sh("kubectl get projects -A -o json"))["items"]
+    (project,) = await env.items("projects -A")
     return all(item["metadata"].get("deletionTimestamp") for item in [*left, project])
 
 
 @pytest.mark.sample(0)
-async def test_from_its_kustomization_back_and_for_good(tmp_path: Path) -> None:
-    async with site(tmp_path) as here:
-        kustomization(here.folder)
-        its_settings(here)
-        await here.sh(f"kubectl apply -k gooperator && {RUNS}")
-        before = await left_by_go(here)
-        read_well(await changed_over(before, "With kustomize: stop the Go operator"))
-        await watched(before)
-        await switched_on(before)
-        await gone_back(before, "With kustomize: restart the Go operator")
-        await walk(here, PAGE, ["With kustomize: remove the Go operator"])
-        await before.unchanged(gone=True)
-        left = await here.sh(f"kubectl get -k gooperator --ignore-not-found -o name | grep -v {GROUP}")
+async def test_the_migration_from_a_kustomization_and_its_undo_lose_nothing(tmp_path: Path) -> None:
+    async with install_environment(tmp_path) as env:
+        kustomization(env.folder)
+        write_go_settings(env)
+        await env.sh(f"kubectl apply -k gooperator && {WAIT_FOR_DEPLOYMENTS}")
+        baseline = await create_baseline(env)
+        check_report(await migrate_to_observe_mode(baseline, "With kustomize: stop the Go operator"))
+        await check_observe_mode(baseline)
+        await leave_observe_mode(baseline)
+        await undo_migration(baseline, "With kustomize: restart the Go operator")
+        await walk(env, PAGE, ["With kustomize: remove the Go operator"])
+        await baseline.assert_unchanged(gone=True)
+        left = await env.sh(f"kubectl get -k gooperator --ignore-not-found -o name | grep -v {GROUP}")
         assert left == "namespace/aruba-system\n"
-        await here.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
-        await here.sh(f"kubectl apply -k gooperator && {RUNS}")
-        await before.unchanged(gone=True)
+        await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
+        await env.sh(f"kubectl apply -k gooperator && {WAIT_FOR_DEPLOYMENTS}")
+        await baseline.assert_unchanged(gone=True)
 
 
-def its_values(here: Site) -> None:
+def write_go_values(env: InstallEnvironment) -> None:
     single = {"clientId": KEYS["client-id"], "clientSecret": KEYS["client-secret"]}
-    auth = {"idp": f"{here.cloud}/auth", "single": single}
-    here.write("its-values.yaml", {"config": {"gateway": here.cloud, "auth": auth}})
+    auth = {"idp": f"{env.cloud}/auth", "single": single}
+    env.write("its-values.yaml", {"config": {"gateway": env.cloud, "auth": auth}})
 
 
-def its_settings(here: Site) -> None:
+def write_go_settings(env: InstallEnvironment) -> None:
     """Writes the two files that users add to the kustomization."""
-    lines = [f"api-gateway={here.cloud}", f"keycloak-url={here.cloud}/auth", "realm-api=cmp-new-apikey"]
-    here.write("gooperator/config.env", "\n".join(lines) + "\n")
-    here.write("gooperator/secrets.env", "".join(f"{name}={text}\n" for name, text in KEYS.items()))
+    lines = [f"api-gateway={env.cloud}", f"keycloak-url={env.cloud}/auth", "realm-api=cmp-new-apikey"]
+    env.write("gooperator/config.env", "\n".join(lines) + "\n")
+    env.write("gooperator/secrets.env", "".join(f"{name}={text}\n" for name, text in KEYS.items()))

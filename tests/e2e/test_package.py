@@ -11,16 +11,16 @@ from pathlib import Path
 import pytest
 
 from hooks.cli.deploy.bundle import MAX_BLUEPRINT_BYTES
+from tests.e2e.install_environment import install_environment
 from tests.e2e.programs import binary
-from tests.e2e.site import site
-from tests.e2e.waiting import PATIENCE
 from tests.supply.test_image_runs import build_wheel, install
 from tests.support.pages import TOP
+from tests.support.waiting import REAL_TIMEOUT
 
 pytestmark = pytest.mark.real_time
 
-HARMFUL = "raise SystemExit('a file of the user was imported')"
-OPERATORS = """
+FAILS_ON_IMPORT = "raise SystemExit('a file of the user was imported')"
+INSTALL_OPERATORS = """
 aruba-hooks manifests --to carried
 one="--create-namespace --wait --set hookAuth.mode=none,controller.replicas=1"
 helm install aruba carried/helm/aruba-cloud-operator -n aruba-system $one -f cloud.yaml \\
@@ -30,7 +30,7 @@ helm install component carried/helm/component-operator -n component-system $one 
     --set image.repository=component-operator,metacontroller.namespace=aruba-system \\
     --set metacontroller.serviceAccount=metacontroller
 """
-CHART = """
+CREATE_CHART = """
 helm create app && helm create sub && helm package sub -d app/charts
 cat > app/templates/values.yaml <<'END'
 {apiVersion: v1, kind: ConfigMap, metadata: {name: values}, data: {text: "{{ .Values.number }} {{ .Values.image }}"}}
@@ -40,12 +40,12 @@ VALUES = "--set replicaCount=0,sub.replicaCount=0,number=12,image.pullPolicy=nul
 
 
 def sh(script: str, folder: Path, environ: dict[str, str] | None = None) -> str:
-    words = ["bash", "-euc", script]
-    done = subprocess.run(
-        words, cwd=folder, env=environ, capture_output=True, text=True, timeout=3 * PATIENCE, check=False
+    arguments = ["bash", "-euc", script]
+    result = subprocess.run(
+        arguments, cwd=folder, env=environ, capture_output=True, text=True, timeout=3 * REAL_TIMEOUT, check=False
     )
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout
+    assert result.returncode == 0, result.stdout + result.stderr
+    return result.stdout
 
 
 @pytest.mark.sample(0)
@@ -57,7 +57,7 @@ def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path)
     python = install(tmp_path / "venv", f"git+file://{tmp_path}/git")
     (work := tmp_path / "work/hooks").mkdir(parents=True)
     for name in ("__init__.py", "../hooks.py", "../yaml.py", "../json.py"):
-        (work / name).write_text(HARMFUL)
+        (work / name).write_text(FAILS_ON_IMPORT)
     path = [python.parent, Path(sys.executable).parent, binary("helm").parent, os.environ["PATH"]]
     script = """
         kubectl component local > welcome & trap 'kill $!; wait' EXIT
@@ -70,11 +70,11 @@ def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path)
         aruba-hooks demo --operator component
         aruba-hooks manifests --to ../context
     """
-    said = sh(script, work.parent, {"HOME": str(tmp_path), "PATH": ":".join(map(str, path))})
-    assert "Deployment default/myapp\nReady: All objects are ready (3)\n" in said
-    assert "Removed    ServiceAccount default/myapp" in said
-    assert "(3)\nlocal: already running" in said
-    assert "exit code 2" in said
+    output = sh(script, work.parent, {"HOME": str(tmp_path), "PATH": ":".join(map(str, path))})
+    assert "Deployment default/myapp\nReady: All objects are ready (3)\n" in output
+    assert "Removed    ServiceAccount default/myapp" in output
+    assert "(3)\nlocal: already running" in output
+    assert "exit code 2" in output
 
     sh(f"{sys.executable} -m hatchling build --target wheel --directory ../again", tmp_path / "context")
     with zipfile.ZipFile(next(tmp_path.glob("again/*"))) as again, zipfile.ZipFile(build_wheel(tmp_path)) as first:
@@ -84,29 +84,28 @@ def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path)
 @pytest.mark.sample(0)
 async def test_both_operators_are_installed_from_the_wheel(tmp_path: Path) -> None:
     python = install(tmp_path / "venv", build_wheel(tmp_path))
-    async with site(tmp_path) as here:
-        await here.sh("rm -r bin helm crds metacontroller component-operator")
-        here.environ = here.environ | {"PATH": f"{python.parent}:{here.environ['PATH']}", "PYTHONPATH": ""}
-        here.keys()
-        here.write("cloud.yaml", here.with_cloud("{}"))
-        await here.sh("kubectl create namespace aruba-system")
-        await here.sh(
+    async with install_environment(tmp_path) as env:
+        await env.sh("rm -r bin helm crds metacontroller component-operator")
+        env.environ = env.environ | {"PATH": f"{python.parent}:{env.environ['PATH']}", "PYTHONPATH": ""}
+        env.write("cloud.yaml", env.with_simulator_url("{}"))
+        await env.sh("kubectl create namespace aruba-system")
+        await env.sh(
             "kubectl -n aruba-system create secret generic key --from-file=client-id --from-file=client-secret"
         )
-        await here.sh(OPERATORS)
+        await env.sh(INSTALL_OPERATORS)
 
-        here.write(
+        env.write(
             "project.yaml", "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {}}"
         )
-        assert "Ready      Project default/shop" in await here.sh("aruba-hooks deploy cloud project.yaml")
-        assert len(await here.resources()) == 1
+        assert "Ready      Project default/shop" in await env.sh("aruba-hooks deploy cloud project.yaml")
+        assert len(await env.cloud_resources()) == 1
 
-        await here.sh(CHART)
-        here.write("app/large", "x" * (MAX_BLUEPRINT_BYTES - 40_000))
-        assert "Deployment default/app-sub" in await here.sh(f"aruba-hooks deploy app app {VALUES}")
-        text = await here.sh("kubectl get configmap values -o jsonpath={.data.text}")
-        assert f'"{text}"' in await here.sh(f"helm template app app {VALUES}")
-        await here.sh("rm -r app/charts app/large")
-        assert "Removed    Deployment default/app-sub" in await here.sh(
+        await env.sh(CREATE_CHART)
+        env.write("app/large", "x" * (MAX_BLUEPRINT_BYTES - 40_000))
+        assert "Deployment default/app-sub" in await env.sh(f"aruba-hooks deploy app app {VALUES}")
+        text = await env.sh("kubectl get configmap values -o jsonpath={.data.text}")
+        assert f'"{text}"' in await env.sh(f"helm template app app {VALUES}")
+        await env.sh("rm -r app/charts app/large")
+        assert "Removed    Deployment default/app-sub" in await env.sh(
             "aruba-hooks deploy app app --set replicaCount=0"
         )

@@ -9,20 +9,26 @@ import pytest
 from tests.support.pages import TOP, steps
 
 PAGES = {
-    "docs/operate/install.md": ("test_install", "test_install_command", "test_component_install", "test_databases"),
-    "docs/operate/install-with-helm.md": ("test_install", "test_component_install"),
+    "docs/operate/install.md": (
+        "test_install",
+        "helm_installation",
+        "test_install_command",
+        "test_component_install",
+        "test_databases",
+    ),
+    "docs/operate/install-with-helm.md": ("test_install", "helm_installation", "test_component_install"),
     "docs/operate/install-without-helm.md": ("test_kustomize", "test_component_install"),
-    "docs/operate/uninstall.md": ("test_install", "test_component_install", "test_upgrade"),
-    "docs/operate/upgrade.md": ("test_install", "test_install_command"),
+    "docs/operate/uninstall.md": ("test_install", "helm_installation", "test_component_install", "test_upgrade"),
+    "docs/operate/upgrade.md": ("test_install", "helm_installation", "test_install_command"),
     "docs/cloud/from-go-operator.md": ("test_migrate",),
 }
-"""By the tests that follow the page."""
+"""For each page, the modules that follow it."""
 
 
 @pytest.mark.parametrize("page", PAGES)
 def test_every_section_with_a_command_is_walked(page: str) -> None:
     code = "".join((TOP / "tests" / "e2e" / f"{name}.py").read_text() for name in PAGES[page])
     named = set(re.findall(r'"([^"\n]+)"', code))
-    asked = {step.section for step in steps(page) if not step.file}
-    assert asked
-    assert asked <= named
+    with_commands = {step.section for step in steps(page) if not step.file}
+    assert with_commands
+    assert with_commands <= named

@@ -1,92 +1,85 @@
-"""`make demo-platform` and the samples on real API servers, with the real Metacontroller if there is one."""
+"""Runs local mode on real API servers: `make demo-platform`, the samples of all kinds, and the guide to a restore."""
 
 from __future__ import annotations
 
-import asyncio
 import json
-from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, nullcontext
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from hooks.cli.demo import platform
-from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_stack, stop_process
+from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_stack
 from hooks.cli.demo.view import WAIT_TIMEOUT
 from hooks.common.clock import SystemClock
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
 from tests.e2e.controlplane.kubelet import kubelet
-from tests.e2e.installed import BINARY, DEFINITIONS, FLAGS
+from tests.e2e.install_environment import AdminShell
+from tests.e2e.metacontroller import BINARY, DEFINITIONS, metacontroller_process
 from tests.support import samples
+from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
 
-def _empty(folder: Path) -> Iterator[Cluster]:
-    """Local mode needs an empty cluster."""
-    made = Cluster(folder)
-    try:
-        made.start()
-        yield made
-    finally:
-        made.stop()
-
-
-@pytest.fixture
-def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    yield from _empty(tmp_path_factory.mktemp("home"))
-
-
-@pytest.fixture
-def kaas(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    yield from _empty(tmp_path_factory.mktemp("kaas"))
-
-
 @asynccontextmanager
-async def real_metacontroller(cluster: Cluster, folder: Path) -> AsyncIterator[None]:
-    if not BINARY:
-        yield
-        return
-    with (folder / "metacontroller.log").open("ab") as log:
-        words = (BINARY, f"--kubeconfig={cluster.admin}", *FLAGS)
-        process = await asyncio.create_subprocess_exec(*words, stdout=log, stderr=log)
-        try:
-            yield
-        finally:
-            await stop_process(process)
+async def local_mode_on(cluster: ControlPlane, folder: Path, *options: str) -> AsyncIterator[Any]:
+    """Runs local mode on a real cluster, with the real Metacontroller if there is one. Yields its endpoints."""
+    if BINARY:
+        await Kubectl(str(cluster.admin))("apply", "--server-side", "-f", DEFINITIONS)
+        options += ("--metacontroller=external",)
+    async with run_stack(folder, SystemClock(), f"--kubernetes={cluster.admin}", *options) as endpoints:
+        with metacontroller_process(cluster.admin, folder) if BINARY else nullcontext():
+            yield endpoints
 
 
 @pytest.mark.sample(0)
-async def test_the_demo(home: Cluster, kaas: Cluster, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+async def test_the_demo_leaves_nothing_and_shows_no_password(
+    empty_cluster: ControlPlane, tmp_path: Path, capsys
+) -> None:
     clock = SystemClock()
-    options = ["--operator=both", f"--kubernetes={home.admin}", f"--kaas={kaas.admin}"]
-    if BINARY:
-        await Kubectl(str(home.admin))("apply", "--server-side", "-f", DEFINITIONS)
-        options.append("--metacontroller=external")
-    async with (
-        run_stack(tmp_path, clock, *options) as endpoints,
-        real_metacontroller(home, tmp_path),
-        kubelet(kaas),
-    ):
-        # tests/component/test_platform.py checks the minute, in virtual time.
-        await platform.run_scenario(endpoints, tmp_path, platform.new_view(clock), clock, timeout=WAIT_TIMEOUT)
-    said = " ".join(capsys.readouterr().out.split())
-    assert "duplicates 0 leftovers 0" in said
-    assert "aA1!" not in said + (tmp_path / "local.log").read_text()
+    with temporary_control_plane() as kaas:
+        async with local_mode_on(empty_cluster, tmp_path, "--operator=both", f"--kaas={kaas.admin}") as endpoints:
+            async with kubelet(kaas):
+                # tests/component/test_platform.py checks in virtual time that a password arrives within a minute.
+                await platform.run_scenario(endpoints, tmp_path, platform.new_view(clock), clock, timeout=WAIT_TIMEOUT)
+    output = " ".join(capsys.readouterr().out.split())
+    assert "duplicates 0 leftovers 0" in output
+    assert "aA1!" not in output + (tmp_path / "local.log").read_text()
 
 
-async def test_the_samples_of_all_kinds(home: Cluster, tmp_path: Path) -> None:
-    kubectl = Kubectl(str(home.admin))
-    options = [f"--kubernetes={home.admin}"]
-    if BINARY:
-        await kubectl("apply", "--server-side", "-f", DEFINITIONS)
-        options.append("--metacontroller=external")
+LOSE_THE_CLUSTER = """
+kubectl annotate aruba --all arubacloud.com/delete-policy=orphan
+kubectl delete aruba --all
+kubectl delete secrets --all
+"""
+"""Deletes the objects as the loss of a cluster would: the cloud keeps everything, and restored objects get new UIDs."""
+
+
+async def test_the_samples_of_all_kinds_survive_a_restore(empty_cluster: ControlPlane, tmp_path: Path) -> None:
+    """Runs the commands of docs/operate/restore-cloud.md."""
+    kubectl, shell = Kubectl(str(empty_cluster.admin)), AdminShell(empty_cluster, tmp_path)
+    save, *restore = (step.text for step in steps("docs/operate/restore-cloud.md"))
+
+    async def state() -> tuple[dict, dict]:
+        objects = await shell.items("aruba")
+        secrets = await shell.items("secrets")
+        ids = {(item["kind"], item["metadata"]["name"]): item["status"]["resourceID"] for item in objects}
+        return ids, {secret["metadata"]["name"]: sorted(secret["data"]) for secret in secrets}
+
     (secrets := tmp_path / "secrets.json").write_text("\n".join(map(json.dumps, samples.sample_secrets())))
-    async with run_stack(tmp_path, SystemClock(), *options) as endpoints, real_metacontroller(home, tmp_path):
+    async with local_mode_on(empty_cluster, tmp_path) as endpoints:
         await kubectl("apply", "-f", str(samples.FOLDER), "-f", str(secrets))
         await kubectl("wait", "--for=condition=Ready", "-f", str(samples.FOLDER), f"--timeout={WAIT_TIMEOUT}s")
+        before, created = await state(), (await fetch_statistics(endpoints)).created
+        assert {"DBaaSDatabase", "KaaS", "KMSKey"} <= {kind for kind, _ in before[0]}
+        for block in (save, LOSE_THE_CLUSTER, *restore):
+            await shell.sh(block)
+        assert await state() == before
         await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={WAIT_TIMEOUT}s")
         assert await kubectl.list_objects() == []
-        seen = await fetch_statistics(endpoints)
-    assert (seen.refused, seen.duplicates, seen.leftovers) == (0, 0, 0)
-    assert seen.created >= sum(item["kind"] != "DBaaSRestore" for item in samples.all_samples())  # it has no resource
+        statistics = await fetch_statistics(endpoints)
+    assert (statistics.created, statistics.refused, statistics.duplicates, statistics.leftovers) == (created, 0, 0, 0)
+    assert created >= sum(item["kind"] != "DBaaSRestore" for item in samples.all_samples())  # it has no cloud resource

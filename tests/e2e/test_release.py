@@ -21,20 +21,20 @@ from hooks.common.http import AsyncClient
 from tests.e2e.debian import BASE, engine
 from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
-from tests.e2e.waiting import PATIENCE
 from tests.supply.test_image_runs import build_wheel, mounted, read_url
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import TOP
+from tests.support.waiting import REAL_TIMEOUT
 from tools.release.release import CHECKSUM_FILE, OPERATORS
 
 pytestmark = pytest.mark.real_time
 TAG = f"v{__version__}"
 
 
-def run(*words, cwd=TOP) -> str:
-    done = subprocess.run(words, cwd=cwd, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
-    return done.stdout.strip()
+def run(*arguments, cwd=TOP) -> str:
+    result = subprocess.run(arguments, cwd=cwd, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    assert result.returncode == 0, result.stdout[-3000:] + result.stderr[-3000:]
+    return result.stdout.strip()
 
 
 @pytest.fixture
@@ -70,9 +70,10 @@ class Checkout:
         self.git("init")
         self.commit()
 
-    def git(self, *words: str) -> str:
+    def git(self, *arguments: str) -> str:
         return run(
-            *self._as_user("git", "-c", "user.name=Test", "-c", "user.email=test@example.com", *words), cwd=self.folder
+            *self._as_user("git", "-c", "user.name=Test", "-c", "user.email=test@example.com", *arguments),
+            cwd=self.folder,
         )
 
     def commit(self) -> None:
@@ -82,23 +83,23 @@ class Checkout:
         self.revision = self.git("rev-parse", "HEAD")
         self.github.write_text(json.dumps(json.loads(self.github.read_text()) | {"tags": {TAG: self.revision}}))
 
-    def _as_user(self, *words: str) -> list[str]:
+    def _as_user(self, *arguments: str) -> list[str]:
         variables = [f"HOME={self.home}", f"PATH={self.home}/bin:/usr/bin:/bin", f"FAKE_GH={self.github}"]
         variables += [f"REGISTRY_AUTH_FILE={self.home}/auth.json", "PIP_NO_INDEX=1"]
-        return as_ordinary_user(["env", "-i", *variables, *words], owns=[self.home])
+        return as_ordinary_user(["env", "-i", *variables, *arguments], owns=[self.home])
 
-    def make(self, *words: str, code: int = 0, builds_images: bool = False) -> str:
+    def make(self, *arguments: str, code: int = 0, builds_images: bool = False) -> str:
         """Runs make without a package index, so that pip finds no wheel for another architecture.
 
         buildah runs as the user of the tests, because an ordinary user needs an entry in /etc/subuid for it.
         """
         argv = ["make", f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.test", "ENGINE=buildah", f"BASE={BASE}"]
-        argv += [f"TAG={TAG}", f"REGISTRY={self.location.upper()}", *words]
+        argv += [f"TAG={TAG}", f"REGISTRY={self.location.upper()}", *arguments]
         trust = ["GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=safe.directory", f"GIT_CONFIG_VALUE_0={self.folder}"]
         argv = ["env", "MAKEFLAGS=", *trust, *argv] if builds_images else self._as_user(*argv)
-        done = subprocess.run(argv, cwd=self.folder, capture_output=True, text=True, check=False)
-        assert done.returncode == code, done.stdout[-3000:] + done.stderr[-3000:]
-        return done.stdout + done.stderr
+        result = subprocess.run(argv, cwd=self.folder, capture_output=True, text=True, check=False)
+        assert result.returncode == code, result.stdout[-3000:] + result.stderr[-3000:]
+        return result.stdout + result.stderr
 
 
 @pytest.mark.usefixtures("buildah")
@@ -115,19 +116,14 @@ async def test_a_published_release_has_images_that_serve_and_charts_that_name_th
     assert f"## {__version__} " in (published / "NOTES.md").read_text()
     # An attempt with another commit has left a chart under the version's name, and a draft.
     earlier = f"oci-archive:{built}/component-operator-{__version__}.chart.oci.tar"
-    run(
-        "skopeo",
-        "copy",
-        "--dest-tls-verify=false",
-        earlier,
-        f"docker://{location}/charts/component-operator:{__version__}",
-    )
+    target = f"docker://{location}/charts/component-operator:{__version__}"
+    run("skopeo", "copy", "--dest-tls-verify=false", earlier, target)
     checkout.github.write_text(
         json.dumps({"tags": {TAG: checkout.revision}, "pages": [{"tagName": TAG, "isDraft": True}]})
     )
     assert f"published the release {TAG}" in checkout.make("release-page")
     digests = {line.split()[1]: line.split()[0] for line in (published / "OCI-DIGESTS").read_text().splitlines()}
-    exported = export_from_wheel(next(published.glob("*.whl")), tmp_path / "site")
+    exported = export_from_wheel(next(published.glob("*.whl")), tmp_path / "unpacked")
     for operator, name, _ in OPERATORS:
         image = f"{location}/{name}@sha256:{digests[f'{location}/{name}']}"
         index = json.loads(
@@ -141,7 +137,7 @@ async def test_a_published_release_has_images_that_serve_and_charts_that_name_th
         assert image in exported
         container = run("buildah", "from", "--quiet", "--tls-verify=false", image)
         (tmp_path / operator).mkdir()
-        await serves(container, operator, tmp_path / operator)
+        await check_image_serves(container, operator, tmp_path / operator)
         check_contents(container, operator, (published / f"{name}-{__version__}.cdx.json").read_text())
     check_repetition(checkout, built)
 
@@ -153,19 +149,19 @@ def push_empty_arm64_image(reference: str, revision: str) -> None:
     run("buildah", "commit", "--tls-verify=false", container, f"docker://{reference}")
 
 
-def export_from_wheel(wheel: Path, site: Path) -> str:
+def export_from_wheel(wheel: Path, folder: Path) -> str:
     with zipfile.ZipFile(wheel) as archive:
-        archive.extractall(site)
-    return run(sys.executable, "-m", "hooks", "install", "--export", cwd=site)
+        archive.extractall(folder)
+    return run(sys.executable, "-m", "hooks", "install", "--export", cwd=folder)
 
 
-def check_contents(container: str, operator: str, bill: str) -> None:
-    listed = {component["name"] for component in json.loads(bill)["components"]}
+def check_contents(container: str, operator: str, sbom: str) -> None:
+    listed = {component["name"] for component in json.loads(sbom)["components"]}
     code = "from importlib.metadata import distributions; print(*(one.name for one in distributions()))"
-    held = set(run("buildah", "run", container, "python", "-c", code).lower().replace("_", "-").split())
-    assert held - listed <= {"aruba-cloud-operator"}
-    assert listed <= held
-    assert ("LGPL" in bill) == ("pysequoia" in held)
+    installed = set(run("buildah", "run", container, "python", "-c", code).lower().replace("_", "-").split())
+    assert installed - listed <= {"aruba-cloud-operator"}
+    assert listed <= installed
+    assert ("LGPL" in sbom) == ("pysequoia" in installed)
     if operator == "component":
         shell = ["buildah", "run", container, "sh", "-ec"]
         packages = "/opt/aruba-hooks/lib/*/site-packages"
@@ -184,18 +180,27 @@ def check_repetition(checkout: Checkout, built: Path) -> None:
     assert "is already published" in checkout.make("release-check", code=2)
 
 
-async def serves(container: str, operator: str, mounts: Path) -> None:
+async def check_image_serves(container: str, operator: str, mounts: Path) -> None:
     """Starts the image's entry point as the image's user, calls it, and stops it."""
     options = [word.replace(str(mounts), "/pod") for word in mounted(mounts)]
     config = json.loads(run("buildah", "inspect", container))["OCIv1"]["config"]
-    words = ["buildah", "run", f"--volume={mounts}:/pod:ro", container, "sh", "-c", 'echo $$ $(id -u); exec "$@"', "-"]
-    words += [*config["Entrypoint"], *config["Cmd"], *options, f"--operator={operator}"]
+    arguments = [
+        "buildah",
+        "run",
+        f"--volume={mounts}:/pod:ro",
+        container,
+        "sh",
+        "-c",
+        'echo $$ $(id -u); exec "$@"',
+        "-",
+    ]
+    arguments += [*config["Entrypoint"], *config["Cmd"], *options, f"--operator={operator}"]
     pipe = subprocess.PIPE
-    process = await asyncio.create_subprocess_exec(*words, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe)
+    process = await asyncio.create_subprocess_exec(*arguments, stdin=subprocess.DEVNULL, stdout=pipe, stderr=pipe)
     pid, user = map(int, (await process.stdout.readline()).split())  # chroot isolation shares the process IDs
     try:
         assert user == 65532
-        async with AsyncClient(base_url=await read_url(process), timeout=PATIENCE) as client:
+        async with AsyncClient(base_url=await read_url(process), timeout=REAL_TIMEOUT) as client:
             assert (await client.get("/readyz")).status_code == 200
             plural = "projects" if operator == "aruba" else "components"
             assert (await client.post(f"/v2/{plural}/sync", json={})).status_code == 400

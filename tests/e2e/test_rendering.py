@@ -29,7 +29,7 @@ from hooks.component.render.job import RenderContext
 from hooks.component.render.sandbox import kubectl_path
 from tests.e2e.programs import binary
 from tests.e2e.rendering.charts import CHARTS, hook
-from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, Operator, compare, started
+from tests.e2e.rendering.compare import DIFFERENT, EQUAL, INVALID, RANDOM, WorkerRenderer, compare, running_renderer
 from tests.e2e.rendering.trees import TREES
 from tests.support.artifacts import pack, tar_entry
 from tests.support.offline import write_files
@@ -38,8 +38,8 @@ from tests.support.yaml_forms import BODIES
 
 
 @pytest.fixture(scope="module")
-def operator() -> Iterator[Operator]:
-    with started() as running:
+def operator() -> Iterator[WorkerRenderer]:
+    with running_renderer() as running:
         yield running
 
 
@@ -73,7 +73,7 @@ def test_the_comparison_notices_differences(template, verdict, operator, helm, t
     assert compare(operator, helm, write_files(tmp_path, chart(a=template)), {})[0] == verdict
 
 
-class Twice(HelmEngine):
+class ComparingEngine(HelmEngine):
     """Renders the rewritten files, and with the same arguments the original ones."""
 
     def __init__(self, original: dict[str, bytes]) -> None:
@@ -92,12 +92,12 @@ def test_rewritten_templates_render_the_same_bytes(name, trace, tmp_path, monkey
     monkeypatch.chdir(tmp_path)
     case = CHARTS[name]
     job = build_render_job(case.files)._replace(trace=trace, revision=case.revision)
-    twice = Twice(chart_files(job))
-    render_chart(job, chart_files(job), dict(case.values), RenderContext(job.answers), twice)
-    assert twice.plain
-    for texts in (twice.plain, twice.rewritten):
+    both = ComparingEngine(chart_files(job))
+    render_chart(job, chart_files(job), dict(case.values), RenderContext(job.answers), both)
+    assert both.plain
+    for texts in (both.plain, both.rewritten):
         texts.pop("templates/NOTES.txt", None)  # they get one more line, and nobody reads them
-    assert {path: text for path, text in twice.rewritten.items() if text or path in twice.plain} == twice.plain
+    assert {path: text for path, text in both.rewritten.items() if text or path in both.plain} == both.plain
 
 
 IGNORABLE = ("a.txt", "b.txt", "d/a.txt", "d/e/a.txt", "e/d", "[a]", "#a")
@@ -121,12 +121,12 @@ def test_helmignore_leaves_out_what_helm_leaves_out(rules, operator, helm, tmp_p
     assert compare(operator, helm, write_files(tmp_path, WITH_FILES | {".helmignore": rules}), {}) == (EQUAL, "")
 
 
-def packaged(helm: Path, folder: Path, to: Path) -> Path:
+def package_chart(helm: Path, folder: Path, to: Path) -> Path:
     subprocess.run([helm, "package", folder, "--destination", to], capture_output=True, check=True)
     return next(to.glob("*.tgz"))
 
 
-def check_archive(operator: Operator, helm: Path, archive: Path, path: str, count: int) -> None:
+def check_archive(operator: WorkerRenderer, helm: Path, archive: Path, path: str, count: int) -> None:
     """Compares the objects with Helm's, for the archive as a download and as the argument of `deploy`."""
     output = subprocess.run([helm, "template", archive], capture_output=True, check=True).stdout.decode()
     theirs = sorted(read_objects({"helm": output}), key=str)
@@ -139,8 +139,10 @@ def check_archive(operator: Operator, helm: Path, archive: Path, path: str, coun
 def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_path):
     """`helm package` unpacks the archive of a subchart, whose files the parent's `.helmignore` has never seen."""
     shop = write_files(tmp_path / "shop", chart(a=config_map_template("1")) | {".helmignore": "secrets.yaml"})
-    packaged(helm, write_files(tmp_path / "db", chart("db", secrets=config_map_template("2", "db"))), shop / "charts")
-    check_archive(operator, helm, packaged(helm, shop, tmp_path), "shop", 2)
+    package_chart(
+        helm, write_files(tmp_path / "db", chart("db", secrets=config_map_template("2", "db"))), shop / "charts"
+    )
+    check_archive(operator, helm, package_chart(helm, shop, tmp_path), "shop", 2)
 
 
 @pytest.mark.parametrize("is_edited", [False, True], ids=["identical", "edited after the update"])
@@ -153,7 +155,7 @@ def test_helm_packages_a_subchart_twice_if_its_folder_is_its_repository(is_edite
     meta = {"dependencies": [{"name": "my.db", "version": "1.x", "repository": "file://charts/my.db"}]}
     shop = write_files(tmp_path / "shop", chart("My.shop", meta, a=config_map_template("1")) | subchart(1))
     subprocess.run(["env", f"HOME={tmp_path}", helm, "dependency", "update", shop], capture_output=True, check=True)
-    archive = packaged(helm, write_files(shop, subchart(1 + is_edited)), tmp_path)
+    archive = package_chart(helm, write_files(shop, subchart(1 + is_edited)), tmp_path)
     with tarfile.open(archive) as entries:
         assert entries.getnames().count("My.shop/charts/my.db/values.yaml") == 2
     check_archive(operator, helm, archive, "My.shop", 2)
@@ -204,8 +206,8 @@ def test_values_files_are_read_and_merged_as_by_helm(encoding, parse, helm, tmp_
     for path, content in files.items():
         Path(path).write_bytes(content)
     folder = write_files(tmp_path / "chart", chart(a=config_map_template(".Values | toJson | b64enc")))
-    words = [helm, "template", folder, *(f"--values={path}" for path in files)]
-    (shown,) = read_objects({"helm": subprocess.run(words, capture_output=True, check=True).stdout})
+    arguments = [helm, "template", folder, *(f"--values={path}" for path in files)]
+    (shown,) = read_objects({"helm": subprocess.run(arguments, capture_output=True, check=True).stdout})
     (by_helm,) = shown["data"].values()
     # Helm has only floats.
     assert json.loads(json.dumps(read_values(files, parse)), parse_int=float) == json.loads(

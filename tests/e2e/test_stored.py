@@ -16,11 +16,9 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
-from tests.e2e.controlplane.cluster import Cluster, apply
-from tests.e2e.installed import PATHS
-from tests.e2e.rest import at_rest, key
-from tests.e2e.system import RealSystem, install, real_system
-from tests.e2e.waiting import until
+from tests.e2e.controlplane.cluster import ControlPlane, apply
+from tests.e2e.metacontroller import PATHS
+from tests.e2e.system import RealSystem, display_name, install, real_system
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled, delete_all
 from tests.support.checks import condition, is_current, is_settled
@@ -28,6 +26,7 @@ from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
 from tests.support.types import Object
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 
@@ -35,24 +34,24 @@ ANYTHING: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": Tr
 LOOSE: Object = {"type": "object", "properties": {"spec": ANYTHING, "status": ANYTHING}}
 PROBE = {"tenant": "../t-200"}
 """A spec that every strict schema rejects and every loose one accepts."""
-STRANGE = {"colour": "blue", "placement": {"rack": 7}}
+UNKNOWN_FIELDS = {"colour": "blue", "placement": {"rack": 7}}
 INVALID = "IntentionValidationFailed"
 UNREADABLE = f"{INVALID}: [SpecUnreadable] spec."
-WITHOUT = object()
+OMITTED = object()
 
 
-def _broken(kind: str, name: str, told: str, **spec: Any) -> tuple[Object, str]:
+def _broken(kind: str, name: str, expected: str, **spec: Any) -> tuple[Object, str]:
     """Returns an object with a wrong or incomplete spec, and the text that its status must show."""
     item = kinds.subject(kind)
     item["metadata"]["name"] = name
-    item["spec"] = {key: value for key, value in {**item["spec"], **spec}.items() if value is not WITHOUT}
-    return item, told
+    item["spec"] = {key: value for key, value in {**item["spec"], **spec}.items() if value is not OMITTED}
+    return item, expected
 
 
 BROKEN = [
     _broken("Project", "not-a-tenant", f"{INVALID}: [TenantMustBeAName]", tenant="../t-200"),
     _broken("Project", "tags-of-text", f"{UNREADABLE}tags", tags="blue-tag"),
-    _broken("VPC", "without-project", f"{UNREADABLE}projectReference", projectReference=WITHOUT),
+    _broken("VPC", "without-project", f"{UNREADABLE}projectReference", projectReference=OMITTED),
     _broken("VPC", "half-a-reference", f"{UNREADABLE}projectReference.name", projectReference={"namespace": "shop"}),
     _broken("VPC", "text-for-reference", f"{UNREADABLE}projectReference", projectReference="shop"),
     _broken("VPC", "short-tag", f"{INVALID}: [TagsFit]", tags=["ab"]),
@@ -80,7 +79,7 @@ BROKEN = [
         subnetReferences=[ref("shop"), ref("shop")],
     ),
 ]
-SPOILT: dict[str, Object] = {
+INVALID_EDITS: dict[str, Object] = {
     "Project": {"tags": "text"},
     "VPC": {"projectReference": {"name": None}},
     "Subnet": {"cidr": "10.0.0.0"},
@@ -95,48 +94,50 @@ SPOILT: dict[str, Object] = {
 
 
 @pytest.mark.field_case(113)
-async def test_stored_before_the_operator_came(cluster: Cluster, tmp_path: Path) -> None:
+async def test_objects_stored_before_the_installation_work_or_report_why_not(
+    cluster: ControlPlane, tmp_path: Path
+) -> None:
     """Valid objects become Active. The others name the violated rule, send nothing, and can be edited and deleted."""
-    good = _strange(stack_of("full"))
+    good = _with_unknown_fields(stack_of("full"))
     async with cluster.client() as kube:
         await install(kube)
         await loosen(kube)
         for item in [*good, *(item for item, _ in BROKEN), _without_spec()]:
-            answer = await kube.post(f"{API}/namespaces/default/{PLURALS[item['kind']]}", json=item)
-            assert answer.status_code == 201, answer.text
+            response = await kube.post(f"{API}/namespaces/default/{PLURALS[item['kind']]}", json=item)
+            assert response.status_code == 201, response.text
         await tighten(kube)
     async with real_system(cluster, tmp_path) as system:
-        await system.until(lambda: _as_expected(system))
-        await at_rest(system)
-        await _labelled(system)
-        await at_rest(system)
-        assert await _as_expected(system)
+        await system.until(lambda: _have_expected_statuses(system))
+        await system.assert_idle()
+        await _label_all(system)
+        await system.assert_idle()
+        assert await _have_expected_statuses(system)
         await delete_all(system, seeded_random(113))
-        made = {f"{row['kind']} {row['name']}" for row in await system.resources(everything=True)}
-        assert made == {f"{item['kind']} {name_of(item)}" for item in good}
+        created = {f"{row['kind']} {row['name']}" for row in await system.resources(everything=True)}
+        assert created == {f"{item['kind']} {name_of(item)}" for item in good}
         posts = [call for call in await system.calls(method="POST") if not call["path"].endswith("Volumes")]
         assert len(posts) == len(good), "nothing was tried for the others"
 
 
 @pytest.mark.field_case(113)
-async def test_live_objects_through_an_upgrade(cluster: Cluster, tmp_path: Path) -> None:
+async def test_active_objects_survive_stricter_schemas(cluster: ControlPlane, tmp_path: Path) -> None:
     """The schemas become strict while everything is running. Nothing is lost or sent, and edits still work."""
     async with real_system(cluster, tmp_path) as system:
         await loosen(system.kube)
-        await system.apply(*_strange(stack_of("full")))
+        await system.apply(*_with_unknown_fields(stack_of("full")))
         await system.until(lambda: all_settled(system))
-        before, writes = {key(item): item for item in await system.objects()}, len(await system.writes())
+        before, writes = {display_name(item): item for item in await system.objects()}, len(await system.writes())
         assert all(item["spec"].get("colour") == "blue" for item in before.values())
         await tighten(system.kube)
-        await _labelled(system)
+        await _label_all(system)
         await system.until(lambda: all_settled(system))
-        await at_rest(system)
+        await system.assert_idle()
         assert len(await system.writes()) == writes
         for item in await system.objects():
-            was = before[key(item)]
-            assert item["spec"] == {key: value for key, value in was["spec"].items() if key not in STRANGE}
-            assert item["status"]["resourceID"] == was["status"]["resourceID"]
-            assert item["metadata"]["annotations"].items() >= was["metadata"]["annotations"].items()
+            earlier = before[display_name(item)]
+            assert item["spec"] == {key: value for key, value in earlier["spec"].items() if key not in UNKNOWN_FIELDS}
+            assert item["status"]["resourceID"] == earlier["status"]["resourceID"]
+            assert item["metadata"]["annotations"].items() >= earlier["metadata"]["annotations"].items()
             assert is_settled(item)
         await system.patch("VPC", "shop", {"spec": {"tags": ["after-upgrade"]}})
         await system.until(lambda: all_settled(system))
@@ -146,21 +147,21 @@ async def test_live_objects_through_an_upgrade(cluster: Cluster, tmp_path: Path)
 
 
 @pytest.mark.field_case(113)
-async def test_live_objects_spoilt_under_looser_schemas(cluster: Cluster, tmp_path: Path) -> None:
+async def test_objects_with_unreadable_specs_keep_their_resources(cluster: ControlPlane, tmp_path: Path) -> None:
     """Objects whose spec has become unreadable keep their resources, say so, and can be deleted with them."""
     async with real_system(cluster, tmp_path) as system:
         await system.apply(*stack_of("full"))
         await system.until(lambda: all_settled(system))
         await loosen(system.kube)
         writes = len(await system.writes())
-        ids = {key(item): item["status"]["resourceID"] for item in await system.objects()}
+        ids = {display_name(item): item["status"]["resourceID"] for item in await system.objects()}
         for item in await system.objects():
-            await system.patch(item["kind"], name_of(item), {"spec": SPOILT[item["kind"]]})
+            await system.patch(item["kind"], name_of(item), {"spec": INVALID_EDITS[item["kind"]]})
         await tighten(system.kube)
-        await system.until(lambda: _all_say(system, "[SpecUnreadable]"))
-        await _labelled(system)
-        await at_rest(system)
-        assert {key(item): item["status"]["resourceID"] for item in await system.objects()} == ids
+        await system.until(lambda: _all_report(system, "[SpecUnreadable]"))
+        await _label_all(system)
+        await system.assert_idle()
+        assert {display_name(item): item["status"]["resourceID"] for item in await system.objects()} == ids
         assert len(await system.writes()) == writes
         await delete_all(system, seeded_random(115))
 
@@ -178,23 +179,23 @@ async def tighten(kube: AsyncClient) -> None:
     await _install(kube, crds(discover()), 422)
 
 
-async def _install(kube: AsyncClient, definitions: list[Object], answer: int) -> None:
+async def _install(kube: AsyncClient, definitions: list[Object], probe_status: int) -> None:
     """Applies the CRDs and waits until the API server uses them, which a test request shows."""
     for item in definitions:
         await apply(kube, PATHS["CustomResourceDefinition"], item)
     for kind, plural in PLURALS.items():
         url, probe = f"{API}/namespaces/default/{plural}", cloud_object(kind, "probe", PROBE)
 
-        async def in_force(url: str = url, probe: Object = probe) -> bool:
-            return (await kube.post(url, json=probe, params={"dryRun": "All"})).status_code == answer
+        async def is_enforced(url: str = url, probe: Object = probe) -> bool:
+            return (await kube.post(url, json=probe, params={"dryRun": "All"})).status_code == probe_status
 
-        await until(in_force, lambda kind=kind: f"the new schema of {kind} is not in force")
+        await until(is_enforced, describe=lambda kind=kind: f"the new schema of {kind} is not enforced")
 
 
-def _strange(items: list[Object]) -> list[Object]:
+def _with_unknown_fields(items: list[Object]) -> list[Object]:
     """Adds fields that no schema knows, and a tag in upper case."""
     for item in items:
-        item["spec"] |= STRANGE
+        item["spec"] |= UNKNOWN_FIELDS
         if item["kind"] == "VPC":
             item["spec"]["tags"] = ["Web-Shop", "Web-Shop"]
     return items
@@ -206,35 +207,38 @@ def _without_spec() -> Object:
     return item
 
 
-async def _as_expected(system: RealSystem) -> bool:
+async def _have_expected_statuses(system: RealSystem) -> bool:
     """Checks that valid objects are Ready and that the others show what is wrong."""
-    told = {key(item): text for item, text in BROKEN} | {"VPC without-spec": f"{UNREADABLE}projectReference"}
+    expected = {display_name(item): text for item, text in BROKEN} | {
+        "VPC without-spec": f"{UNREADABLE}projectReference"
+    }
     for item in await system.objects():
-        text = told.get(key(item))
-        if not (is_settled(item) if text is None else _says(item, text)):
+        text = expected.get(display_name(item))
+        if not (is_settled(item) if text is None else _reports(item, text)):
             return False
     return True
 
 
-def _says(item: Object, told: str) -> bool:
+def _reports(item: Object, expected: str) -> bool:
+    """Says whether the status shows `expected`, which has the form `Reason: part of the message`."""
     ready, message = condition(item, "Ready"), item.get("status", {}).get("message", "")
-    reason, _, words = told.partition(": ")
+    reason, _, arguments = expected.partition(": ")
     stalled = "False" if reason == "WaitingForReferences" else "True"
     return (
         is_current(item)
         and (ready.get("status"), ready.get("reason")) == ("False", reason)
-        and words in message
-        and words in ready["message"]
+        and arguments in message
+        and arguments in ready["message"]
         and condition(item, "Stalled")["status"] == stalled
     )
 
 
-async def _all_say(system: RealSystem, words: str) -> bool:
+async def _all_report(system: RealSystem, arguments: str) -> bool:
     items = await system.objects()
-    return all(is_current(item) and words in condition(item, "Ready")["message"] for item in items)
+    return all(is_current(item) and arguments in condition(item, "Ready")["message"] for item in items)
 
 
-async def _labelled(system: RealSystem) -> None:
+async def _label_all(system: RealSystem) -> None:
     """Changes a label, which must always work. `patch` fails if the API server rejects it."""
     for item in await system.objects():
         await system.patch(item["kind"], name_of(item), {"metadata": {"labels": {"team": "blue"}}})

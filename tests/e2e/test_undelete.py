@@ -8,47 +8,46 @@ import pytest
 
 from tests.component.test_undelete import GENERATED, chart
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.site import site
-from tests.e2e.test_install import TREE, newcomer
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.helm_installation import TREE, install_with_helm
+from tests.e2e.install_environment import install_environment
 from tests.support.component.commands import Commands
 from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time
 
-READY = "kubectl wait --for=condition=Ready -f tree.yaml --timeout=90s"
+WAIT_UNTIL_READY = "kubectl wait --for=condition=Ready -f tree.yaml --timeout=90s"
 UNDELETE = "XDG_STATE_HOME=$PWD aruba-hooks undelete"
 
 
-async def test_a_project_comes_back_and_deletes_its_resources_later(tmp_path: Path) -> None:
-    async with site(tmp_path) as here:
-        await newcomer(here, "doctor")
-        await here.sh("kubectl create namespace shop")
+async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later(tmp_path: Path) -> None:
+    async with install_environment(tmp_path) as env:
+        await install_with_helm(env, "doctor")
+        await env.sh("kubectl create namespace shop")
         tree = TREE.replace("namespace: default", "namespace: shop").replace("spec: {", "spec: {tags: [first], ")
-        here.write("tree.yaml", tree)
-        await here.sh(f"kubectl apply --server-side -f tree.yaml && {READY}")
-        writes = await here.writes()
-        await here.sh("aruba-hooks suspend --all -n shop && kubectl delete -f tree.yaml --wait=false")
-        await here.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection=true arubacloud.com/suspend-")
-        assert (await here.sh(f"{UNDELETE} project/shop -n shop && {READY}")).count("Undeleted") == 3
-        assert await here.writes() == writes
-        here.write("edited.yaml", tree.replace("first", "second"))
-        await here.sh("kubectl apply --server-side --dry-run=server -f edited.yaml")
+        env.write("tree.yaml", tree)
+        await env.sh(f"kubectl apply --server-side -f tree.yaml && {WAIT_UNTIL_READY}")
+        writes = await env.cloud_writes()
+        await env.sh("aruba-hooks suspend --all -n shop && kubectl delete -f tree.yaml --wait=false")
+        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection=true arubacloud.com/suspend-")
+        assert (await env.sh(f"{UNDELETE} project/shop -n shop && {WAIT_UNTIL_READY}")).count("Undeleted") == 3
+        assert await env.cloud_writes() == writes
+        env.write("edited.yaml", tree.replace("first", "second"))
+        await env.sh("kubectl apply --server-side --dry-run=server -f edited.yaml")
 
-        await here.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection- arubacloud.com/suspend=true")
-        await here.sh("kubectl delete -f tree.yaml --wait=false && kubectl delete namespace shop --wait=false")
-        refused = "kubectl create configmap probe -n shop --dry-run=server 2>&1 | grep terminated || true"
-        await here.until(lambda: here.sh(refused))
-        assert "being terminated" in await here.sh(f"! {UNDELETE} project/shop -n shop 2>&1")
-        assert await here.writes() == writes
-        await here.sh("kubectl annotate -f tree.yaml arubacloud.com/mode-")
-        await here.sh("kubectl wait --for=delete projects.arubacloud.com/shop -n shop --timeout=90s")
-        assert await here.resources() == []
+        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection- arubacloud.com/suspend=true")
+        await env.sh("kubectl delete -f tree.yaml --wait=false && kubectl delete namespace shop --wait=false")
+        await env.until_prints("kubectl create configmap probe -n shop --dry-run=server", "terminated")
+        assert "being terminated" in await env.sh(f"! {UNDELETE} project/shop -n shop 2>&1")
+        assert await env.cloud_writes() == writes
+        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/mode-")
+        await env.sh("kubectl wait --for=delete projects.arubacloud.com/shop -n shop --timeout=90s")
+        assert await env.cloud_resources() == []
 
 
 async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
-    cluster: Cluster, tmp_path: Path, monkeypatch
+    cluster: ControlPlane, tmp_path: Path, monkeypatch
 ) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     async with real_components(cluster, tmp_path) as user:

@@ -10,23 +10,33 @@ import pytest
 import yaml
 
 from hooks.aruba.model.annotations import REQUESTED
-from tests.e2e.looser import loosen
+from tests.e2e.helm_installation import (
+    REFERENCE,
+    TREE_KINDS,
+    UNINSTALL,
+    create_objects_and_wait,
+    install_with_helm,
+    read_uids,
+    upgrade_with_helm,
+)
+from tests.e2e.install_environment import InstallEnvironment, install_environment
+from tests.e2e.loose_schemas import loosen
 from tests.e2e.pages import walk
-from tests.e2e.site import Site, site
-from tests.e2e.test_install import ALL, OPTIONS, UNINSTALL, live, newcomer, uids, upgrade
 from tests.support.releases import RELEASES, extract_release
 from tests.support.stacks import stack_of
 from tools.charts import CHART
 
 pytestmark = pytest.mark.real_time
 
-SAID = "{.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.tags.type}"
-SECOND = len("2026-01-01T00:00:00")
-NEW = "registry.example/team/aruba-cloud-operator:0.1.0"
-NOT_OURS = "metadata: {name: alien, namespace: default}\nspec: {tenant: ARU-000001, tags: [UPPER CASE, UPPER CASE]}\n"
+TYPE_OF_TAGS = "{.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.tags.type}"
+LENGTH_TO_SECONDS = len("2026-01-01T00:00:00")
+NEW_IMAGE = "registry.example/team/aruba-cloud-operator:0.1.0"
+INVALID_OBJECT = (
+    "metadata: {name: outdated, namespace: default}\nspec: {tenant: ARU-000001, tags: [UPPER CASE, UPPER CASE]}\n"
+)
 
 
-def older(folder: Path) -> None:
+def write_older_chart(folder: Path) -> None:
     """Writes an older version of the chart, with CRDs that check nothing and lack `tags` of a VPC."""
     shutil.copytree(CHART, folder)
     for file in sorted((folder / "generated" / "crds").glob("*.yaml")):
@@ -38,41 +48,41 @@ def older(folder: Path) -> None:
         file.write_text(yaml.safe_dump(definition))
     controllers = folder / "generated" / "compositecontrollers.yaml"
     controllers.write_text(controllers.read_text().replace("timeout: 30s", "timeout: 25s"))
-    made = yaml.safe_load((folder / "Chart.yaml").read_text())
-    (folder / "Chart.yaml").write_text(yaml.safe_dump({**made, "version": "0.0.9", "appVersion": "0.0.9"}))
+    metadata = yaml.safe_load((folder / "Chart.yaml").read_text())
+    (folder / "Chart.yaml").write_text(yaml.safe_dump({**metadata, "version": "0.0.9", "appVersion": "0.0.9"}))
 
 
 @pytest.mark.field_case(113)
-async def test_the_release_is_upgraded_with_objects_stored(tmp_path: Path) -> None:
+async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
     """The new fields and rules apply. Stored objects stay, even those that the rules would reject now."""
-    async with site(tmp_path) as here:
-        (here.folder / "helm").unlink()
-        older(here.folder / "helm" / "aruba-cloud-operator")
-        await newcomer(here, "aruba-hooks doctor")  # it would report the old CRDs
-        await live(here)
-        here.write("alien.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{NOT_OURS}")
-        await here.sh("kubectl apply -f alien.yaml")
-        before, calls = await uids(here), await here.writes()
-        assert await here.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{SAID}'") == ""
-        shutil.rmtree(here.folder / "helm")
-        shutil.copytree(CHART.parent, here.folder / "helm")
-        assert await _timeouts(here) == {"25s"}
-        await upgrade(here)
-        assert await _timeouts(here) == {"30s"}
-        await here.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
-        assert await _controllers_applied(here) <= await _first_served(here, NEW)
-        assert await here.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{SAID}'") == "array"
-        await here.sh(f"kubectl label {ALL} --all team=blue")
-        await here.sh("kubectl wait --for=condition=Ready -f tree.yaml --timeout=60s")
-        assert (await uids(here), await here.writes()) == (before, calls)
-        refused = await here.sh("kubectl create -f alien.yaml --dry-run=server", fails=True)
-        assert "alien" in refused
-        await here.sh('kubectl patch vpc shop --type=merge -p \'{"spec":{"tags":["new-field"]}}\'')
-        await here.until(lambda: _put(here, len(calls)))
-        events = await here.sh("kubectl get events -A -o jsonpath='{.items[*].reason}'")
+    async with install_environment(tmp_path) as env:
+        (env.folder / "helm").unlink()
+        write_older_chart(env.folder / "helm" / "aruba-cloud-operator")
+        await install_with_helm(env, "aruba-hooks doctor")  # it would report the old CRDs
+        await create_objects_and_wait(env)
+        env.write("invalid.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{INVALID_OBJECT}")
+        await env.sh("kubectl apply -f invalid.yaml")
+        before, calls = await read_uids(env), await env.cloud_writes()
+        assert await env.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{TYPE_OF_TAGS}'") == ""
+        shutil.rmtree(env.folder / "helm")
+        shutil.copytree(CHART.parent, env.folder / "helm")
+        assert await _timeouts(env) == {"25s"}
+        await upgrade_with_helm(env)
+        assert await _timeouts(env) == {"30s"}
+        await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
+        assert await _time_of_last_controller_write(env) <= await _time_of_first_serving(env, NEW_IMAGE)
+        assert await env.sh(f"kubectl get crd vpcs.arubacloud.com -o jsonpath='{TYPE_OF_TAGS}'") == "array"
+        await env.sh(f"kubectl label {TREE_KINDS} --all team=blue")
+        await env.sh("kubectl wait --for=condition=Ready -f tree.yaml --timeout=60s")
+        assert (await read_uids(env), await env.cloud_writes()) == (before, calls)
+        refused = await env.sh("kubectl create -f invalid.yaml --dry-run=server", fails=True)
+        assert "outdated" in refused
+        await env.sh('kubectl patch vpc shop --type=merge -p \'{"spec":{"tags":["new-field"]}}\'')
+        await env.until(lambda: _has_sent_one_put(env, len(calls)))
+        events = await env.sh("kubectl get events -A -o jsonpath='{.items[*].reason}'")
         assert "SyncError" not in events, "no call failed meanwhile"
-        await here.sh(f"kubectl delete {ALL} --all --timeout=90s")
-        assert await here.resources() == []
+        await env.sh(f"kubectl delete {TREE_KINDS} --all --timeout=90s")
+        assert await env.cloud_resources() == []
 
 
 @pytest.mark.parametrize("commit", RELEASES)
@@ -80,72 +90,72 @@ async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: s
     """Its chart and its webhooks create a stack. The upgrade changes nothing, and one command deletes the stack."""
     old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
     source = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
-    async with site(tmp_path) as here:
-        await newcomer(here, "helm install aruba", "rollout status", "aruba-hooks doctor")
-        here.write("source.yaml", {"controller": {"extraEnv": source}})
-        await here.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f aruba-values.yaml -f source.yaml")
-        here.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))
-        await here.sh("kubectl wait --for=condition=Established crd --all && kubectl apply -f stack.yaml")
-        await here.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
-        assert REQUESTED not in await here.sh("kubectl get securityrules -o yaml"), "the old webhooks run"
-        calls = await here.writes()
+    async with install_environment(tmp_path) as env:
+        await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")
+        env.write("source.yaml", {"controller": {"extraEnv": source}})
+        await env.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f aruba-values.yaml -f source.yaml")
+        env.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))
+        await env.sh("kubectl wait --for=condition=Established crd --all && kubectl apply -f stack.yaml")
+        await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
+        assert REQUESTED not in await env.sh("kubectl get securityrules -o yaml"), "the old webhooks run"
+        calls = await env.cloud_writes()
 
-        await here.sh(f"helm upgrade aruba {CHART} -n aruba-system --reuse-values --set-json 'controller.extraEnv=[]'")
-        await here.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
-        await here.sh("aruba-hooks reconcile --all --timeout 5m")
-        await here.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
-        assert await here.writes() == calls
-        assert "dbaas" not in await here.sh("kubectl get crd,compositecontrollers -o name"), "groups stay off"
-        await here.sh(f"aruba-hooks doctor --back-to {old}/crds")
+        await env.sh(f"helm upgrade aruba {CHART} -n aruba-system --reuse-values --set-json 'controller.extraEnv=[]'")
+        await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
+        await env.sh("aruba-hooks reconcile --all --timeout 5m")
+        await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
+        assert await env.cloud_writes() == calls
+        assert "dbaas" not in await env.sh("kubectl get crd,compositecontrollers -o name"), "groups stay off"
+        await env.sh(f"aruba-hooks doctor --back-to {old}/crds")
 
-        await here.sh("kubectl delete -f stack.yaml --timeout=90s")
-        assert await here.resources() == []
+        await env.sh("kubectl delete -f stack.yaml --timeout=90s")
+        assert await env.cloud_resources() == []
 
 
-async def _timeouts(here: Site) -> set[str]:
+async def _timeouts(env: InstallEnvironment) -> set[str]:
     """Returns the timeouts of the sync hooks of all controllers."""
-    said = "{.items[*].spec.hooks.sync.webhook.timeout}"
-    return set((await here.sh(f"kubectl get compositecontrollers -o jsonpath='{said}'")).split())
+    path = "{.items[*].spec.hooks.sync.webhook.timeout}"
+    return set((await env.sh(f"kubectl get compositecontrollers -o jsonpath='{path}'")).split())
 
 
-async def _controllers_applied(here: Site) -> str:
+async def _time_of_last_controller_write(env: InstallEnvironment) -> str:
     """Returns the second in which the last CompositeController was written."""
-    items = json.loads(await here.sh("kubectl get compositecontrollers -o json --show-managed-fields"))["items"]
-    return max(entry["time"][:SECOND] for item in items for entry in item["metadata"]["managedFields"])
+    items = await env.items("compositecontrollers --show-managed-fields")
+    return max(entry["time"][:LENGTH_TO_SECONDS] for item in items for entry in item["metadata"]["managedFields"])
 
 
-async def _first_served(here: Site, image: str) -> str:
+async def _time_of_first_serving(env: InstallEnvironment, image: str) -> str:
     """Returns the second in which the first of the two Pods with this image started to serve, from their logs."""
-    pods = json.loads(await here.sh("kubectl -n aruba-system get pods -o json"))["items"]
+    pods = await env.items("pods -n aruba-system")
     names = [pod["metadata"]["name"] for pod in pods if pod["spec"]["containers"][0]["image"] == image]
     assert len(names) == 2
-    lines = [json.loads(line) for name in names for line in here.node.logs(name).splitlines() if line[0] == "{"]
-    return min(line["timestamp"][:SECOND] for line in lines if line["message"] == "serving")
+    lines = [json.loads(line) for name in names for line in env.node.logs(name).splitlines() if line[0] == "{"]
+    return min(line["timestamp"][:LENGTH_TO_SECONDS] for line in lines if line["message"] == "serving")
 
 
-async def _put(here: Site, since: int) -> bool:
-    return [call.split()[0] for call in (await here.writes())[since:]] == ["PUT"]
+async def _has_sent_one_put(env: InstallEnvironment, since: int) -> bool:
+    return [call.split()[0] for call in (await env.cloud_writes())[since:]] == ["PUT"]
 
 
 async def test_kinds_that_were_applied_are_taken_over_with_their_objects(tmp_path: Path) -> None:
     """The CRDs were installed with `kubectl apply -k crds`. The Helm release takes them over and changes no object."""
-    async with site(tmp_path) as here:
-        await here.sh("kubectl apply -k crds && kubectl wait --for=condition=Established crd --all")
-        await newcomer(here, "helm install aruba", "rollout status", "aruba-hooks doctor")
-        await here.sh("kubectl create -f - <<'Y'\n" + PROJECT + "Y")
-        before = await uids(here)
-        refused = await here.sh(
+    async with install_environment(tmp_path) as env:
+        await env.sh("kubectl apply -k crds && kubectl wait --for=condition=Established crd --all")
+        await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")
+        await env.sh("kubectl create -f - <<'Y'\n" + PROJECT + "Y")
+        before = await read_uids(env)
+        refused = await env.sh(
             "helm install aruba ./helm/aruba-cloud-operator -n aruba-system -f aruba-values.yaml", fails=True
         )
         assert "cannot be imported into the current release" in refused
-        await walk(here, OPTIONS, ["Take over existing CRDs"])
-        await here.sh("kubectl wait --for=condition=Ready project/first --timeout=90s")
-        assert await uids(here) == before
-        calls, there = await here.writes(), await here.resources()
-        await walk(here, UNINSTALL, ["Aruba operator: keep only the cloud resources"])
-        assert "arubacloud.com" not in await here.sh("kubectl get crd -o name")
-        assert (await here.writes(), await here.resources()) == (calls, there)
-        assert len(there) == 1
+        await walk(env, REFERENCE, ["Take over existing CRDs"])
+        await env.sh("kubectl wait --for=condition=Ready project/first --timeout=90s")
+        assert await read_uids(env) == before
+        calls, resources = await env.cloud_writes(), await env.cloud_resources()
+        await walk(env, UNINSTALL, ["Aruba operator: keep only the cloud resources"])
+        assert "arubacloud.com" not in await env.sh("kubectl get crd -o name")
+        assert (await env.cloud_writes(), await env.cloud_resources()) == (calls, resources)
+        assert len(resources) == 1
 
 
 PROJECT = """apiVersion: arubacloud.com/v1alpha1

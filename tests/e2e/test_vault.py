@@ -10,61 +10,58 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.e2e.helm_installation import create_objects_and_wait, install_with_helm
+from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import walk
-from tests.e2e.site import Site, site
-from tests.e2e.test_install import live, newcomer
-from tests.process.vault import bao
+from tests.process.vault.bao import running_dev_server
 from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
 VAULT = "docs/operate/vault.md"
 TEAMS = "docs/operate/teams-cloud.md"
-OTHER = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: other, namespace: default}\n"
+OTHER_PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: other, namespace: default}\n"
 
 
-async def test_hooks_that_log_in_to_vault_by_their_service_account(tmp_path: Path) -> None:
+async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path: Path) -> None:
     """The cluster has no secret of Vault. The API server rejects a tenant that the Namespace does not allow."""
-    bao.needed()
     (tmp_path / "bao").mkdir()
-    with bao.dev(tmp_path / "bao") as server:
-        async with site(tmp_path) as here:
-            here.environ |= {"BAO_ADDR": server.url, "BAO_TOKEN": server.token}
-            await newcomer(here, "helm install aruba", "rollout status", "aruba-hooks doctor")
-            await _furnished(here)
-            await walk(
-                here, VAULT, ["4. Configure the operator"], edit=lambda _, text: _with_bao(here, server.url, text)
-            )
-            await here.sh("kubectl annotate namespace default arubacloud.com/tenants=ARU-000001")
-            await here.sh("kubectl create namespace team-blue && kubectl create namespace team-green")
-            await walk(here, TEAMS, list(dict.fromkeys(step.section for step in steps(TEAMS))))
-            await here.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
-            await live(here)
-            here.write("other.yaml", f"{OTHER}spec: {{tenant: ARU-000002}}\n")
-            assert "ARU-000002" in await here.sh("kubectl apply -f other.yaml", fails=True)
-            report = await here.sh("aruba-hooks doctor")
+    with running_dev_server(tmp_path / "bao") as server:
+        async with install_environment(tmp_path) as env:
+            env.environ |= {"BAO_ADDR": server.url, "BAO_TOKEN": server.token}
+            await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")
+            await _configure_vault(env)
+            await walk(env, VAULT, ["4. Configure the operator"], edit=lambda _, text: _with_bao(env, server.url, text))
+            await env.sh("kubectl annotate namespace default arubacloud.com/tenants=ARU-000001")
+            await env.sh("kubectl create namespace team-blue && kubectl create namespace team-green")
+            await walk(env, TEAMS, list(dict.fromkeys(step.section for step in steps(TEAMS))))
+            await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
+            await create_objects_and_wait(env)
+            env.write("other.yaml", f"{OTHER_PROJECT}spec: {{tenant: ARU-000002}}\n")
+            assert "ARU-000002" in await env.sh("kubectl apply -f other.yaml", fails=True)
+            report = await env.sh("aruba-hooks doctor")
             assert "fail" not in report
-            await here.sh("kubectl delete project shop --timeout=90s")
-            assert await here.resources() == []
+            await env.sh("kubectl delete project shop --timeout=90s")
+            assert await env.cloud_resources() == []
 
 
-async def _furnished(here: Site) -> None:
+async def _configure_vault(env: InstallEnvironment) -> None:
     """Follows the page, with the address and key of this test."""
 
-    async def reachable(command: str) -> str:
-        return await here.sh(command.replace("https://kubernetes.example:6443", here.cluster.url))
+    async def with_cluster_url(command: str) -> str:
+        return await env.sh(command.replace("https://kubernetes.example:6443", env.cluster.url))
 
-    async def known(command: str) -> str:
-        return await here.sh(command.replace("client-id=cmp-5a1b7c", "client-id=aruba-local"))
+    async def with_simulator_key(command: str) -> str:
+        return await env.sh(command.replace("client-id=cmp-5a1b7c", "client-id=aruba-local"))
 
-    (here.folder / "ca.crt").write_bytes((here.cluster.folder / "ca.crt").read_bytes())
+    (env.folder / "ca.crt").write_bytes((env.cluster.folder / "ca.crt").read_bytes())
     sections = ["1. Store the API keys", "2. Create a read-only policy", "3. Let the operator log in"]
-    await walk(here, VAULT, sections, {"kubernetes_host=": reachable, "bao kv put": known})
+    await walk(env, VAULT, sections, {"kubernetes_host=": with_cluster_url, "bao kv put": with_simulator_key})
 
 
-def _with_bao(here: Site, url: str, text: str) -> str:
+def _with_bao(env: InstallEnvironment, url: str, text: str) -> str:
     """Removes the CA, since a development server has no TLS."""
-    values = yaml.safe_load(here.with_cloud(text))
+    values = yaml.safe_load(env.with_simulator_url(text))
     vault = values["config"]["auth"]["multi"]["vault"]
     del vault["ca"]
     vault["address"] = url

@@ -1,4 +1,4 @@
-"""`status` is one field for `managedFields`. A real API server shows what that means for objects of a release."""
+"""Checks on a real API server that `status` is one field in `managedFields`, also for objects of an earlier release."""
 
 from __future__ import annotations
 
@@ -9,32 +9,32 @@ import pytest
 import yaml
 
 from hooks.common.http import AsyncClient, Response
-from tests.e2e.controlplane.cluster import Cluster, apply
-from tests.e2e.installed import PATHS
-from tests.e2e.waiting import until
+from tests.e2e.controlplane.cluster import ControlPlane, apply
+from tests.e2e.metacontroller import PATHS
 from tests.support.pages import TOP
 from tests.support.releases import RELEASES, extract_release
 from tests.support.types import Object
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 
 GROUP = "whole-status.example"
 """No other test of the shared cluster uses these kinds."""
-WHOLE: Object = {"f:status": {}}
+ATOMIC_STATUS: Object = {"f:status": {}}
 KINDS = [
     ("crds/projects.yaml", {"tenant": "ARU-000001"}, "resourceID"),
     ("component-operator/crds/components.yaml", {"sourceRef": {"blueprint": {"name": "shop"}}}, "lastAppliedDigest"),
 ]
 
 
-class Stored:
+class StoredObject:
     """One object, and the ways in which programs write to it."""
 
     def __init__(self, kube: AsyncClient, definition: Object, spec: Object) -> None:
         names = definition["spec"]["names"]
         self.kube, self.path = kube, f"/apis/{GROUP}/v1alpha1/namespaces/default/{names['plural']}/shop"
-        self.named = {"apiVersion": f"{GROUP}/v1alpha1", "kind": names["kind"], "metadata": {"name": "shop"}}
-        self.manifest = {**self.named, "spec": spec}
+        self.header = {"apiVersion": f"{GROUP}/v1alpha1", "kind": names["kind"], "metadata": {"name": "shop"}}
+        self.manifest = {**self.header, "spec": spec}
 
     async def live(self) -> Object:
         return dict((await self.kube.get(self.path)).json())
@@ -43,16 +43,17 @@ class Stored:
         headers, params = {"Content-Type": "application/apply-patch+yaml"}, {"fieldManager": manager, **params}
         return await self.kube.patch(self.path + part, params=params, content=json.dumps(item), headers=headers)
 
-    async def reply(self, status: Object, **params: str) -> Object:
+    async def write_status(self, status: Object, **params: str) -> Object:
         """Writes the status as Metacontroller does. Returns the fields that it then manages."""
         item, params = {**await self.live(), "status": status}, {"fieldManager": "metacontroller", **params}
-        answer = await self.kube.put(f"{self.path}/status", params=params, json=item)
-        assert answer.status_code == 200, answer.text
-        entries = answer.json()["metadata"]["managedFields"]
+        response = await self.kube.put(f"{self.path}/status", params=params, json=item)
+        assert response.status_code == 200, response.text
+        entries = response.json()["metadata"]["managedFields"]
         return dict(next(entry["fieldsV1"] for entry in entries if entry["manager"] == "metacontroller"))
 
 
-async def define(kube: AsyncClient, text: str) -> Object:
+async def install_crd_copy(kube: AsyncClient, text: str) -> Object:
+    """Installs a CRD in the API group of these tests, and returns it."""
     definition = yaml.safe_load(text)
     definition["metadata"]["name"] = f"{definition['spec']['names']['plural']}.{GROUP}"
     definition["spec"]["group"] = GROUP
@@ -61,47 +62,47 @@ async def define(kube: AsyncClient, text: str) -> Object:
 
 
 @pytest.mark.parametrize(("file", "spec", "field"), KINDS, ids=["aruba", "component"])
-async def test_an_object_of_a_release_goes_on(
-    cluster: Cluster, tmp_path: Path, file: str, spec: Object, field: str
+async def test_an_object_of_an_earlier_release_keeps_its_status(
+    cluster: ControlPlane, tmp_path: Path, file: str, spec: Object, field: str
 ) -> None:
     first, second = ({"observedGeneration": 1, field: value} for value in ("first", "second"))
     async with cluster.client() as kube:
-        definition = await define(kube, (extract_release(RELEASES[-1], tmp_path, file) / file).read_text())
-        one = Stored(kube, definition, spec)
+        definition = await install_crd_copy(kube, (extract_release(RELEASES[-1], tmp_path, file) / file).read_text())
+        stored = StoredObject(kube, definition, spec)
 
         async def created() -> bool:
-            answer = await one.apply(one.manifest, "gitops")
-            assert answer.status_code in (201, 404), answer.text
-            return answer.status_code == 201
+            response = await stored.apply(stored.manifest, "gitops")
+            assert response.status_code in (201, 404), response.text
+            return response.status_code == 201
 
         async def upgraded() -> bool:
-            return await one.reply(second, dryRun="All") == WHOLE
+            return await stored.write_status(second, dryRun="All") == ATOMIC_STATUS
 
         try:
             await until(created)
-            assert f"f:{field}" in (await one.reply(first))["f:status"]
-            before = await one.live()
-            await define(kube, (TOP / file).read_text())
-            await until(upgraded, lambda: "the status is not one field")
-            assert await one.live() == before
+            assert f"f:{field}" in (await stored.write_status(first))["f:status"]
+            before = await stored.live()
+            await install_crd_copy(kube, (TOP / file).read_text())
+            await until(upgraded, describe=lambda: "the status is not one field")
+            assert await stored.live() == before
 
             # Flux and Argo CD apply manifests, and an exported one has a status.
-            for manifest in (one.manifest, {**one.manifest, "status": second}, one.manifest):
-                answer = await one.apply(manifest, "gitops")
-                assert (answer.status_code, answer.json()["status"]) == (200, first), answer.text
+            for manifest in (stored.manifest, {**stored.manifest, "status": second}, stored.manifest):
+                response = await stored.apply(manifest, "gitops")
+                assert (response.status_code, response.json()["status"]) == (200, first), response.text
 
             # A part cannot replace the record of the resource by mistake.
-            part = {**one.named, "status": {"observedGeneration": 1}}
-            assert (await one.apply(part, "other", "/status")).status_code == 409
+            part = {**stored.header, "status": {"observedGeneration": 1}}
+            assert (await stored.apply(part, "other", "/status")).status_code == 409
 
             # `undelete` merges fields into the status, and a restore may apply all of it.
             headers = {"Content-Type": "application/merge-patch+json"}
-            merged = await kube.patch(f"{one.path}/status", json={"status": {field: "second"}}, headers=headers)
+            merged = await kube.patch(f"{stored.path}/status", json={"status": {field: "second"}}, headers=headers)
             assert merged.json()["status"] == second
-            restored = await one.apply({**one.named, "status": first}, "restore", "/status", force="true")
+            restored = await stored.apply({**stored.header, "status": first}, "restore", "/status", force="true")
             assert restored.json()["status"] == first
 
-            assert await one.reply(second) == WHOLE
-            assert (await one.live())["metadata"]["generation"] == 1
+            assert await stored.write_status(second) == ATOMIC_STATUS
+            assert (await stored.live())["metadata"]["generation"] == 1
         finally:
             await kube.delete(f"{PATHS['CustomResourceDefinition']}/{definition['metadata']['name']}")

@@ -14,10 +14,10 @@ EXAMPLE = TOP / "examples/shop/.github/workflows/check.yaml"
 
 
 def test_actionlint_finds_nothing():
-    done = subprocess.run(
+    result = subprocess.run(
         [binary("actionlint"), *WORKFLOWS, EXAMPLE], cwd=TOP, capture_output=True, text=True, check=False
     )
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert result.returncode == 0, result.stdout + result.stderr
 
 
 @pytest.mark.parametrize("file", WORKFLOWS, ids=lambda file: file.name)

@@ -15,5 +15,5 @@ for enabled in (False, True):
 
 
 def test_hvac_is_loaded_at_startup_in_vault_mode_only():
-    done = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=True)
-    assert done.stdout.split() == ["False", "True"]
+    result = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=True)
+    assert result.stdout.split() == ["False", "True"]

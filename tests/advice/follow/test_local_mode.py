@@ -21,7 +21,7 @@ from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import Scripted, read_printed
 from tests.advice.shell import OUR_COMMAND
-from tests.process.local.command import KUBECTL
+from tests.process.local.process import KUBECTL
 from tests.process.local.test_local_command import PROJECT
 
 pytestmark = pytest.mark.real_time

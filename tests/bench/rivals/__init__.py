@@ -1,5 +1,5 @@
-"""The Component operator beside Flux, Helm and a plain client, on a real control plane.
+"""Compares the Component operator with Flux, Helm and a plain client, on a real control plane.
 
-`loads` has what they install, `stage` where they do it, and `sides` who does it. `life` measures one side, and
-`races` compares the sides.
+Each of these tools is a "side", and what it installs is a "load". `measurement` measures one side, and `comparisons`
+has the scenarios.
 """

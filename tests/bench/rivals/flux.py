@@ -8,10 +8,10 @@ from contextlib import asynccontextmanager
 from tempfile import TemporaryDirectory
 
 from tests.bench.process import running
+from tests.bench.rivals.cluster import WORKERS, BenchCluster, definitions
 from tests.bench.rivals.loads import NAMESPACE, Chart, Load, Manifests
-from tests.bench.rivals.sides import Operator, Side, Start, order
-from tests.bench.rivals.stage import WORKERS, Stage, definitions
-from tests.bench.rivals.watched import watching
+from tests.bench.rivals.sides import Operator, Side, Start, resource_manifest
+from tests.bench.rivals.watches import watching
 from tests.support.types import Object
 
 INTERVAL = "10m"
@@ -26,11 +26,13 @@ class Kustomizations(Operator):
     VARIABLE, API, KIND = "KUSTOMIZE_CONTROLLER", "kustomize.toolkit.fluxcd.io/v1", "Kustomization"
     FLAGS = (f"--concurrent-ssa={WORKERS}",)
 
-    def orders(self, load: Manifests, _version: str) -> list[Object]:
+    def manifests(self, load: Manifests, _version: str) -> list[Object]:
         spec = {"sourceRef": {"kind": "GitRepository", "name": load.name}, "interval": INTERVAL}
         spec |= {"prune": True, "wait": True}
         return [
-            order(self.API, self.KIND, name, path=f"apps/{name}", dependsOn=[{"name": after}] * bool(after), **spec)
+            resource_manifest(
+                self.API, self.KIND, name, path=f"apps/{name}", dependsOn=[{"name": after}] * bool(after), **spec
+            )
             for name, _, after, _ in load.folders
         ]
 
@@ -39,11 +41,11 @@ class HelmReleases(Operator):
     VARIABLE, API, KIND = "HELM_CONTROLLER", "helm.toolkit.fluxcd.io/v2", "HelmRelease"
     FLAGS = ()
 
-    def orders(self, load: Chart, version: str) -> list[Object]:
+    def manifests(self, load: Chart, version: str) -> list[Object]:
         spec = {"chartRef": {"kind": "HelmChart", "name": load.name}, "interval": INTERVAL}
-        return [order(self.API, self.KIND, load.name, values=load.values(version), **spec)]
+        return [resource_manifest(self.API, self.KIND, load.name, values=load.values(version), **spec)]
 
-    def shows(self, _status: Object, _revision: str) -> bool:
+    def has_revision(self, _status: Object, _revision: str) -> bool:
         """Only the values change, and the generation follows them."""
         return True
 
@@ -54,20 +56,20 @@ def flux_for(load: Load, *flags: str) -> dict[str, Start]:
     program = os.environ.get(side.VARIABLE)
 
     @asynccontextmanager
-    async def start(stage: Stage) -> AsyncIterator[Side]:
+    async def start(bench: BenchCluster) -> AsyncIterator[Side]:
         crds = definitions(f"{side.VARIABLE}_CRDS")
         assert crds, f"{side.VARIABLE}_CRDS is not set: name the file with the CRDs of {side.VARIABLE}"
-        await stage.admin.apply(*crds)
-        await stage.admin.until_served(side.KIND)
-        own = {"KUBECONFIG": str(await stage.account("flux")), "HOME": str(stage.folder)}
+        await bench.admin.apply(*crds)
+        await bench.admin.until_served(side.KIND)
+        own = {"KUBECONFIG": str(await bench.account_kubeconfig("flux")), "HOME": str(bench.folder)}
         command = [program, "--metrics-addr=0", "--health-addr=0", f"--concurrent={WORKERS}", *side.FLAGS, *flags]
         with TemporaryDirectory(prefix="bench-", dir=IN_MEMORY) as scratch:
             async with (
-                running(command, stage.folder / "flux.log", environ=own | {"TMPDIR": scratch}) as process,
+                running(command, bench.folder / "flux.log", environ=own | {"TMPDIR": scratch}) as process,
                 watching(
-                    stage.admin.client, f"/apis/{side.API}/namespaces/{NAMESPACE}/{side.KIND.lower()}s"
+                    bench.admin.client, f"/apis/{side.API}/namespaces/{NAMESPACE}/{side.KIND.lower()}s"
                 ) as watched,
             ):
-                yield side(stage, watched, {"flux": [process.child.pid]})
+                yield side(bench, watched, {"flux": [process.child.pid]})
 
     return {"flux": start} if program else {}

@@ -1,30 +1,27 @@
-"""The life of several stacks with Aruba's Go operator of December 2025, beside the same with ours.
+"""Creates and deletes several stacks with Aruba's Go operator of December 2025, and with our operator.
 
 Each side gets a new control plane and a new simulated cloud.
 """
 
 from __future__ import annotations
 
-import asyncio
 import json
 import os
 import time
 from contextlib import AsyncExitStack
-from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.local.stack import serve_app
 from hooks.common.http import AsyncClient
+from tests.bench.environment import CountingCloud
 from tests.bench.figures import Figure
 from tests.bench.objects import for_each
 from tests.bench.process import Process, cpu_seconds, running
-from tests.bench.rig import Cloud
-from tests.bench.rivals.races import Run, medians
-from tests.bench.rivals.stage import Admin, definitions
-from tests.bench.rivals.watched import watching
+from tests.bench.rivals.cluster import Admin, definitions
+from tests.bench.rivals.comparisons import Run, medians
+from tests.bench.rivals.watches import watching
 from tests.bench.stacks import stacks
-from tests.e2e.controlplane.cluster import HOST, Cluster, free_ports
+from tests.e2e.controlplane.cluster import HOST, ControlPlane, free_ports, temporary_control_plane
 from tests.support.stacks import stack_of
 from tests.support.types import Object
 
@@ -35,7 +32,7 @@ FIELDS = {"zone": "dataCenter", "sizeGB": "sizeGb", "elasticIPReference": "elast
 """Our names, and those of its CRDs."""
 
 
-async def race(count: int) -> list[Figure]:
+async def compare(count: int) -> list[Figure]:
     async def once() -> Run:
         run = Run()
         run.add("ours", await stacks(count, real=True))
@@ -51,28 +48,26 @@ async def race(count: int) -> list[Figure]:
 async def _stacks(count: int) -> list[Figure]:
     items = [_translated(item) for number in range(count) for item in stack_of("full", f"shop-{number}")]
     async with AsyncExitStack() as opened:
-        cluster = Cluster(Path(opened.enter_context(TemporaryDirectory(prefix="bench-"))))
-        opened.callback(cluster.stop)
-        await asyncio.to_thread(cluster.start)
+        cluster = opened.enter_context(temporary_control_plane())
         kube = await opened.enter_async_context(cluster.client())
         admin, process = Admin(kube), await _start(opened, cluster, kube)
         kinds = {item["kind"] for item in items}
         watched = {kind: await opened.enter_async_context(watching(kube, _path(kind))) for kind in kinds}
 
-        async def until(wanted) -> float:
+        async def time_when_all(wanted) -> float:
             for kind, objects in watched.items():
                 await objects.until([item["metadata"]["name"] for item in items if item["kind"] == kind], wanted)
             return time.monotonic()
 
         async def create(item: Object) -> None:
-            answer = await kube.post(_path(item["kind"]), json=item)
-            assert answer.is_success, answer.text
+            response = await kube.post(_path(item["kind"]), json=item)
+            assert response.is_success, response.text
 
         began, cpu, plane_cpu = time.monotonic(), process.cpu(), sum(map(cpu_seconds, cluster.pids))
         await for_each(items, create)
-        active = await until(_is_up)
+        active = await time_when_all(_is_up)
         await for_each(items, admin.remove)
-        gone = await until(lambda item: item is None)
+        gone = await time_when_all(lambda item: item is None)
         return [
             Figure("to_active", active - began, "seconds"),
             Figure("to_gone", gone - active, "seconds"),
@@ -83,9 +78,9 @@ async def _stacks(count: int) -> list[Figure]:
         ]
 
 
-async def _start(opened: AsyncExitStack, cluster: Cluster, kube: AsyncClient) -> Process:
+async def _start(opened: AsyncExitStack, cluster: ControlPlane, kube: AsyncClient) -> Process:
     """Starts the operator, with the simulator in place of all addresses of the cloud."""
-    admin, cloud, crds = Admin(kube), await serve_app(opened, Cloud()), definitions("GO_OPERATOR_CRDS")
+    admin, cloud, crds = Admin(kube), await serve_app(opened, CountingCloud()), definitions("GO_OPERATOR_CRDS")
     settings = {"api-gateway": cloud, "keycloak-url": f"{cloud}/auth", "realm-api": "cmp-new-apikey"}
     key, meta = (
         {"client-id": "aruba-local", "client-secret": "aruba-local-secret"},
@@ -103,7 +98,7 @@ async def _start(opened: AsyncExitStack, cluster: Cluster, kube: AsyncClient) ->
     command = [os.environ["GO_OPERATOR"], f"--kubeconfig={cluster.admin}", "--health-probe-bind-address=0"]
     command += [f"--metrics-bind-address={HOST}:{metrics}", "--metrics-secure=false"]
     process = await opened.enter_async_context(running(command, cluster.folder / "go.log", metrics))
-    await process.ready("Starting workers", len({item["kind"] for item in stack_of("full")}))
+    await process.until_ready("Starting workers", len({item["kind"] for item in stack_of("full")}))
     return process
 
 

@@ -13,21 +13,23 @@ from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
 from hooks.component.sources.blueprints import revision_of
 from hooks.manifests import all_controllers
 from tests.bench.objects import for_each
-from tests.bench.process import Process, running
+from tests.bench.process import Process, port_of, running, start_webhooks
+from tests.bench.rivals.cluster import CHART, WORKERS, BenchCluster
 from tests.bench.rivals.loads import FIRST, NAMESPACE, Chart, Load
-from tests.bench.rivals.sides import Operator, order
-from tests.bench.rivals.stage import CHART, WORKERS, Stage
-from tests.bench.rivals.watched import Watched, watching
-from tests.bench.shipped import PYTHON, metacontroller_flags
+from tests.bench.rivals.sides import Operator, resource_manifest
+from tests.bench.rivals.watches import WatchedCollection, watching
+from tests.bench.shipped import metacontroller_flags
 from tests.e2e.controlplane.cluster import HOST, free_ports
-from tests.e2e.installed import BINARY, MC_ACCOUNT, MC_NAMESPACE, install_controllers
+from tests.e2e.metacontroller import BINARY, MC_ACCOUNT, MC_NAMESPACE, install_controllers
 from tests.support.types import Object
 
 
 class Ours(Operator):
-    def __init__(self, stage: Stage, watched: Watched, replicas: list[Process], metacontroller: Process) -> None:
+    def __init__(
+        self, bench: BenchCluster, watched: WatchedCollection, replicas: list[Process], metacontroller: Process
+    ) -> None:
         pids = {"hooks": [item.child.pid for item in replicas], "metacontroller": [metacontroller.child.pid]}
-        super().__init__(stage, watched, pids)
+        super().__init__(bench, watched, pids)
         self._replicas = replicas
         self._blueprint_revision = ""
 
@@ -40,7 +42,7 @@ class Ours(Operator):
         await for_each(_blueprints(load, version), store, WORKERS)
         await super().roll_out(load, version, revision)
 
-    def shows(self, status: Object, revision: str) -> bool:
+    def has_revision(self, status: Object, revision: str) -> bool:
         return status.get("lastAppliedRevision") in (revision, self._blueprint_revision)
 
     async def delete(self, load: Load) -> None:
@@ -53,9 +55,11 @@ class Ours(Operator):
                 await for_each(blueprints, self._admin.remove, WORKERS)
                 await watched.until(names, lambda item: item is None)
 
-    def orders(self, load: Load, version: str) -> list[Object]:
+    def manifests(self, load: Load, version: str) -> list[Object]:
         def component(name: str, path: str, **spec: object) -> Object:
-            return order(API_VERSION, "Component", name, **{"sourceRef": load.source.ref, "path": path} | spec)
+            return resource_manifest(
+                API_VERSION, "Component", name, **{"sourceRef": load.source.ref, "path": path} | spec
+            )
 
         if isinstance(load, Chart):
             return [component(load.name, load.name, values=load.values(version))]
@@ -79,36 +83,33 @@ class Ours(Operator):
 
 def _blueprints(load: Load, version: str) -> list[Object]:
     folders = [] if isinstance(load, Chart) else [folder for folder in load.folders if folder.own_source]
-    return [order(API_VERSION, "Blueprint", folder.name, files=folder.files(version)) for folder in folders]
+    return [resource_manifest(API_VERSION, "Blueprint", folder.name, files=folder.files(version)) for folder in folders]
 
 
 @asynccontextmanager
-async def ours(stage: Stage, replicas: int = 1) -> AsyncIterator[Ours]:
+async def ours(bench: BenchCluster, replicas: int = 1) -> AsyncIterator[Ours]:
     async with AsyncExitStack() as opened:
-        ports = free_ports(2 * replicas + 1)
-        kubeconfig, hooks = await stage.cluster.account(OPERATOR_NAMESPACE, ACCOUNT), []
-        (empty := stage.folder / "empty").mkdir(exist_ok=True)
+        kubeconfig, hooks, ports = await bench.cluster.account_kubeconfig(OPERATOR_NAMESPACE, ACCOUNT), [], []
         for number in range(replicas):
-            port, metrics = ports[number], ports[replicas + number]
-            command = [PYTHON, "-m", "hooks", "serve", "--operator=component", f"--kubeconfig={kubeconfig}"]
-            command += [f"--port={port}", f"--metrics-port={metrics}", f"--config-dir={empty}", f"--secret-dir={empty}"]
-            hooks.append(
-                await opened.enter_async_context(running(command, stage.folder / f"hooks-{number}.log", metrics))
+            folder = bench.folder / f"hooks-{number}"
+            process, url = await start_webhooks(
+                opened, folder, "--operator=component", secret={}, kubeconfig=kubeconfig
             )
-        address = ports[0] if replicas == 1 else await opened.enter_async_context(_service(ports[:replicas]))
+            hooks.append(process)
+            ports.append(port_of(url))
+        address = ports[0] if replicas == 1 else await opened.enter_async_context(_service(ports))
         names = operator_names(f"http://{HOST}:{address}", ("gitrepositories", "helmcharts"))
-        await install_controllers(stage.admin.client, all_controllers(names))
-        for hook in hooks:
-            await hook.ready("serving")
-        command = [BINARY, f"--kubeconfig={await stage.cluster.account(MC_NAMESPACE, MC_ACCOUNT)}"]
+        await install_controllers(bench.admin.client, all_controllers(names))
+        (metrics,) = free_ports(1)
+        command = [BINARY, f"--kubeconfig={await bench.cluster.account_kubeconfig(MC_NAMESPACE, MC_ACCOUNT)}"]
         command += [
             *metacontroller_flags(CHART),
-            f"--metrics-address={HOST}:{ports[-1]}",
+            f"--metrics-address={HOST}:{metrics}",
             "--health-probe-bind-address=0",
         ]
-        process = await opened.enter_async_context(running(command, stage.folder / "metacontroller.log", ports[-1]))
+        process = await opened.enter_async_context(running(command, bench.folder / "metacontroller.log", metrics))
         path = f"/apis/{API_VERSION}/namespaces/{NAMESPACE}/components"
-        yield Ours(stage, await opened.enter_async_context(watching(stage.admin.client, path)), hooks, process)
+        yield Ours(bench, await opened.enter_async_context(watching(bench.admin.client, path)), hooks, process)
 
 
 @asynccontextmanager

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import asyncio
 import json
-import os
 import resource
 import time
 from abc import ABC, abstractmethod
@@ -14,15 +12,17 @@ from pathlib import Path
 from typing import Protocol
 
 from tests.bench.objects import for_each
-from tests.bench.process import family, family_cpu_seconds, peak_memory
+from tests.bench.process import peak_memory, process_tree, tree_cpu_seconds
+from tests.bench.rivals.cluster import WORKERS, Admin, BenchCluster
 from tests.bench.rivals.loads import FIRST, NAMESPACE, Chart, Load, Manifests
-from tests.bench.rivals.stage import WORKERS, Admin, Stage
-from tests.bench.rivals.watched import Watched
-from tests.e2e.programs import binary
+from tests.bench.rivals.watches import WatchedCollection
+from tests.e2e.controlplane.processes import run_helm
 from tests.support.types import Object
 
 
 class Side(Protocol):
+    """One of the tools that are compared."""
+
     async def roll_out(self, load: Load, version: str, revision: str) -> None:
         """Returns when this version is ready. `revision` is what the source shows."""
 
@@ -36,24 +36,25 @@ class Side(Protocol):
         """Returns the peak megabytes so far, by program."""
 
 
-Start = Callable[[Stage], AbstractAsyncContextManager[Side]]
+Start = Callable[[BenchCluster], AbstractAsyncContextManager[Side]]
 
 
 class Operator(ABC):
     """A side that is given objects, and says in their status when they are ready. `pids` has its programs."""
 
-    def __init__(self, stage: Stage, watched: Watched, pids: dict[str, list[int]]) -> None:
-        self._admin, self._watched, self._pids = stage.admin, watched, pids
+    def __init__(self, bench: BenchCluster, watched: WatchedCollection, pids: dict[str, list[int]]) -> None:
+        self._admin, self._watched, self._pids = bench.admin, watched, pids
 
     @abstractmethod
-    def orders(self, load: Load, version: str) -> list[Object]:
+    def manifests(self, load: Load, version: str) -> list[Object]:
         """Returns the objects that ask for this version."""
 
-    def shows(self, status: Object, revision: str) -> bool:
+    def has_revision(self, status: Object, revision: str) -> bool:
+        """Says whether the status is about this revision of the source."""
         return bool(status.get("lastAppliedRevision") == revision)
 
     async def roll_out(self, load: Load, version: str, revision: str) -> None:
-        orders, generations = self.orders(load, version), {}
+        manifests, generations = self.manifests(load, version), {}
 
         async def apply(item: Object) -> None:
             generations[item["metadata"]["name"]] = (await self._admin.apply(item))["metadata"]["generation"]
@@ -63,27 +64,28 @@ class Operator(ABC):
                 return False
             conditions = {condition["type"]: condition["status"] for condition in status.get("conditions", ())}
             current = status.get("observedGeneration") == generations.get(item["metadata"]["name"], 1)
-            return current and conditions.get("Ready") == "True" and self.shows(status, revision)
+            return current and conditions.get("Ready") == "True" and self.has_revision(status, revision)
 
-        if version == FIRST or orders != self.orders(load, FIRST):
-            await for_each(orders, apply, WORKERS)
-        await self._watched.until(_names(orders), ready)
+        if version == FIRST or manifests != self.manifests(load, FIRST):
+            await for_each(manifests, apply, WORKERS)
+        await self._watched.until(_names(manifests), ready)
 
     async def delete(self, load: Load) -> None:
-        orders = self.orders(load, FIRST)
-        await for_each(orders, self._admin.remove, WORKERS)
-        await self._watched.until(_names(orders), lambda item: item is None)
+        manifests = self.manifests(load, FIRST)
+        await for_each(manifests, self._admin.remove, WORKERS)
+        await self._watched.until(_names(manifests), lambda item: item is None)
 
     def cpu(self) -> dict[str, float]:
-        return {name: sum(map(family_cpu_seconds, pids)) for name, pids in self._pids.items()}
+        return {name: sum(map(tree_cpu_seconds, pids)) for name, pids in self._pids.items()}
 
     def memory(self) -> dict[str, float]:
         return {
-            name: sum(peak_memory(item) for pid in pids for item in family(pid)) for name, pids in self._pids.items()
+            name: sum(peak_memory(item) for pid in pids for item in process_tree(pid))
+            for name, pids in self._pids.items()
         }
 
 
-def order(api: str, kind: str, name: str, **spec: object) -> Object:
+def resource_manifest(api: str, kind: str, name: str, **spec: object) -> Object:
     return {"apiVersion": api, "kind": kind, "metadata": {"name": name, "namespace": NAMESPACE}, "spec": spec}
 
 
@@ -111,8 +113,8 @@ class Plain:
 
 
 @asynccontextmanager
-async def plain(stage: Stage) -> AsyncIterator[Side]:
-    async with stage.cluster.client(await stage.account("client"), lean=True) as kube:
+async def plain(bench: BenchCluster) -> AsyncIterator[Side]:
+    async with bench.cluster.client(await bench.account_kubeconfig("client"), lean=True) as kube:
         yield Plain(Admin(kube))
 
 
@@ -134,23 +136,19 @@ class Helm:
     def memory(self) -> dict[str, float]:
         return {}
 
-    async def with_chart(self, command: str, load: Chart, version: str, *flags: str) -> bytes:
+    async def with_chart(self, command: str, load: Chart, version: str, *flags: str) -> str:
         archive, values = self._folder / f"{load.name}.tgz", self._folder / "values.json"
         if not archive.exists():
             archive.write_bytes(load.releases()[FIRST])
         values.write_text(json.dumps(load.values(version)))
         return await self._run(command, load.name, str(archive), f"--values={values}", *flags)
 
-    async def _run(self, *words: str) -> bytes:
-        own = {"HOME": str(self._folder), "KUBECONFIG": str(self._kubeconfig), "PATH": os.environ["PATH"]}
-        pipe = asyncio.subprocess.PIPE
-        command = binary("helm"), f"--namespace={NAMESPACE}", *words
-        process = await asyncio.create_subprocess_exec(*command, env=own, stdout=pipe, stderr=pipe)
-        printed, error = await process.communicate()
-        assert process.returncode == 0, error.decode()
-        return printed
+    async def _run(self, *arguments: str) -> str:
+        result = await run_helm(self._kubeconfig, f"--namespace={NAMESPACE}", *arguments)
+        assert result.returncode == 0, result.stderr
+        return result.stdout
 
 
 @asynccontextmanager
-async def helm(stage: Stage) -> AsyncIterator[Side]:
-    yield Helm(stage.folder, await stage.account("helm"))
+async def helm(bench: BenchCluster) -> AsyncIterator[Side]:
+    yield Helm(bench.folder, await bench.account_kubeconfig("helm"))

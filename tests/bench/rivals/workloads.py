@@ -29,8 +29,8 @@ async def report_ready(kube: AsyncClient, plural: str, delay: float) -> None:
 
     async def report(item: Object, status: Object) -> None:
         path = f"{root}/namespaces/{item['metadata']['namespace']}/{plural}/{item['metadata']['name']}/status"
-        answer = await kube.patch(path, json={"status": status}, headers={"Content-Type": MERGE_PATCH})
-        assert answer.status_code in (200, 404), answer.text
+        response = await kube.patch(path, json={"status": status}, headers={"Content-Type": MERGE_PATCH})
+        assert response.status_code in (200, 404), response.text
 
     async with asyncio.TaskGroup() as group:
         async for change, item in changes(kube, f"{root}/{plural}"):

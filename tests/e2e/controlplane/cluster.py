@@ -1,7 +1,4 @@
-"""A real control plane on loopback: etcd, API server with RBAC, and the controllers that users of an operator need.
-
-Each `Cluster` starts empty. `stop` ends all its processes.
-"""
+"""A real control plane on loopback: etcd, an API server with RBAC, and the controllers that the tests need."""
 
 from __future__ import annotations
 
@@ -9,12 +6,14 @@ import base64
 import json
 import os
 import socket
+import ssl
 import subprocess
-import time
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, closing, contextmanager, suppress
+from http.client import HTTPSConnection
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Self
 
 import trustme
 import yaml
@@ -22,12 +21,12 @@ import yaml
 from hooks.common.http import AsyncClient
 from hooks.component.names import ACCOUNT, NAMESPACE
 from hooks.kube import connect
-from tests.e2e.controlplane.children import die_with_us
+from tests.e2e.controlplane.processes import background_process
 from tests.e2e.programs import binary
 from tests.support.types import Object
+from tests.support.waiting import until_blocking
 
 HOST = "127.0.0.1"
-UP_WITHIN = 60.0
 CONTROLLERS = (
     "garbage-collector-controller",
     "namespace-controller",
@@ -66,54 +65,57 @@ rules:
 """Logs the requests of the Component operator, also those in which it impersonates somebody."""
 
 
-class Cluster:
-    """`folder` has its data, certificates and logs. `admin` is the administrator's kubeconfig."""
+class ControlPlane:
+    """Starts empty in a `with` statement.
+
+    `folder` has its data and logs, and `admin` is the administrator's kubeconfig.
+    """
 
     def __init__(self, folder: Path, *flags: str, controllers: Iterable[str] = CONTROLLERS) -> None:
         """The flags are for the API server."""
         self.folder = folder
         self._flags = flags
         self._controllers = controllers
-        self._parts: list[subprocess.Popen[bytes]] = []
+        self._processes: list[subprocess.Popen[bytes]] = []
+        self._stack = ExitStack()
         self._ca = trustme.CA(organization_name="control plane of the tests")
         self._write("ca.crt", self._ca.cert_pem.bytes())
         self.url = ""
         self.admin = folder / "admin.kubeconfig"
         self.egress = folder / "egress.sock"
 
-    def start(self) -> None:
+    def __enter__(self) -> Self:
+        with self._stack:
+            self._start()
+            self._stack = self._stack.pop_all()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._stack.close()
+
+    def _start(self) -> None:
         """Returns when the API server is ready. Fails with the logs."""
         etcd, api = free_ports(2), free_ports(1)[0]
         self._write("egress.yaml", EGRESS.replace("SOCKET", str(self.egress)).encode())
         self._write("audit.yaml", AUDIT.encode())
         self.url = f"https://{HOST}:{api}"
-        self._pair("server", HOST, "localhost", common_name="kube-apiserver")
-        self._pair("accounts", "accounts.test")
-        self.admin.write_text(self.certified("admin", "system:masters"))
+        self._write_key_pair("server", HOST, "localhost", common_name="kube-apiserver")
+        self._write_key_pair("accounts", "accounts.test")
+        self.admin.write_text(self.user_kubeconfig("admin", "system:masters"))
         self._run("etcd", self._etcd(etcd))
         self._run("kube-apiserver", self._api_server(f"http://{HOST}:{etcd[0]}", api))
-        self._await_ready()
+        until_blocking(self._is_ready, describe=self._read_logs)
         self._run("kube-controller-manager", self._controller_manager())
-
-    def stop(self) -> None:
-        """Stops the parts in reverse order, so that none waits for one that has already ended."""
-        for part in reversed(self._parts):
-            part.terminate()
-            try:
-                part.wait(20)
-            except subprocess.TimeoutExpired:
-                part.kill()
-                part.wait()
 
     @property
     def pids(self) -> list[int]:
-        return [part.pid for part in self._parts]
+        return [process.pid for process in self._processes]
 
     def client(self, kubeconfig: Path | None = None, *, lean: bool = False) -> AsyncClient:
-        """Returns a client for this kubeconfig, by default the administrator's. The webhooks use a `lean` one."""
+        """Returns a client, by default the administrator's. `lean` selects the faster client that the webhooks use."""
         return connect(kubeconfig or self.admin, "e2e", lean=lean)
 
-    async def account(self, namespace: str, name: str) -> Path:
+    async def account_kubeconfig(self, namespace: str, name: str) -> Path:
         """Returns a kubeconfig with a token of this service account, as a pod has it."""
         path = f"/api/v1/namespaces/{namespace}/serviceaccounts/{name}/token"
         body = {
@@ -122,17 +124,17 @@ class Cluster:
             "spec": {"expirationSeconds": TOKEN_LIFE},
         }
         async with self.client() as kube:
-            answer = await kube.post(path, json=body)
-        assert answer.status_code == 201, answer.text
+            response = await kube.post(path, json=body)
+        assert response.status_code == 201, response.text
         file = self.folder / f"{namespace}-{name}.kubeconfig"
-        file.write_text(self._kubeconfig(name, {"token": answer.json()["status"]["token"]}))
+        file.write_text(self._kubeconfig(name, {"token": response.json()["status"]["token"]}))
         return file
 
-    def certified(self, user: str, group: str) -> str:
+    def user_kubeconfig(self, user: str, group: str) -> str:
         """Returns the text of a kubeconfig with a client certificate."""
-        return self._kubeconfig(user, self._identity(user, group))
+        return self._kubeconfig(user, self._client_credentials(user, group))
 
-    def audit(self) -> list[str]:
+    def audit_lines(self) -> list[str]:
         """Returns the complete lines of the audit log."""
         return (self.folder / "audit.log").read_text().split("\n")[:-1]
 
@@ -188,64 +190,46 @@ class Cluster:
             f"--cert-dir={self.folder / 'kcm'}",
         ]
 
-    def _run(self, name: str, words: Iterable[str]) -> None:
-        with (self.folder / f"{name}.log").open("wb") as log:
-            command = [str(binary(name)), *words]
-            part = subprocess.Popen(
-                command,
-                stdout=log,
-                stderr=log,
-                cwd=self.folder,
-                env={"GOGC": "300", **os.environ},  # the cores are scarcer than the memory
-                preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
-            )
-            self._parts.append(part)
+    def _run(self, name: str, flags: Iterable[str]) -> None:
+        env = {"GOGC": "300", **os.environ}  # the cores are scarcer than the memory
+        process = background_process([binary(name), *flags], self.folder / f"{name}.log", cwd=self.folder, env=env)
+        self._processes.append(self._stack.enter_context(process))
 
-    def _await_ready(self) -> None:
-        end = time.monotonic() + UP_WITHIN
-        while not self._ready():
-            gone = [part for part in self._parts if part.poll() is not None]
-            if gone or time.monotonic() > end:
-                logs = [(self.folder / f"{name}.log").read_text()[-2000:] for name in ("etcd", "kube-apiserver")]
-                raise AssertionError("the control plane did not come up:\n" + "\n".join(logs))
-            time.sleep(0.1)
+    def _is_ready(self) -> bool:
+        assert all(process.poll() is None for process in self._processes), self._read_logs()
+        context = ssl.create_default_context(cafile=self.folder / "ca.crt")
+        with suppress(OSError), closing(HTTPSConnection(self.url.removeprefix("https://"), context=context)) as server:
+            server.request("GET", "/readyz")
+            return server.getresponse().status == 200
+        return False
 
-    def _ready(self) -> bool:
-        import asyncio
+    def _read_logs(self) -> str:
+        return "\n".join((self.folder / f"{name}.log").read_text()[-2000:] for name in ("etcd", "kube-apiserver"))
 
-        async def ask() -> bool:
-            async with self.client() as kube:
-                return (await kube.get("/readyz")).status_code == 200
-
-        try:
-            return asyncio.run(ask())
-        except Exception:  # noqa: BLE001 - any error means "not ready yet"
-            return False
-
-    def _identity(self, name: str, group: str) -> Object:
-        made = self._ca.issue_cert("client.test", common_name=name, organization_name=group)
-        chain = b"".join(blob.bytes() for blob in made.cert_chain_pems)
+    def _client_credentials(self, name: str, group: str) -> Object:
+        certificate = self._ca.issue_cert("client.test", common_name=name, organization_name=group)
+        chain = b"".join(blob.bytes() for blob in certificate.cert_chain_pems)
         return {
             "client-certificate-data": base64.b64encode(chain).decode(),
-            "client-key-data": base64.b64encode(made.private_key_pem.bytes()).decode(),
+            "client-key-data": base64.b64encode(certificate.private_key_pem.bytes()).decode(),
         }
 
-    def _pair(self, name: str, *identities: str, **more: str) -> None:
-        made = self._ca.issue_cert(*identities, **more)
-        self._write(f"{name}.key", made.private_key_pem.bytes())
-        self._write(f"{name}.crt", b"".join(blob.bytes() for blob in made.cert_chain_pems))
+    def _write_key_pair(self, name: str, *identities: str, **more: str) -> None:
+        certificate = self._ca.issue_cert(*identities, **more)
+        self._write(f"{name}.key", certificate.private_key_pem.bytes())
+        self._write(f"{name}.crt", b"".join(blob.bytes() for blob in certificate.cert_chain_pems))
 
-    def _kubeconfig(self, user: str, proof: Object) -> str:
+    def _kubeconfig(self, user: str, credentials: Object) -> str:
         ca = base64.b64encode((self.folder / "ca.crt").read_bytes()).decode()
-        whole = {
+        config = {
             "apiVersion": "v1",
             "kind": "Config",
             "clusters": [{"name": "tests", "cluster": {"server": self.url, "certificate-authority-data": ca}}],
-            "users": [{"name": user, "user": proof}],
+            "users": [{"name": user, "user": credentials}],
             "contexts": [{"name": "tests", "context": {"cluster": "tests", "user": user}}],
             "current-context": "tests",
         }
-        return yaml.safe_dump(whole)
+        return yaml.safe_dump(config)
 
     def _write(self, name: str, content: bytes) -> None:
         file = self.folder / name
@@ -254,15 +238,10 @@ class Cluster:
 
 
 @contextmanager
-def temporary(*flags: str) -> Iterator[Cluster]:
-    """Runs a cluster for a command, and removes its folder afterwards."""
-    with TemporaryDirectory() as folder:
-        cluster = Cluster(Path(folder), *flags)
-        try:
-            cluster.start()
-            yield cluster
-        finally:
-            cluster.stop()
+def temporary_control_plane(*flags: str, controllers: Iterable[str] = CONTROLLERS) -> Iterator[ControlPlane]:
+    """Runs a control plane in a folder that is deleted afterwards."""
+    with TemporaryDirectory() as folder, ControlPlane(Path(folder), *flags, controllers=controllers) as cluster:
+        yield cluster
 
 
 def free_ports(count: int) -> list[int]:
@@ -282,7 +261,7 @@ def documents(text: str) -> list[Object]:
 
 async def apply(kube: AsyncClient, path: str, item: Object, manager: str = "tests", *, dry: bool = False) -> Object:
     """Applies one object on the server side below a collection's path. With `dry`, nothing is stored."""
-    answer = await kube.patch(
+    response = await kube.patch(
         f"{path}/{item['metadata']['name']}",
         params={
             "fieldManager": manager,
@@ -293,5 +272,5 @@ async def apply(kube: AsyncClient, path: str, item: Object, manager: str = "test
         content=json.dumps(item),
         headers={"Content-Type": "application/apply-patch+yaml"},
     )
-    assert answer.status_code in (200, 201), answer.text
-    return dict(answer.json())
+    assert response.status_code in (200, 201), response.text
+    return dict(response.json())

@@ -24,7 +24,7 @@ from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes.kinds.readiness import FAILED, READY_AFTER, parse_delay
 from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane import pod_status
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.watching import changes
 from tests.support.types import Object
 
@@ -59,7 +59,7 @@ class Run:
         return f"{owner['kind']}/{owner['name']}"
 
     @property
-    def ends(self) -> bool:
+    def is_finite(self) -> bool:
         """Whether the Pod is meant to end, as that of a Job."""
         return bool(self.pod["spec"]["restartPolicy"] != "Always")
 
@@ -72,85 +72,79 @@ class Kubelet:
         self._kube = kube
         self._deleted: dict[str, asyncio.Event] = {}
 
-    def ran(self, namespace: str = "default") -> list[Run]:
+    def finite_runs(self, namespace: str = "default") -> list[Run]:
         """Returns the runs of the Pods in a Namespace that are meant to end."""
-        return [run for run in self.runs if run.namespace == namespace and run.ends]
+        return [run for run in self.runs if run.namespace == namespace and run.is_finite]
 
     async def run(self) -> None:
         """Runs until it is cancelled."""
         async with asyncio.TaskGroup() as group:
             async for change, pod in changes(self._kube, "/api/v1/pods"):
                 meta = pod["metadata"]
-                if change == "ADDED" and pod["spec"].get("nodeName", NODE) == NODE and not _over(pod):
+                if change == "ADDED" and pod["spec"].get("nodeName", NODE) == NODE and not _has_ended(pod):
                     self._deleted[meta["uid"]] = asyncio.Event()
-                    group.create_task(self._look_after(pod, self._deleted[meta["uid"]]))
+                    group.create_task(self._run_pod(pod, self._deleted[meta["uid"]]))
                 if (change == "DELETED" or "deletionTimestamp" in meta) and meta["uid"] in self._deleted:
                     self._deleted.pop(meta["uid"]).set()
 
-    async def _look_after(self, pod: Object, deleted: asyncio.Event) -> None:
-        notes = await self._annotations(pod)
-        if "nodeName" not in pod["spec"] and not await self._bind(pod):
+    async def _run_pod(self, pod: Object, deleted: asyncio.Event) -> None:
+        annotations = await self._annotations(pod)
+        if "nodeName" not in pod["spec"] and not await bind_pod(self._kube, pod, NODE):
             return
         run, since = Run(pod, time.monotonic()), _now()
         self.runs.append(run)
         try:
-            await (self._work if run.ends else self._serve)(run, notes, since, deleted)
+            await (self._run_to_completion if run.is_finite else self._run_forever)(run, annotations, since, deleted)
             await deleted.wait()
         except _Deleted:
             pass
         if run.end is None:
             run.killed = True
             await self._end(run, since, KILLED)
-            await _remove(self._kube, pod)
+            await remove_pod(self._kube, pod)
 
-    async def _work(self, run: Run, notes: Object, since: str, deleted: asyncio.Event) -> None:
-        setting = notes.get(READY_AFTER, "0s")
-        seconds, code = (0.0, 1) if setting == FAILED else (parse_delay(setting), int(notes.get(EXIT_CODE, 0)))
+    async def _run_to_completion(self, run: Run, annotations: Object, since: str, deleted: asyncio.Event) -> None:
+        setting = annotations.get(READY_AFTER, "0s")
+        seconds, code = (0.0, 1) if setting == FAILED else (parse_delay(setting), int(annotations.get(EXIT_CODE, 0)))
         for restarts in count():
-            await self._tell(run.pod, pod_status.running(run.pod, since, ready=True, restarts=restarts))
+            await self._write_status(run.pod, pod_status.running(run.pod, since, ready=True, restarts=restarts))
             await _pause(seconds, deleted)
             if code == 0 or run.pod["spec"]["restartPolicy"] == "Never":
                 break
-            await self._tell(run.pod, pod_status.crashed(run.pod, since, _now(), code, restarts))
+            await self._write_status(run.pod, pod_status.crashed(run.pod, since, _now(), code, restarts))
             await _pause(BACKOFF, deleted)
         if "deletionTimestamp" in await self._end(run, since, code):
-            await _remove(self._kube, run.pod)
+            await remove_pod(self._kube, run.pod)
 
-    async def _serve(self, run: Run, notes: Object, since: str, deleted: asyncio.Event) -> None:
-        setting = notes.get(READY_AFTER, "0s")
+    async def _run_forever(self, run: Run, annotations: Object, since: str, deleted: asyncio.Event) -> None:
+        setting = annotations.get(READY_AFTER, "0s")
         if setting == FAILED:
-            await self._tell(run.pod, pod_status.crashed(run.pod, since, since, 1, 1))
+            await self._write_status(run.pod, pod_status.crashed(run.pod, since, since, 1, 1))
             return
         if seconds := parse_delay(setting):
-            await self._tell(run.pod, pod_status.running(run.pod, since, ready=False))
+            await self._write_status(run.pod, pod_status.running(run.pod, since, ready=False))
             await _pause(seconds, deleted)
-        await self._tell(run.pod, pod_status.running(run.pod, since, ready=True))
+        await self._write_status(run.pod, pod_status.running(run.pod, since, ready=True))
 
     async def _end(self, run: Run, since: str, code: int) -> Object:
         run.end, run.code = time.monotonic(), code
-        return await self._tell(run.pod, pod_status.ended(run.pod, since, _now(), code))
+        return await self._write_status(run.pod, pod_status.ended(run.pod, since, _now(), code))
 
     async def _annotations(self, pod: Object) -> Object:
         """A ReplicaSet has the annotations of its Deployment."""
         own: Object = pod["metadata"].get("annotations", {})
         if READY_AFTER in own or (owner := _controller(pod)) is None:
             return own
-        place = f"/apis/{owner['apiVersion']}/namespaces/{pod['metadata']['namespace']}"
-        answer = await self._kube.get(f"{place}/{owner['kind'].lower()}s/{owner['name']}")
-        return {**(answer.json()["metadata"].get("annotations", {}) if answer.is_success else {}), **own}
+        path = f"/apis/{owner['apiVersion']}/namespaces/{pod['metadata']['namespace']}"
+        response = await self._kube.get(f"{path}/{owner['kind'].lower()}s/{owner['name']}")
+        return {**(response.json()["metadata"].get("annotations", {}) if response.is_success else {}), **own}
 
-    async def _bind(self, pod: Object) -> bool:
-        """Fails if the Pod has been deleted meanwhile."""
-        meta = {key: pod["metadata"][key] for key in ("name", "uid")}
-        body = {"apiVersion": "v1", "kind": "Binding", "metadata": meta, "target": {"kind": "Node", "name": NODE}}
-        return (await self._kube.post(f"{_path(pod)}/binding", json=body)).is_success
-
-    async def _tell(self, pod: Object, status: Object) -> Object:
+    async def _write_status(self, pod: Object, status: Object) -> Object:
         """Returns the Pod's metadata, if it still exists. The UID protects a new Pod of the same name."""
         body = {"metadata": {"uid": pod["metadata"]["uid"]}, "status": status}
-        answer = await self._kube.patch(f"{_path(pod)}/status", json=body, headers={"Content-Type": MERGE_PATCH})
-        assert answer.status_code in (200, 404, 409) or "metadata.uid" in answer.text, answer.text
-        return dict(answer.json()["metadata"]) if answer.is_success else {}
+        response = await self._kube.patch(f"{_path(pod)}/status", json=body, headers={"Content-Type": MERGE_PATCH})
+        assert response.status_code in (200, 404, 409) or "metadata.uid" in response.text, response.text
+        return dict(response.json()["metadata"]) if response.is_success else {}
 
 
 class _Deleted(Exception):
@@ -158,21 +152,21 @@ class _Deleted(Exception):
 
 
 @asynccontextmanager
-async def kubelet(cluster: Cluster) -> AsyncIterator[Kubelet]:
+async def kubelet(cluster: ControlPlane) -> AsyncIterator[Kubelet]:
     """Adds a Node to the cluster, which takes every Pod. Afterwards, the Node is gone with the Pods that still ran."""
     async with cluster.client() as kube:
         await _register(kube)
-        made = Kubelet(kube)
-        task = asyncio.ensure_future(made.run())
+        node = Kubelet(kube)
+        task = asyncio.ensure_future(node.run())
         try:
-            yield made
+            yield node
         finally:
             task.cancel()
             (fault,) = await asyncio.gather(task, return_exceptions=True)
             await kube.delete(f"/api/v1/nodes/{NODE}")
-            for run in made.runs:
+            for run in node.runs:
                 if run.end is None:
-                    await _remove(kube, run.pod)
+                    await remove_pod(kube, run.pod)
             if isinstance(fault, Exception):
                 raise fault
 
@@ -186,7 +180,14 @@ async def _register(kube: AsyncClient) -> None:
     (await kube.patch(f"/api/v1/nodes/{NODE}", json={"spec": {"taints": None}}, headers=headers)).raise_for_status()
 
 
-async def _remove(kube: AsyncClient, pod: Object) -> None:
+async def bind_pod(kube: AsyncClient, pod: Object, node: str) -> bool:
+    """Assigns a Pod to a Node, as the scheduler does. Returns False if the Pod has been deleted meanwhile."""
+    meta = {key: pod["metadata"][key] for key in ("name", "uid")}
+    body = {"apiVersion": "v1", "kind": "Binding", "metadata": meta, "target": {"kind": "Node", "name": node}}
+    return (await kube.post(f"{_path(pod)}/binding", json=body)).is_success
+
+
+async def remove_pod(kube: AsyncClient, pod: Object) -> None:
     options = {"gracePeriodSeconds": 0, "preconditions": {"uid": pod["metadata"]["uid"]}}
     await kube.request("DELETE", _path(pod), json=options)
 
@@ -200,7 +201,7 @@ async def _pause(seconds: float, deleted: asyncio.Event) -> None:
     raise _Deleted
 
 
-def _over(pod: Object) -> bool:
+def _has_ended(pod: Object) -> bool:
     return pod["status"]["phase"] in ("Succeeded", "Failed")
 
 

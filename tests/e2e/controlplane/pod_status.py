@@ -5,6 +5,10 @@ from __future__ import annotations
 from tests.support.types import Object
 
 
+def waiting(pod: Object, since: str, reason: str, message: str) -> Object:
+    return _status(pod, since, "Pending", {"state": {"waiting": {"reason": reason, "message": message}}})
+
+
 def running(pod: Object, since: str, *, ready: bool, restarts: int = 0) -> Object:
     state = {"running": {"startedAt": since}}
     return _status(pod, since, "Running", {"state": state, "ready": ready, "started": True, "restartCount": restarts})
@@ -33,7 +37,7 @@ def _status(pod: Object, since: str, phase: str, container: Object) -> Object:
         return [{"name": item["name"], "image": item["image"], **idle, **common} for item in pod["spec"].get(key, ())]
 
     ready = container.get("ready", False)
-    reason = {"Running": "ContainersNotReady", "Succeeded": "PodCompleted", "Failed": "PodFailed"}[phase]
+    reason = {"Succeeded": "PodCompleted", "Failed": "PodFailed"}.get(phase, "ContainersNotReady")
     readiness = {"status": "True"} if ready else {"status": "False", "reason": reason}
     conditions = [
         *({"type": name, "status": "True"} for name in ("PodScheduled", "Initialized")),

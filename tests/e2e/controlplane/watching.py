@@ -17,12 +17,12 @@ async def changes(kube: AsyncClient, path: str, **params: str) -> AsyncIterator[
         yield "ADDED", item
     params |= {"watch": "true", "allowWatchBookmarks": "true", "resourceVersion": listed["metadata"]["resourceVersion"]}
     while True:
-        async with kube.stream("GET", path, params=params, timeout=None) as answer:
-            if answer.status_code == 429:  # the cache of a new kind is not ready yet
+        async with kube.stream("GET", path, params=params, timeout=None) as response:
+            if response.status_code == 429:  # the cache of a new kind is not ready yet
                 await asyncio.sleep(0.2)
                 continue
-            assert answer.status_code == 200, await answer.aread()
-            async for line in answer.aiter_lines():
+            assert response.status_code == 200, await response.aread()
+            async for line in response.aiter_lines():
                 event = json.loads(line)
                 assert event["type"] != "ERROR", event
                 params["resourceVersion"] = event["object"]["metadata"]["resourceVersion"]

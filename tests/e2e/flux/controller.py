@@ -1,37 +1,39 @@
-"""Runs the binary that SOURCE_CONTROLLER names, in place of the played source controller."""
+"""Runs the binary that SOURCE_CONTROLLER names, in place of the simulated source controller."""
 
 from __future__ import annotations
 
-import asyncio
 import os
 from collections.abc import AsyncIterator, Iterable
-from contextlib import asynccontextmanager
+from contextlib import ExitStack, asynccontextmanager
 from pathlib import Path
 
 from hooks.common.kube_types.conditions import conditions_by_type
-from tests.e2e.controlplane.children import die_with_us
-from tests.e2e.controlplane.cluster import HOST, Cluster, free_ports
-from tests.e2e.flux.servers import Servers
-from tests.e2e.installed import serving
+from tests.e2e.controlplane.cluster import HOST, ControlPlane, free_ports
+from tests.e2e.controlplane.processes import background_process
+from tests.e2e.flux.servers import RepositoryServers
+from tests.e2e.metacontroller import serving
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Meanwhile, Repository
 from tests.support.component.app import AppUser
 from tests.support.types import Object
+from tests.support.waiting import until
 
 BINARY = os.environ.get("SOURCE_CONTROLLER", "")
 LABEL = "real-flux"
-"""The controller leaves sources without this label to the played one. Their URLs are not on this machine."""
+"""The controller leaves sources without this label to the simulated controller. Their URLs are not on this machine."""
 FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=1s", f"--watch-label-selector={LABEL}")
 
 
 class RealFlux(FakeSourceController):
+    """Publishes releases on real servers, and waits until the real source controller has fetched them."""
+
     interval = "1s"
 
     def __init__(
-        self, user: AppUser, artifacts: ArtifactServer, definitions: Iterable[str], cluster: Cluster, folder: Path
+        self, user: AppUser, artifacts: ArtifactServer, definitions: Iterable[str], cluster: ControlPlane, folder: Path
     ) -> None:
         super().__init__(user, artifacts, definitions)
-        self.servers = Servers(folder, self.down)
-        self.process: asyncio.subprocess.Process | None = None
+        self.servers = RepositoryServers(folder, self.down)
+        self.stack = ExitStack()
         self._kubeconfig, self._folder = cluster.admin, folder
         self._digests: dict[tuple[Repository, str], str] = {}
 
@@ -40,11 +42,9 @@ class RealFlux(FakeSourceController):
         storage, address = self._folder / "artifacts", f"{HOST}:{free_ports(1)[0]}"
         storage.mkdir()
         flags = (*FLAGS, f"--storage-path={storage}", f"--storage-addr={address}", f"--storage-adv-addr={address}")
-        plain = {"KUBECONFIG": str(self._kubeconfig), "HOME": str(self._folder), "TMPDIR": str(self._folder)}
-        with (self._folder / "source-controller.log").open("wb") as log:
-            self.process = await asyncio.create_subprocess_exec(
-                BINARY, *flags, env=plain, stdout=log, stderr=log, preexec_fn=die_with_us
-            )
+        env = {"KUBECONFIG": str(self._kubeconfig), "HOME": str(self._folder), "TMPDIR": str(self._folder)}
+        log = self._folder / "source-controller.log"
+        self.stack.enter_context(background_process([BINARY, *flags], log, env=env))
         return self
 
     async def release(self, source: Repository, tag: str, data: bytes) -> None:
@@ -66,7 +66,7 @@ class RealFlux(FakeSourceController):
         """Waits for the result. Nothing can hold the real controller between its writes, so `meanwhile` never runs."""
         tag = self._available(source)
 
-        async def done() -> bool:
+        async def is_fetched() -> bool:
             live = await self.user.live(source.kind, source.name, source.namespace)
             status, generation = live.get("status", {}), live["metadata"]["generation"]
             conditions = conditions_by_type(status.get("conditions"))
@@ -77,11 +77,7 @@ class RealFlux(FakeSourceController):
                 return False
             return status["observedGeneration"] == generation or not (tag or "Stalled" in conditions)
 
-        try:
-            await self.user.until(done)
-        except AssertionError as failure:
-            failure.add_note(str(await self.user.live(source.kind, source.name, source.namespace)))
-            raise
+        await until(is_fetched, describe=lambda: self.user.live(source.kind, source.name, source.namespace))
 
     def _manifest(self, source: Repository, spec: Object) -> Object:
         chart = {"chart": source.name, "sourceRef": {"kind": "HelmRepository", "name": source.name}}
@@ -93,15 +89,11 @@ class RealFlux(FakeSourceController):
 
 @asynccontextmanager
 async def real_flux(
-    user: AppUser, artifacts: ArtifactServer, definitions: Iterable[str], cluster: Cluster, folder: Path
+    user: AppUser, artifacts: ArtifactServer, definitions: Iterable[str], cluster: ControlPlane, folder: Path
 ) -> AsyncIterator[FakeSourceController]:
     """Starts the servers. The controller starts with `install`, and `folder` gets its log."""
     flux = RealFlux(user, artifacts, definitions, cluster, folder)
     async with serving(flux.servers) as server:
         flux.servers.host = server.url.removeprefix("http://")
-        try:
+        with flux.stack:
             yield flux
-        finally:
-            if flux.process and flux.process.returncode is None:
-                flux.process.kill()
-                await flux.process.wait()

@@ -29,7 +29,8 @@ from tests.e2e.programs import binary
 from tests.support.component.flux_objects import GROUPS, flux_object
 from tests.support.rendering import EPOCH
 
-EQUAL, NAMED, ELSEWHERE, ENCRYPTED, FAULT = "equal", "named by import", "in another source", "encrypted", "FAULT"
+EQUAL, NAMED, OTHER_SOURCE, ENCRYPTED, FAULT = "equal", "named by import", "in another source", "encrypted", "FAULT"
+"""The verdicts. NAMED is a difference that `import` has reported as an error or as left out."""
 
 
 def parse(text: bytes) -> list[dict]:
@@ -40,50 +41,54 @@ def flux_build(kustomization: dict, folder: Path, scratch: Path) -> list[dict] |
     """Returns the objects without Flux's labels, or the error."""
     (file := scratch / "kustomization.json").write_text(json.dumps(kustomization))
     name, namespace = (kustomization["metadata"][part] for part in ("name", "namespace"))
-    words = ["build", "ks", name, "-n", namespace, "--dry-run", f"--path={folder}", f"--kustomization-file={file}"]
+    arguments = ["build", "ks", name, "-n", namespace, "--dry-run", f"--path={folder}", f"--kustomization-file={file}"]
     offline = {"PATH": "", "HTTPS_PROXY": "127.0.0.1:1", "HTTP_PROXY": "127.0.0.1:1"}  # for remote bases
-    done = subprocess.run([binary("flux"), *words], capture_output=True, check=False, env=offline)
-    objects = [] if done.returncode else parse(done.stdout)
+    result = subprocess.run([binary("flux"), *arguments], capture_output=True, check=False, env=offline)
+    objects = [] if result.returncode else parse(result.stdout)
     for meta in (obj["metadata"] for obj in objects):
         meta["labels"] = {key: value for key, value in meta["labels"].items() if key not in FLUX_KUSTOMIZATION}
-    return done.stderr.decode() if done.returncode else objects
+    return result.stderr.decode() if result.returncode else objects
 
 
 def by_name(objects: list[dict]) -> dict[str, dict]:
     """An empty map of labels or annotations counts as none."""
-    tidy = [obj | {"metadata": {key: value for key, value in obj["metadata"].items() if value}} for obj in objects]
+    normalised = [
+        obj | {"metadata": {key: value for key, value in obj["metadata"].items() if value}} for obj in objects
+    ]
     return {
         f"{obj['apiVersion']} {obj['kind']} {obj['metadata'].get('namespace')}/{obj['metadata']['name']}": obj
-        for obj in tidy
+        for obj in normalised
     }
 
 
 class Comparison:
+    """Imports a repository, and compares each Kustomization in it. `scratch` is a folder for temporary files."""
+
     def __init__(self, top: Path, folder: str, scratch: Path) -> None:
         self._scratch, self._files = scratch, SourceFolder(top)
         self._copy = Path(
             shutil.copytree(top, scratch / "source", ignore=shutil.ignore_patterns(".git"), symlinks=True)
         )
         self._output = scratch / "imported"
-        words = ["import", "--flux", "-f", top / folder, "--files", top, "--output", self._output]
-        done = subprocess.run([sys.executable, "-m", "hooks", *words], capture_output=True, check=False)
-        assert b"can be switched" in done.stderr, done.stderr.decode()
+        arguments = ["import", "--flux", "-f", top / folder, "--files", top, "--output", self._output]
+        result = subprocess.run([sys.executable, "-m", "hooks", *arguments], capture_output=True, check=False)
+        assert b"can be switched" in result.stderr, result.stderr.decode()
         first = flux_build(flux_object("Kustomization"), self._copy / folder, scratch)
         assert not isinstance(first, str), first
-        self._found = by_name(first)
+        self._objects = by_name(first)
 
     async def run(self) -> dict[str, tuple[str, str]]:
         """Returns the verdict and its details for each Kustomization."""
         results: dict[str, tuple[str, str]] = {}
         async with aclosing(WorkerPool([WorkerProcess()])) as pool:
             while name := next((name for name in self._kustomizations() if name not in results), None):
-                results[name] = await self._compare(self._found[name], Renderer(pool))
+                results[name] = await self._compare(self._objects[name], Renderer(pool))
         return results
 
     def _kustomizations(self) -> list[str]:
         """Those of an ExternalArtifact come last, because another one can apply their generator."""
-        names = [name for name, obj in self._found.items() if obj["apiVersion"].startswith(GROUPS["Kustomization"])]
-        return sorted(names, key=lambda name: self._found[name]["spec"]["sourceRef"]["kind"] == "ExternalArtifact")
+        names = [name for name, obj in self._objects.items() if obj["apiVersion"].startswith(GROUPS["Kustomization"])]
+        return sorted(names, key=lambda name: self._objects[name]["spec"]["sourceRef"]["kind"] == "ExternalArtifact")
 
     async def _compare(self, kustomization: dict, renderer: Renderer) -> tuple[str, str]:
         namespace, name = (kustomization["metadata"][part] for part in ("namespace", "name"))
@@ -93,9 +98,9 @@ class Comparison:
             return (NAMED if is_named else FAULT), "no Component"
         notes = re.findall(r"(?m)^# (?:error|note): (.*)", file.read_text())
         if any("are not here" in note for note in notes):
-            return ELSEWHERE, ""
+            return OTHER_SOURCE, ""
         wanted, variables = self._build_with_variables(kustomization)
-        self._found |= {} if isinstance(wanted, str) else by_name(wanted)
+        self._objects |= {} if isinstance(wanted, str) else by_name(wanted)
         manifests = read_manifests([("", obj) for obj in (*parse(file.read_bytes()), *variables)])
         if kustomization["spec"].get("decryption"):
             return ENCRYPTED, ""
@@ -130,7 +135,7 @@ class Comparison:
         """Returns the files of a source. For an ExternalArtifact, it copies them as its generator would."""
         if ref["kind"] != "ExternalArtifact":
             return self._copy
-        generators = (obj["spec"] for obj in self._found.values() if obj["kind"] == "ArtifactGenerator")
+        generators = (obj["spec"] for obj in self._objects.values() if obj["kind"] == "ArtifactGenerator")
         (artifact,) = (item for spec in generators for item in spec["artifacts"] if item["name"] == ref["name"])
         for copy in artifact["copy"]:
             origin = self._copy / copy["from"].partition("/")[2].removesuffix("**")

@@ -21,14 +21,14 @@ MANIFEST = "application/vnd.oci.image.manifest.v1+json"
 MODIFIED = "Wed, 01 Jan 2025 00:00:00 GMT"
 
 
-class Servers:
+class RepositoryServers:
     """An ASGI app. Each source has its own repository, whose name is a part of all its paths."""
 
     def __init__(self, folder: Path, down: set[Repository]) -> None:
         self.host = ""
         self._folder = folder
         self._down = down
-        self._answers: dict[str, Response] = {}
+        self._responses: dict[str, Response] = {}
         self._charts: dict[Repository, list[Object]] = {}
 
     def spec(self, source: Repository) -> Object:
@@ -50,19 +50,19 @@ class Servers:
         return self._upload(_name(source), archive) if source.kind == "Bucket" else self._index(source, tag, archive)
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
-        await (await self._answer(Request(scope, receive)))(scope, receive, send)
+        await (await self._respond(Request(scope, receive)))(scope, receive, send)
 
-    async def _answer(self, request: Request) -> Response:
+    async def _respond(self, request: Request) -> Response:
         parts = request.url.path.strip("/").split("/")
         if any(_name(source) in parts for source in self._down):
             return Response(status_code=403)  # the clients would try again after a 503, for a long time
         if parts[0] != "git":
-            return self._answers.get("/".join(parts), Response(status_code=200 if parts == ["v2"] else 404))
+            return self._responses.get("/".join(parts), Response(status_code=200 if parts == ["v2"] else 404))
         if request.method == "GET":
             refs = await self._git(parts[1], "upload-pack", "--stateless-rpc", "--advertise-refs", ".")
             media = "application/x-git-upload-pack-advertisement"
             return Response(b"001e# service=git-upload-pack\n0000" + refs, media_type=media)
-        packed = await self._git(parts[1], "upload-pack", "--stateless-rpc", ".", given=await request.body())
+        packed = await self._git(parts[1], "upload-pack", "--stateless-rpc", ".", stdin=await request.body())
         return Response(packed, media_type="application/x-git-upload-pack-result")
 
     async def _commit(self, name: str, tag: str, archive: bytes) -> str:
@@ -73,49 +73,49 @@ class Servers:
         for path, content in _files(archive).items():
             script += b"M 644 inline %b\ndata %d\n%b\n" % (path.encode(), len(content), content)
         script += f"reset refs/tags/{tag}\nfrom refs/heads/main\n".encode()
-        await self._git(name, "fast-import", "--quiet", "--force", given=script)
+        await self._git(name, "fast-import", "--quiet", "--force", stdin=script)
         return f"sha1:{(await self._git(name, 'rev-parse', 'main')).decode().strip()}"
 
-    async def _git(self, name: str, *words: str, given: bytes | None = None) -> bytes:
-        pipe, plain = asyncio.subprocess.PIPE, {"PATH": os.environ["PATH"], "GIT_CONFIG_NOSYSTEM": "1"}
+    async def _git(self, name: str, *arguments: str, stdin: bytes | None = None) -> bytes:
+        pipe, env = asyncio.subprocess.PIPE, {"PATH": os.environ["PATH"], "GIT_CONFIG_NOSYSTEM": "1"}
         process = await asyncio.create_subprocess_exec(
-            "git", *words, cwd=self._folder / name, env=plain, stdin=pipe, stdout=pipe, stderr=pipe
+            "git", *arguments, cwd=self._folder / name, env=env, stdin=pipe, stdout=pipe, stderr=pipe
         )
-        printed, complaint = await process.communicate(given)
-        assert process.returncode == 0, complaint
+        printed, error = await process.communicate(stdin)
+        assert process.returncode == 0, error
         return printed
 
     def _push(self, name: str, tag: str, archive: bytes) -> str:
         def blob(data: bytes, media: str) -> Object:
-            self._answers[f"v2/{name}/blobs/{digest_of(data)}"] = Response(data)
+            self._responses[f"v2/{name}/blobs/{digest_of(data)}"] = Response(data)
             return {"mediaType": f"application/vnd.cncf.flux.{media}", "digest": digest_of(data), "size": len(data)}
 
         parts = {"config": blob(b"{}", "config.v1+json"), "layers": [blob(archive, "content.v1.tar+gzip")]}
         manifest = json.dumps({"schemaVersion": 2, "mediaType": MANIFEST, **parts}).encode()
-        answer = Response(manifest, headers={"Docker-Content-Digest": digest_of(manifest)}, media_type=MANIFEST)
+        response = Response(manifest, headers={"Docker-Content-Digest": digest_of(manifest)}, media_type=MANIFEST)
         for reference in (tag, "latest", digest_of(manifest)):
-            self._answers[f"v2/{name}/manifests/{reference}"] = answer
+            self._responses[f"v2/{name}/manifests/{reference}"] = response
         return digest_of(manifest)
 
     def _upload(self, name: str, archive: bytes) -> str:
         listed, index = "", ""
         for path, content in sorted(_files(archive).items()):
             etag = hashlib.sha256(content).hexdigest()
-            self._answers[f"{name}/{path}"] = Response(content, headers={"ETag": etag, "Last-Modified": MODIFIED})
+            self._responses[f"{name}/{path}"] = Response(content, headers={"ETag": etag, "Last-Modified": MODIFIED})
             listed += f"<Contents><Key>{path}</Key><ETag>{etag}</ETag><Size>{len(content)}</Size></Contents>"
             index += f"{path} {etag}\n"
-        self._answers[name] = Response(f"<ListBucketResult>{listed}</ListBucketResult>")
+        self._responses[name] = Response(f"<ListBucketResult>{listed}</ListBucketResult>")
         missing = "<Error><Code>NoSuchKey</Code></Error>"
-        self._answers.setdefault(f"{name}/.sourceignore", Response(missing, status_code=404))
+        self._responses.setdefault(f"{name}/.sourceignore", Response(missing, status_code=404))
         return digest_of(index.encode())
 
     def _index(self, source: Repository, tag: str, archive: bytes) -> str:
         folder, version = f"charts/{_name(source)}", chart_version(tag)
         chart = {"apiVersion": "v2", "name": source.name, "version": version, "urls": [f"{version}.tgz"]}
         self._charts.setdefault(source, []).append(chart)
-        self._answers[f"{folder}/{version}.tgz"] = Response(archive)
+        self._responses[f"{folder}/{version}.tgz"] = Response(archive)
         index = {"apiVersion": "v1", "entries": {source.name: self._charts[source]}}
-        self._answers[f"{folder}/index.yaml"] = Response(json.dumps(index))
+        self._responses[f"{folder}/index.yaml"] = Response(json.dumps(index))
         return version
 
 

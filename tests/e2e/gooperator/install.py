@@ -10,23 +10,23 @@ import yaml
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from tests.e2e.looser import loosen
+from tests.e2e.loose_schemas import loosen
 from tests.support.kinds import GO_OPERATOR_KINDS
 from tests.support.types import Object
 
 HERE = Path(__file__).parent
 CHART = "arubacloud/arubacloud-resource-operator"
 """The name that its users type. Helm prefers a folder of this name to a repository."""
-KINDS = "arubacloud-resource-operator-crd"
-ITS_STATUS = {"phase", "message", "resourceID", "observedGeneration", "phaseStartTime", "conditions"}
+CRD_CHART = "arubacloud-resource-operator-crd"
+GO_STATUS_FIELDS = {"phase", "message", "resourceID", "observedGeneration", "phaseStartTime", "conditions"}
 
 
 def chart(folder: Path) -> None:
-    """Writes its chart. The CRDs are templates of a subchart without a resource policy."""
+    """Writes the Go operator's chart. The CRDs are templates of a subchart without a resource policy."""
     shutil.copytree(HERE / "chart", folder / CHART)
-    inner = folder / CHART / "charts" / KINDS
-    _kinds_chart(inner)
-    shutil.copytree(inner, folder / "arubacloud" / KINDS)
+    inner = folder / CHART / "charts" / CRD_CHART
+    _write_crd_chart(inner)
+    shutil.copytree(inner, folder / "arubacloud" / CRD_CHART)
 
 
 def kustomization(folder: Path) -> None:
@@ -35,11 +35,11 @@ def kustomization(folder: Path) -> None:
     (folder / "gooperator" / "crds.yaml").write_text(yaml.safe_dump_all(kinds()))
 
 
-def _kinds_chart(folder: Path) -> None:
+def _write_crd_chart(folder: Path) -> None:
     (folder / "templates").mkdir(parents=True)
-    (folder / "Chart.yaml").write_text(yaml.safe_dump({"apiVersion": "v2", "name": KINDS, "version": "1.1.2"}))
+    (folder / "Chart.yaml").write_text(yaml.safe_dump({"apiVersion": "v2", "name": CRD_CHART, "version": "1.1.2"}))
     for crd in kinds():
-        crd["metadata"]["labels"] = {"helm.sh/chart": f"{KINDS}-1.1.2", "app.kubernetes.io/managed-by": "Helm"}
+        crd["metadata"]["labels"] = {"helm.sh/chart": f"{CRD_CHART}-1.1.2", "app.kubernetes.io/managed-by": "Helm"}
         (folder / "templates" / f"{crd['spec']['names']['singular']}-crd.yaml").write_text(yaml.safe_dump(crd))
 
 
@@ -59,7 +59,7 @@ def _loosened(crd: Object) -> Object:
     for name in ("apiVersion", "kind", "spec", "status"):
         schema["properties"][name]["description"] = f"{name} in its own words."
     status = schema["properties"]["status"]["properties"]
-    for name in set(status) - ITS_STATUS:
+    for name in set(status) - GO_STATUS_FIELDS:
         if not name.endswith(("ID", "IDs")):
             del status[name]
     return crd

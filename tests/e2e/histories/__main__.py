@@ -8,9 +8,9 @@ from argparse import ArgumentParser
 
 import uvloop
 
-from tests.e2e.controlplane.cluster import temporary
-from tests.e2e.histories.play import Result, play
-from tests.e2e.histories.sides import FAILED
+from tests.e2e.controlplane.cluster import temporary_control_plane
+from tests.e2e.histories.compare import Result, compare_histories
+from tests.e2e.histories.deployers import FAILED
 
 
 def main() -> int:
@@ -20,8 +20,8 @@ def main() -> int:
     parser.add_argument("--at-once", type=int, default=12)
     args = parser.parse_args()
     began, seeds = time.monotonic(), range(args.first, args.first + args.seeds)
-    with temporary() as cluster:
-        results = uvloop.run(play(cluster, cluster.folder, seeds, args.at_once, _tell))
+    with temporary_control_plane() as cluster:
+        results = uvloop.run(compare_histories(cluster, cluster.folder, seeds, args.at_once, _print_result))
     steps = [step for result in results for step in result.history]
     different = sorted(result.seed for result in results if result.difference)
     print(
@@ -33,7 +33,7 @@ def main() -> int:
     return int(bool(different))
 
 
-def _tell(result: Result) -> None:
+def _print_result(result: Result) -> None:
     print(result.difference or f"Seed {result.seed} is equal", flush=True)
 
 

@@ -1,4 +1,4 @@
-"""Writes the chart of a story."""
+"""Writes the chart of a history."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ import json
 
 import yaml
 
-from tests.e2e.controlplane.kubelet import EXIT_CODE, READY_AFTER
-from tests.e2e.histories.story import ALWAYS, FIRST, MISSING, RUNNING, Story, Thing, among
+from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
+from tests.e2e.controlplane.kubelet import EXIT_CODE
+from tests.e2e.histories.generator import ALWAYS, FIRST, MISSING, RUNNING, ChartObject, History, in_steps
 from tests.support.component.user import crd_manifest
 from tests.support.types import Object
 
@@ -23,58 +24,58 @@ VERSIONS = {
 }
 
 
-def files_of(story: Story, namespace: str, number: int) -> dict[str, str]:
+def files_of(history: History, namespace: str, number: int) -> dict[str, str]:
     """`number` is the last step that has changed the files. Each Namespace has its own API group."""
     files = {
         "Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}\n",
         "values.yaml": f"{{files: {number}, values: 0}}\n",
-        **{f"templates/{at}.yaml": _template(thing) for at, thing in enumerate(story.things)},
+        **{f"templates/{at}.yaml": _template(item) for at, item in enumerate(history.objects)},
     }
-    if story.broken:
+    if history.broken:
         files["templates/check.yaml"] = (
-            HEAD + f'{{{{ if {among(story.broken)} }}}}{{{{ fail "broken" }}}}{{{{ end }}}}\n'
+            HEAD + f'{{{{ if {in_steps(history.broken)} }}}}{{{{ fail "broken" }}}}{{{{ end }}}}\n'
         )
-    if story.defines:
+    if history.has_crds:
         files["crds/widgets.yaml"] = crd_manifest(f"{namespace}.example.org")
     return files
 
 
-def _template(thing: Thing) -> str:
-    found = f'lookup "v1" "{thing.kind}" .Release.Namespace "{thing.name}"'
-    text = f'{found} | dig "metadata" "annotations" "{TEXT}" $step' if thing.text == FIRST else thing.text
+def _template(item: ChartObject) -> str:
+    found = f'lookup "v1" "{item.kind}" .Release.Namespace "{item.name}"'
+    text = f'{found} | dig "metadata" "annotations" "{TEXT}" $step' if item.text == FIRST else item.text
     lines = [
         f"{{{{- $text := {text} | toString }}}}",
-        *([f"{{{{- $code := {among(thing.fails)} | ternary 1 0 }}}}"] if thing.fails else []),
-        yaml.safe_dump(_manifest(thing), default_flow_style=None, sort_keys=False, width=1000).rstrip(),
+        *([f"{{{{- $code := {in_steps(item.fails)} | ternary 1 0 }}}}"] if item.fails else []),
+        yaml.safe_dump(_manifest(item), default_flow_style=None, sort_keys=False, width=1000).rstrip(),
     ]
-    if thing.when != ALWAYS:
-        lines = [f"{{{{- if {f'not ({found})' if thing.when == MISSING else thing.when} }}}}", *lines, "{{- end }}"]
+    if item.when != ALWAYS:
+        lines = [f"{{{{- if {f'not ({found})' if item.when == MISSING else item.when} }}}}", *lines, "{{- end }}"]
     return HEAD + "\n".join(lines) + "\n"
 
 
-def _manifest(thing: Thing) -> Object:
-    notes = {
+def _manifest(item: ChartObject) -> Object:
+    annotations = {
         TEXT: "{{ $text }}",
-        "helm.sh/hook": ",".join(thing.events),
-        "helm.sh/hook-weight": "" if thing.weight is None else json.dumps(thing.weight),
-        POLICY: ",".join(thing.policies),
-        KEEP: "keep" if thing.keep else "",
-        **(_behaviour(thing) if thing.kind == "Pod" else {}),
+        "helm.sh/hook": ",".join(item.events),
+        "helm.sh/hook-weight": "" if item.weight is None else json.dumps(item.weight),
+        POLICY: ",".join(item.policies),
+        KEEP: "keep" if item.keep else "",
+        **(_behaviour(item) if item.kind == "Pod" else {}),
     }
-    meta = {"name": thing.name, "labels": {LABEL: "yes"}, "annotations": {k: v for k, v in notes.items() if v}}
-    return {"apiVersion": VERSIONS.get(thing.kind, "v1"), "kind": thing.kind, "metadata": meta, **_body(thing)}
+    meta = {"name": item.name, "labels": {LABEL: "yes"}, "annotations": {k: v for k, v in annotations.items() if v}}
+    return {"apiVersion": VERSIONS.get(item.kind, "v1"), "kind": item.kind, "metadata": meta, **_body(item)}
 
 
-def _body(thing: Thing) -> Object:
+def _body(item: ChartObject) -> Object:
     pod = {
         "containers": [{"name": "main", "image": "example.org/app:1"}],
-        "restartPolicy": "Never" if thing.kind in RUNNING else "Always",
+        "restartPolicy": "Never" if item.kind in RUNNING else "Always",
     }
-    template = {"metadata": {"labels": {"app": thing.name}, "annotations": _behaviour(thing)}, "spec": pod}
-    ttl = {} if thing.ttl is None else {"ttlSecondsAfterFinished": thing.ttl}
-    strategy = {"strategy": {"type": "Recreate"}} if "$step" in thing.name else {}
+    template = {"metadata": {"labels": {"app": item.name}, "annotations": _behaviour(item)}, "spec": pod}
+    ttl = {} if item.ttl is None else {"ttlSecondsAfterFinished": item.ttl}
+    strategy = {"strategy": {"type": "Recreate"}} if "$step" in item.name else {}
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    pods = {"selector": {"matchLabels": {"app": thing.name}}, "template": template}
+    pods = {"selector": {"matchLabels": {"app": item.name}}, "template": template}
     # The API server adds defaults to this immutable field, and stores the size as 1Gi.
     volumes = [{"metadata": {"name": "data"}, "spec": claim | {"resources": {"requests": {"storage": "1024Mi"}}}}]
     retention = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
@@ -82,13 +83,17 @@ def _body(thing: Thing) -> Object:
         "Pod": {"spec": pod},
         "Job": {"spec": {"backoffLimit": 0, **ttl, "template": template}},
         "Deployment": {"spec": {**strategy, **pods}},
-        "StatefulSet": {"spec": {"serviceName": thing.name, **pods, **retention, "volumeClaimTemplates": volumes}},
+        "StatefulSet": {"spec": {"serviceName": item.name, **pods, **retention, "volumeClaimTemplates": volumes}},
         "ConfigMap": {"data": {"text": "{{ $text }}"}},
         "Secret": {"data": {"text": "{{ b64enc $text }}"}},
         "PersistentVolumeClaim": {"spec": claim},
-    }.get(thing.kind, {})
+    }.get(item.kind, {})
 
 
-def _behaviour(thing: Thing) -> Object:
-    notes = {TEXT: "{{ $text }}", READY_AFTER: thing.lasts, **({EXIT_CODE: "{{ $code }}"} if thing.fails else {})}
-    return notes | ({"rollme": "{{ randAlphaNum 8 }}"} if thing.rolls else {})
+def _behaviour(item: ChartObject) -> Object:
+    annotations = {
+        TEXT: "{{ $text }}",
+        READY_AFTER: item.duration,
+        **({EXIT_CODE: "{{ $code }}"} if item.fails else {}),
+    }
+    return annotations | ({"rollme": "{{ randAlphaNum 8 }}"} if item.has_random_annotation else {})

@@ -1,6 +1,6 @@
 """The intended differences between a Component and Helm. All else must be equal.
 
-The stories avoid these, so nothing has to make up for them:
+The histories avoid these, so nothing has to make up for them:
 
 - `.Release.Revision` of an upgrade can skip numbers. No template uses it.
 - Random values repeat, unless they force a restart or a new run. No template uses any others.
@@ -18,39 +18,39 @@ from dataclasses import replace
 
 from hooks.component.model.names import PREFIX
 from tests.e2e.histories.chart import KEEP, POLICY
+from tests.e2e.histories.generator import BEFORE, FAILED, RUNNING, ChartObject, History
 from tests.e2e.histories.journal import is_hook
-from tests.e2e.histories.story import BEFORE, FAILED, RUNNING, Story, Thing
 from tests.support.types import Object
 
 
-def for_helm(story: Story) -> Story:
-    """Returns the story with the delete policies that make Helm do what a Component does."""
-    things = (_kept(_in_place(_replaced(thing))) if thing.events else thing for thing in story.things)
-    return replace(story, things=tuple(things))
+def for_helm(history: History) -> History:
+    """Returns the history with the delete policies that make Helm do what a Component does."""
+    objects = (_kept(_in_place(_replaced(item))) if item.events else item for item in history.objects)
+    return replace(history, objects=tuple(objects))
 
 
-def _replaced(hook: Thing) -> Thing:
+def _replaced(hook: ChartObject) -> ChartObject:
     """A Job or Pod that is left from an earlier run is always replaced. Helm would fail, or not run it."""
     lacking = hook.kind in RUNNING and hook.policies and BEFORE not in hook.policies
     return replace(hook, policies=(BEFORE, *hook.policies)) if lacking else hook
 
 
-def _in_place(hook: Thing) -> Thing:
+def _in_place(hook: ChartObject) -> ChartObject:
     """A hook that holds data is updated in place. Helm would delete it before each run."""
     if hook.kind != "PersistentVolumeClaim":
         return hook
     return replace(hook, policies=tuple(policy for policy in hook.policies if policy != BEFORE) or (FAILED,))
 
 
-def _kept(hook: Thing) -> Thing:
+def _kept(hook: ChartObject) -> ChartObject:
     """No delete policy removes a hook that has `keep`, unless it is a Job or Pod. Helm ignores `keep` on hooks."""
     return replace(hook, policies=(FAILED,)) if hook.keep and hook.kind not in RUNNING else hook
 
 
-def without_marks(marks: Object) -> Object:
+def without_own_metadata(metadata: Object) -> Object:
     """Each side has its own labels and annotations. The operator's Secret with the hooks is not compared either."""
     own = (PREFIX, "meta.helm.sh/", "app.kubernetes.io/managed-by", POLICY)
-    return {name: text for name, text in marks.items() if not name.startswith(own)}
+    return {name: text for name, text in metadata.items() if not name.startswith(own)}
 
 
 def forgotten(objects: dict[str, Object], released: set[str]) -> list[str]:

@@ -12,7 +12,7 @@ from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
 from tests.e2e.controlplane.watching import changes
 from tests.e2e.histories.chart import LABEL, TEXT
-from tests.e2e.histories.story import RANDOM_PREFIX
+from tests.e2e.histories.generator import RANDOM_PREFIX
 from tests.support.types import Object
 
 PATHS = {
@@ -25,7 +25,7 @@ PATHS = {
     "Deployment": "/apis/apps/v1/deployments",
     "StatefulSet": "/apis/apps/v1/statefulsets",
 }
-SERVING = ("Deployment", "StatefulSet")
+WORKLOADS = ("Deployment", "StatefulSet")
 
 
 class Change(NamedTuple):
@@ -43,8 +43,8 @@ class Write(NamedTuple):
     beside: dict[str, str]
 
 
-class Past(NamedTuple):
-    """Objects are named `Kind/name`."""
+class Timeline(NamedTuple):
+    """The result of all changes in a Namespace so far. Objects are named `Kind/name`."""
 
     hooks: list[Write]
     objects: dict[str, Object]
@@ -64,26 +64,26 @@ class Journal:
         """Runs until it is cancelled."""
         await asyncio.gather(self._follow_components(kube), *(self._follow(kube, kind) for kind in PATHS))
 
-    def past(self, namespace: str) -> Past:
-        past = Past([], {}, Counter(), Counter())
+    def timeline(self, namespace: str) -> Timeline:
+        timeline = Timeline([], {}, Counter(), Counter())
         for _, key, item in self.changes[namespace]:
-            before = past.objects.pop(key, None)
+            before = timeline.objects.pop(key, None)
             if item is None:
                 continue
-            past.creations[key] += before is None
-            if before and item["kind"] in SERVING:
-                past.rollouts[key] += before["spec"]["template"] != item["spec"]["template"]
+            timeline.creations[key] += before is None
+            if before and item["kind"] in WORKLOADS:
+                timeline.rollouts[key] += before["spec"]["template"] != item["spec"]["template"]
             if is_hook(item) and (before is None or text_of(before) != text_of(item)):
-                beside = {name: _state(one) for name, one in sorted(past.objects.items()) if lasting(one)}
-                past.hooks.append(Write(f"{'updates' if before else 'creates'} {key}={text_of(item)}", beside))
-            past.objects[key] = item
-        return past
+                beside = {name: _state(entry) for name, entry in sorted(timeline.objects.items()) if is_lasting(entry)}
+                timeline.hooks.append(Write(f"{'updates' if before else 'creates'} {key}={text_of(item)}", beside))
+            timeline.objects[key] = item
+        return timeline
 
     async def _follow(self, kube: AsyncClient, kind: str) -> None:
         async for change, item in changes(kube, PATHS[kind], labelSelector=LABEL):
-            meta, left = item["metadata"], None if change == "DELETED" else item | {"kind": kind}
-            made = Change(int(meta["resourceVersion"]), f"{kind}/{stable_name(meta['name'], item)}", left)
-            insort(self.changes[meta["namespace"]], made, key=lambda one: one.version)
+            meta, current = item["metadata"], None if change == "DELETED" else item | {"kind": kind}
+            entry = Change(int(meta["resourceVersion"]), f"{kind}/{stable_name(meta['name'], item)}", current)
+            insort(self.changes[meta["namespace"]], entry, key=lambda other: other.version)
 
     async def _follow_components(self, kube: AsyncClient) -> None:
         async for change, item in changes(kube, f"/apis/{API_VERSION}/components"):
@@ -105,15 +105,15 @@ def text_of(item: Object) -> str:
     return str(item["metadata"]["annotations"][TEXT])
 
 
-def lasting(item: Object) -> bool:
-    """When Kubernetes removes a deleted object, or a Job whose time to live ends, is a matter of chance."""
-    brief = item.get("spec", {}).get("ttlSecondsAfterFinished", 60) < 60 and progress(item) != "running"
-    return not brief and "deletionTimestamp" not in item["metadata"]
+def is_lasting(item: Object) -> bool:
+    """Says whether an object is certain to remain. A deleted object or an expiring Job disappears at a random time."""
+    expires_soon = item.get("spec", {}).get("ttlSecondsAfterFinished", 60) < 60 and progress(item) != "running"
+    return not expires_soon and "deletionTimestamp" not in item["metadata"]
 
 
 def progress(item: Object) -> str:
     status = item.get("status", {})
-    if item["kind"] in SERVING:
+    if item["kind"] in WORKLOADS:
         current = status.get("observedGeneration") == item["metadata"]["generation"]
         counts = {status.get(name) for name in ("replicas", "updatedReplicas", "availableReplicas")}
         return "ready" if current and counts == {1} else "starting"

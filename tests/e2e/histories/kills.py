@@ -15,20 +15,20 @@ from hooks.common.http import AsyncClient, clients
 from hooks.common.http import Response as Answer
 from hooks.component.names import ACCOUNT, NAMESPACE
 from tests.e2e.components import Replica
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 
 AFTER_A_WRITE, BEFORE_THE_REPLY = 0.1, 0.15
 """The chances of a kill."""
 
 
-class Victim:
+class KilledReplica:
     """Webhooks that lose their memory and their work: right after a write, or after a pass and before its reply."""
 
     def __init__(self, kube: AsyncClient, http: AsyncClient, seed: int) -> None:
         self.kills = 0
         self.replica = Replica(kube, http)
-        self._chance = Random(seed)  # noqa: S311 - repeatable test data
-        self._ask, kube.cluster.send = kube.cluster.send, self._ask_and_die
+        self._rng = Random(seed)  # noqa: S311 - repeatable test data
+        self._send, kube.cluster.send = kube.cluster.send, self._send_and_die
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         reply = []
@@ -43,14 +43,14 @@ class Victim:
         for message in reply:
             await send(message)
 
-    async def _ask_and_die(self, method: str, *request: Any) -> Answer:
-        answer = await self._ask(method, *request)
+    async def _send_and_die(self, method: str, *request: Any) -> Answer:
+        response = await self._send(method, *request)
         if method != "GET" and await self._kill(AFTER_A_WRITE):
-            await asyncio.sleep(0)  # the pass ends here, and does not see the answer
-        return answer
+            await asyncio.sleep(0)  # the pass ends here, and does not see the response
+        return response
 
     async def _kill(self, share: float) -> bool:
-        if self._chance.random() >= share:
+        if self._rng.random() >= share:
             return False
         self.kills += 1
         await self.replica.restart()
@@ -58,31 +58,32 @@ class Victim:
 
 
 class Router:
-    """An ASGI app that passes each call to the victim of its Namespace, or else to the usual webhooks."""
+    """An ASGI app that passes each call to the killed replica of its Namespace, or else to the default webhooks."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: ControlPlane) -> None:
         self._cluster = cluster
-        self._usual: Any = None
-        self._victims: dict[str, Victim] = {}
+        self._default: Any = None
+        self._killed: dict[str, KilledReplica] = {}
 
-    def before(self, usual: Replica) -> Router:
-        self._usual = usual
+    def with_default(self, default: Replica) -> Router:
+        self._default = default
         return self
 
     @asynccontextmanager
-    async def killing(self, namespace: str, seed: int) -> AsyncIterator[Victim]:
-        account = await self._cluster.account(NAMESPACE, ACCOUNT)
+    async def killing(self, namespace: str, seed: int) -> AsyncIterator[KilledReplica]:
+        """Gives a Namespace its own replica, which is killed at random."""
+        account = await self._cluster.account_kubeconfig(NAMESPACE, ACCOUNT)
         async with self._cluster.client(account, lean=True) as kube, clients.outbound_client() as http:
-            victim = self._victims[namespace] = Victim(kube, http, seed)
+            killed = self._killed[namespace] = KilledReplica(kube, http, seed)
             try:
-                yield victim
+                yield killed
             finally:
-                del self._victims[namespace]
-                await victim.replica.stop()
+                del self._killed[namespace]
+                await killed.replica.stop()
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         if scope["type"] != "http":
-            await self._usual(scope, receive, send)
+            await self._default(scope, receive, send)
             return
         parts = [await receive()]
         while parts[-1].get("more_body"):
@@ -93,4 +94,4 @@ class Router:
         async def again() -> Any:
             return parts.pop(0) if parts else await receive()
 
-        await self._victims.get(namespace, self._usual)(scope, again, send)
+        await self._killed.get(namespace, self._default)(scope, again, send)

@@ -1,4 +1,4 @@
-"""`make install-charts`: takes each chart below a folder through its life. Exits with 1 if one fails."""
+"""`make install-charts`: installs, upgrades and deletes each chart below a folder. Exits with 1 if one fails."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from argparse import ArgumentParser
 from pathlib import Path
 
 from hooks.component.model.names import GROUP
-from tests.e2e.controlplane.cluster import Cluster, temporary
-from tests.e2e.installed import PATHS
-from tests.e2e.installing.absent import WITHOUT_WEBHOOKS
-from tests.e2e.installing.life import live_through
+from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
+from tests.e2e.installing.checker import check_chart
+from tests.e2e.installing.stand_ins import WITHOUT_WEBHOOKS
+from tests.e2e.metacontroller import PATHS
 from tests.e2e.rendering.compare import charts_below
 
 
@@ -24,7 +24,7 @@ def main() -> int:
         parser.error(f'there is no Chart.yaml below "{args.folder}": name a folder with CHARTS=DIR')
     passed, waiting = 0, charts[::-1]
     while waiting:
-        with temporary(WITHOUT_WEBHOOKS) as cluster:
+        with temporary_control_plane(WITHOUT_WEBHOOKS) as cluster:
             clean = True
             while waiting and clean:  # what a chart leaves must not change the result of the next
                 passes = _passes(cluster, waiting.pop())
@@ -34,10 +34,10 @@ def main() -> int:
     return int(passed < len(charts))
 
 
-def _passes(cluster: Cluster, chart: Path) -> bool:
+def _passes(cluster: ControlPlane, chart: Path) -> bool:
     began = time.monotonic()
     try:
-        runs = asyncio.run(live_through(cluster, chart))
+        runs = asyncio.run(check_chart(cluster, chart))
     except AssertionError as fault:
         print(f"{chart}: FAILED: {fault}", flush=True)
         return False
@@ -46,7 +46,7 @@ def _passes(cluster: Cluster, chart: Path) -> bool:
     return True
 
 
-async def _has_definitions(cluster: Cluster) -> bool:
+async def _has_definitions(cluster: ControlPlane) -> bool:
     """Says whether there are CRDs other than those of the operator and of Metacontroller."""
     async with cluster.client() as kube:
         found = (await kube.get(PATHS["CustomResourceDefinition"])).json()["items"]

@@ -1,9 +1,7 @@
-"""What a chart calls for, read from the output of the real `helm template`."""
+"""Reads the objects and hook runs that a chart should have from the output of the real `helm template`."""
 
 from __future__ import annotations
 
-import asyncio
-import os
 from pathlib import Path
 from tempfile import mkdtemp
 
@@ -11,8 +9,9 @@ import yaml
 
 from hooks.common.http import AsyncClient
 from hooks.kube.discovery import ACCEPT, ROOTS
-from tests.e2e.controlplane.cluster import Cluster
-from tests.e2e.programs import binary
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.processes import run_helm
+from tests.support.offline import write_files
 from tests.support.types import Object
 
 RUNNING = ("Job", "Pod")
@@ -37,42 +36,36 @@ async def capabilities(kube: AsyncClient) -> list[str]:
     return flags
 
 
-async def rendered(cluster: Cluster, files: dict[str, bytes], name: str, *flags: str) -> list[Object]:
+async def rendered(cluster: ControlPlane, files: dict[str, bytes], name: str, *flags: str) -> list[Object]:
     """The files are in the folder `chart`. `name` is that of the release and of its Namespace."""
-    folder = Path(mkdtemp(dir=cluster.folder))
-    for path, data in files.items():
-        (folder / path).parent.mkdir(parents=True, exist_ok=True)
-        (folder / path).write_bytes(data)
-    own = {"HOME": str(cluster.folder), "KUBECONFIG": str(cluster.admin), "PATH": os.environ["PATH"]}
-    words = "template", name, str(folder / "chart"), f"--namespace={name}", "--include-crds", *flags
-    pipe = asyncio.subprocess.PIPE
-    process = await asyncio.create_subprocess_exec(binary("helm"), *words, env=own, stdout=pipe, stderr=pipe)
-    printed, error = await process.communicate()
-    assert process.returncode == 0, f"Helm refuses the chart: {error.decode().strip()}"
-    return [item for item in yaml.load_all(printed, Loader) if item]
+    chart = write_files(Path(mkdtemp(dir=cluster.folder)), files) / "chart"
+    result = await run_helm(cluster.admin, "template", name, chart, f"--namespace={name}", "--include-crds", *flags)
+    assert result.returncode == 0, f"Helm refuses the chart: {result.stderr.strip()}"
+    return [item for item in yaml.load_all(result.stdout, Loader) if item]
 
 
 def runs(objects: list[Object], operation: str) -> list[str]:
     """Returns the Jobs and Pods that run as hooks of an operation, in their order."""
 
     def rank(item: Object) -> tuple[int, str]:
-        return int(_notes(item).get("helm.sh/hook-weight", 0)), item["metadata"]["name"]
+        return int(_annotations(item).get("helm.sh/hook-weight", 0)), item["metadata"]["name"]
 
     hooks = sorted((item for item in objects if item["kind"] in RUNNING and events(item)), key=rank)
     return [key(item) for when in ("pre", "post") for item in hooks if f"{when}-{operation}" in events(item)]
 
 
 def events(item: Object) -> list[str]:
-    return str(_notes(item).get("helm.sh/hook", "")).replace(",", " ").split()
+    """Returns the events for which the object is a hook."""
+    return str(_annotations(item).get("helm.sh/hook", "")).replace(",", " ").split()
 
 
 def kept(item: Object) -> bool:
-    return _notes(item).get("helm.sh/resource-policy") == "keep"
+    return _annotations(item).get("helm.sh/resource-policy") == "keep"
 
 
 def key(item: Object) -> str:
     return f"{item['kind']}/{item['metadata']['name']}"
 
 
-def _notes(item: Object) -> Object:
+def _annotations(item: Object) -> Object:
     return item["metadata"].get("annotations") or {}

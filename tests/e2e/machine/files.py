@@ -15,44 +15,44 @@ from tests.support.types import Object
 PATHS = {"configMap": "configmaps", "secret": "secrets"}
 
 
-class Missing(Exception):
+class MissingSource(Exception):
     """The message names the missing ConfigMap, Secret or key."""
 
 
 async def contents(kube: AsyncClient, namespace: str, volume: Object) -> dict[str, bytes] | None:
-    """Returns the bytes of each file, or None for an empty folder. Raises Missing."""
+    """Returns the bytes of each file, or None for an empty folder. Raises MissingSource."""
     if "projected" in volume:
-        made: dict[str, bytes] = {}
+        files: dict[str, bytes] = {}
         for source in volume["projected"]["sources"]:
             for kind in PATHS:
                 if kind in source:
-                    made |= await _of(kube, namespace, kind, source[kind]["name"], source[kind])
-        return made
+                    files |= await _read_source(kube, namespace, kind, source[kind]["name"], source[kind])
+        return files
     for kind, name in (("configMap", "name"), ("secret", "secretName")):
         if kind in volume:
-            return await _of(kube, namespace, kind, volume[kind][name], volume[kind])
+            return await _read_source(kube, namespace, kind, volume[kind][name], volume[kind])
     return None
 
 
-async def _of(kube: AsyncClient, namespace: str, kind: str, name: str, said: Object) -> dict[str, bytes]:
-    answer = await kube.get(f"/api/v1/namespaces/{namespace}/{PATHS[kind]}/{name}")
-    if answer.status_code == 404:
-        if said.get("optional"):
+async def _read_source(kube: AsyncClient, namespace: str, kind: str, name: str, source: Object) -> dict[str, bytes]:
+    response = await kube.get(f"/api/v1/namespaces/{namespace}/{PATHS[kind]}/{name}")
+    if response.status_code == 404:
+        if source.get("optional"):
             return {}
-        raise Missing(f'MountVolume.SetUp failed: {kind.lower()} "{name}" not found')
-    found = answer.json()
+        raise MissingSource(f'MountVolume.SetUp failed: {kind.lower()} "{name}" not found')
+    found = response.json()
     data = {key: text.encode() for key, text in (found.get("data") or {}).items()}
     if kind == "secret":
         data = {key: base64.b64decode(text) for key, text in data.items()}
-    if not said.get("items"):
+    if not source.get("items"):
         return data
-    wrong = [item["key"] for item in said["items"] if item["key"] not in data]
-    if wrong and not said.get("optional"):
-        raise Missing(f"references non-existent {kind.lower()} key: {wrong[0]}")
-    return {item["path"]: data[item["key"]] for item in said["items"] if item["key"] in data}
+    wrong = [item["key"] for item in source["items"] if item["key"] not in data]
+    if wrong and not source.get("optional"):
+        raise MissingSource(f"references non-existent {kind.lower()} key: {wrong[0]}")
+    return {item["path"]: data[item["key"]] for item in source["items"] if item["key"] in data}
 
 
-def place(folder: Path, files: dict[str, bytes]) -> None:
+def replace_files(folder: Path, files: dict[str, bytes]) -> None:
     """Replaces all files at once by renaming a link to their folder. Does nothing if they are unchanged."""
     data = folder / "..data"
     kept = {file.name: file.read_bytes() for file in data.iterdir()} if data.exists() else None

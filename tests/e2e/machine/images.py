@@ -27,15 +27,15 @@ class Process(NamedTuple):
     environ: Mapping[str, str] = MappingProxyType({})
 
 
-def hooks(given: Container) -> Process:
+def hooks(container: Container) -> Process:
     """Returns the process of the webhooks.
 
     Each Pod listens on its own address, since all share one machine. The path of the token comes from a setting, since
     nothing can be written to the path where a container has it.
     """
-    args = [f"--host={given.address}" if word.startswith("--host=") else word for word in given.args]
-    account = {"ARUBA_VAULT_JWT_FILE": str(token_of(given.kubeconfig))}
-    return Process([sys.executable, "-m", "hooks", *args, f"--kubeconfig={given.kubeconfig}"], account)
+    args = [f"--host={container.address}" if word.startswith("--host=") else word for word in container.args]
+    account = {"ARUBA_VAULT_JWT_FILE": str(token_of(container.kubeconfig))}
+    return Process([sys.executable, "-m", "hooks", *args, f"--kubeconfig={container.kubeconfig}"], account)
 
 
 def token_of(kubeconfig: Path) -> Path:
@@ -43,15 +43,17 @@ def token_of(kubeconfig: Path) -> Path:
     return kubeconfig.with_suffix(".token")
 
 
-def metacontroller(given: Container) -> Process:
+def metacontroller(container: Container) -> Process:
     """Returns the process of Metacontroller, which reaches Services by name through the proxy."""
-    through = {"HTTP_PROXY": given.proxy, "HTTPS_PROXY": given.proxy, "NO_PROXY": "127.0.0.1"}
-    health = f"--health-probe-bind-address={given.address}:8081"
+    proxy_variables = {"HTTP_PROXY": container.proxy, "HTTPS_PROXY": container.proxy, "NO_PROXY": "127.0.0.1"}
+    health = f"--health-probe-bind-address={container.address}:8081"
     if REAL:
-        metrics = f"--metrics-address={given.address}:9999"
-        return Process([REAL, *given.args, f"--kubeconfig={given.kubeconfig}", health, metrics], through)
-    small = [sys.executable, "-m", "tests.e2e.machine.metacontroller"]
-    return Process([*small, f"--kubeconfig={given.kubeconfig}", health], through)
+        metrics = f"--metrics-address={container.address}:9999"
+        return Process(
+            [REAL, *container.args, f"--kubeconfig={container.kubeconfig}", health, metrics], proxy_variables
+        )
+    simulated = [sys.executable, "-m", "tests.e2e.machine.metacontroller"]
+    return Process([*simulated, f"--kubeconfig={container.kubeconfig}", health], proxy_variables)
 
 
 def idle(_given: Container) -> Process:
@@ -71,7 +73,7 @@ IMAGES: Mapping[str, Callable[[Container], Process]] = MappingProxyType(
 """By the last part of the image's name, without tag and digest."""
 
 
-def process(image: str, given: Container) -> Process | None:
+def process(image: str, container: Container) -> Process | None:
     """Returns the process for this image, or None if it is unknown."""
-    made = IMAGES.get(image.partition("@")[0].rpartition("/")[2].partition(":")[0])
-    return made(given) if made else None
+    build = IMAGES.get(image.partition("@")[0].rpartition("/")[2].partition(":")[0])
+    return build(container) if build else None

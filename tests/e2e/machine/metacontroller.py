@@ -24,14 +24,14 @@ from hooks.server import HealthChecks, Server, build_not_ready_app
 from tests.support.types import Object
 
 CONTROLLERS = [f"/apis/metacontroller.k8s.io/v1alpha1/{kind}controllers" for kind in ("composite", "decorator")]
-TRUST = ("authorization", "caBundle", "clientTLS")
+CREDENTIAL_FIELDS = ("authorization", "caBundle", "clientTLS")
 
 
-async def main(words: list[str]) -> None:
+async def main(arguments: list[str]) -> None:
     parser = argparse.ArgumentParser()
     parser.add_argument("--kubeconfig", type=Path, required=True)
     parser.add_argument("--health-probe-bind-address", required=True)
-    args = parser.parse_args(words)
+    args = parser.parse_args(arguments)
     host, _, port = args.health_probe_bind_address.rpartition(":")
     async with connect(args.kubeconfig, "metacontroller") as kube:
         server = Server(build_not_ready_app(HealthChecks(unready=tuple)), host, int(port))
@@ -39,19 +39,19 @@ async def main(words: list[str]) -> None:
         before: object = None
         engine: asyncio.Task[None] | None = None
         while True:
-            found = await declared(kube)
-            said = json.dumps([[item["metadata"]["name"], item["spec"]] for item in found], sort_keys=True)
-            if said != before or (engine is not None and engine.done()):
+            found = await list_controllers(kube)
+            specs = json.dumps([[item["metadata"]["name"], item["spec"]] for item in found], sort_keys=True)
+            if specs != before or (engine is not None and engine.done()):
                 if engine is not None:
                     engine.cancel()
                     await asyncio.gather(engine, return_exceptions=True)
-                before, engine = said, asyncio.ensure_future(run(kube, found)) if found else None
+                before, engine = specs, asyncio.ensure_future(run(kube, found)) if found else None
             await asyncio.sleep(0.5)
 
 
-async def declared(kube: AsyncClient) -> list[Object]:
+async def list_controllers(kube: AsyncClient) -> list[Object]:
     answers = [await kube.get(path) for path in CONTROLLERS]
-    return [item for answer in answers if answer.status_code == 200 for item in answer.json().get("items", ())]
+    return [item for response in answers if response.status_code == 200 for item in response.json().get("items", ())]
 
 
 async def run(kube: AsyncClient, controllers: list[Object]) -> None:
@@ -59,7 +59,9 @@ async def run(kube: AsyncClient, controllers: list[Object]) -> None:
     groups: dict[str, list[Object]] = {}
     for item in controllers:
         webhook = item["spec"]["hooks"]["sync"]["webhook"]
-        groups.setdefault(json.dumps([webhook.get(name) for name in TRUST], sort_keys=True), []).append(item)
+        groups.setdefault(json.dumps([webhook.get(name) for name in CREDENTIAL_FIELDS], sort_keys=True), []).append(
+            item
+        )
     async with asyncio.TaskGroup() as tasks:
         for group in groups.values():
             tasks.create_task(run_group(kube, group))
@@ -67,11 +69,13 @@ async def run(kube: AsyncClient, controllers: list[Object]) -> None:
 
 async def run_group(kube: AsyncClient, controllers: list[Object]) -> None:
     webhook = controllers[0]["spec"]["hooks"]["sync"]["webhook"]
-    async with await caller(kube, webhook) as hooks:
-        await Metacontroller([bare(item) for item in controllers], kube=kube, hooks=hooks, clock=SystemClock()).run()
+    async with await webhook_client(kube, webhook) as hooks:
+        await Metacontroller(
+            [without_credentials(item) for item in controllers], kube=kube, hooks=hooks, clock=SystemClock()
+        ).run()
 
 
-async def caller(kube: AsyncClient, webhook: Object) -> AsyncClient:
+async def webhook_client(kube: AsyncClient, webhook: Object) -> AsyncClient:
     context = ssl.create_default_context(cadata=(webhook.get("caBundle") or {}).get("inline"))
     if client := webhook.get("clientTLS"):
         pair = await secret(kube, client["secretRef"])
@@ -80,24 +84,24 @@ async def caller(kube: AsyncClient, webhook: Object) -> AsyncClient:
                 (Path(folder) / name).write_bytes(pair[name])
             context.load_cert_chain(Path(folder) / "tls.crt", Path(folder) / "tls.key")
     headers = {}
-    if said := webhook.get("authorization"):
-        token = (await secret(kube, said["secretRef"]))[said["secretRef"]["key"]]
-        headers["Authorization"] = f"{said['type']} {token.decode()}"
+    if authorization := webhook.get("authorization"):
+        token = (await secret(kube, authorization["secretRef"]))[authorization["secretRef"]["key"]]
+        headers["Authorization"] = f"{authorization['type']} {token.decode()}"
     return AsyncClient(timeout=None, verify=context, headers=headers, proxy=os.environ.get("HTTP_PROXY"))
 
 
 async def secret(kube: AsyncClient, ref: Object) -> dict[str, bytes]:
-    answer = await kube.get(f"/api/v1/namespaces/{ref['namespace']}/secrets/{ref['name']}")
-    return {key: base64.b64decode(text) for key, text in answer.json()["data"].items()}
+    response = await kube.get(f"/api/v1/namespaces/{ref['namespace']}/secrets/{ref['name']}")
+    return {key: base64.b64decode(text) for key, text in response.json()["data"].items()}
 
 
-def bare(item: Object) -> Object:
+def without_credentials(item: Object) -> Object:
     """Returns the controller without credentials, which the client already has."""
-    made = copy.deepcopy(item)
-    for hook in made["spec"]["hooks"].values():
-        for name in TRUST:
+    controller = copy.deepcopy(item)
+    for hook in controller["spec"]["hooks"].values():
+        for name in CREDENTIAL_FIELDS:
             hook["webhook"].pop(name, None)
-    return made
+    return controller
 
 
 if __name__ == "__main__":

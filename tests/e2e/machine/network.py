@@ -39,8 +39,8 @@ class Network:
     def __init__(self, kube: AsyncClient, pods: Mapping[str, str]) -> None:
         self._kube = kube
         self._pods = pods
-        self._turn = itertools.count()
-        self._known: dict[tuple[str, str], tuple[float, list[Object], Object]] = {}
+        self._round_robin = itertools.count()
+        self._cache: dict[tuple[str, str], tuple[float, list[Object], Object]] = {}
         self._servers: list[asyncio.Server] = []
         self._open: set[asyncio.Task[None]] = set()
         self.proxy = ""
@@ -59,11 +59,11 @@ class Network:
         await asyncio.gather(*self._open, return_exceptions=True)
 
     def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        task = asyncio.ensure_future(self._join((reader, writer)))
+        task = asyncio.ensure_future(self._handle((reader, writer)))
         self._open.add(task)
         task.add_done_callback(self._open.discard)
 
-    async def _join(self, caller: Streams) -> None:
+    async def _handle(self, caller: Streams) -> None:
         """Reads the destination, connects to it, and copies all data in both directions."""
         try:
             head = await caller[0].readuntil(b"\r\n\r\n")
@@ -103,7 +103,7 @@ class Network:
 
     async def _endpoint(self, namespace: str, name: str, port: int) -> Target | None:
         """Returns a ready endpoint, or one that is still serving if none is ready (KEP-1669)."""
-        slices, service = await self._look(namespace, name)
+        slices, service = await self._read_endpoints(namespace, name)
         called = next((p.get("name") for p in service.get("spec", {}).get("ports", ()) if p["port"] == port), None)
         found = [
             (endpoint["conditions"], Target(self._pods[endpoint["addresses"][0]], at["port"]))
@@ -114,17 +114,17 @@ class Network:
         ]
         ready = [target for conditions, target in found if conditions.get("ready")]
         usable = ready or [target for conditions, target in found if conditions.get("serving")]
-        return usable[next(self._turn) % len(usable)] if usable else None
+        return usable[next(self._round_robin) % len(usable)] if usable else None
 
-    async def _look(self, namespace: str, name: str) -> tuple[list[Object], Object]:
+    async def _read_endpoints(self, namespace: str, name: str) -> tuple[list[Object], Object]:
         now = asyncio.get_running_loop().time()
-        kept = self._known.get((namespace, name))
-        if kept is None or kept[0] < now:
+        cached = self._cache.get((namespace, name))
+        if cached is None or cached[0] < now:
             query = {"labelSelector": f"kubernetes.io/service-name={name}"}
             slices = (await self._kube.get(SLICES.format(namespace), params=query)).json().get("items", [])
             service = (await self._kube.get(f"/api/v1/namespaces/{namespace}/services/{name}")).json()
-            kept = self._known[namespace, name] = (now + LAG, slices, service)
-        return kept[1], kept[2]
+            cached = self._cache[namespace, name] = (now + LAG, slices, service)
+        return cached[1], cached[2]
 
 
 async def _copy(source: asyncio.StreamReader, sink: asyncio.StreamWriter, host: bytes = b"") -> bytes:
@@ -134,7 +134,7 @@ async def _copy(source: asyncio.StreamReader, sink: asyncio.StreamWriter, host: 
     """
     with suppress(OSError):
         while data := await source.read(65536):
-            if host and (asked := _REQUEST.match(data)) and asked[1] != host:
+            if host and (request := _REQUEST.match(data)) and request[1] != host:
                 return data
             sink.write(data)
             await sink.drain()

@@ -11,7 +11,7 @@ from pathlib import Path
 import yaml
 
 from hooks.common.http import AsyncClient, HTTPError
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.machine.images import token_of
 from tests.e2e.machine.logs import serve_logs
 from tests.e2e.machine.network import HOST, Network
@@ -24,7 +24,7 @@ class Node:
 
     name = "machine"
 
-    def __init__(self, cluster: Cluster, kube: AsyncClient, folder: Path) -> None:
+    def __init__(self, cluster: ControlPlane, kube: AsyncClient, folder: Path) -> None:
         self.kube = kube
         self.folder = folder
         self.pods: dict[str, Pod] = {}
@@ -34,7 +34,7 @@ class Node:
         self.network = Network(kube, self.addresses)
         self._cluster = cluster
         self._tasks: dict[str, asyncio.Task[None]] = {}
-        self._taken = 0
+        self._address_count = 0
 
     @property
     def proxy(self) -> str:
@@ -42,7 +42,7 @@ class Node:
 
     async def kubeconfig(self, item: Object) -> Path:
         """Returns a kubeconfig for the Pod's service account, and writes its token to a separate file."""
-        file = await self._cluster.account(item["metadata"]["namespace"], item["spec"]["serviceAccountName"])
+        file = await self._cluster.account_kubeconfig(item["metadata"]["namespace"], item["spec"]["serviceAccountName"])
         token_of(file).write_text(yaml.safe_load(file.read_text())["users"][0]["user"]["token"])
         return file
 
@@ -52,7 +52,7 @@ class Node:
             await self._register(logs.sockets[0].getsockname()[1])
             while True:
                 with suppress(HTTPError):
-                    await self._look()
+                    await self._sync_pods()
                 await asyncio.sleep(STEP)
 
     async def end(self) -> None:
@@ -67,8 +67,8 @@ class Node:
         return "".join(file.read_text() for file in sorted(self.folder.glob(f"*/{name}*/log")))
 
     async def _register(self, port: int) -> None:
-        made = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}}
-        await self.kube.post("/api/v1/nodes", json=made)
+        manifest = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}}
+        await self.kube.post("/api/v1/nodes", json=manifest)
         headers = {"Content-Type": "application/merge-patch+json"}
         status = {
             "conditions": [{"type": "Ready", "status": "True", "reason": "Test"}],
@@ -77,18 +77,18 @@ class Node:
         }
         await self.kube.patch(f"/api/v1/nodes/{self.name}/status", json={"status": status}, headers=headers)
 
-    async def _look(self) -> None:
-        answer = await self.kube.get("/api/v1/pods")
-        if answer.status_code != 200:
+    async def _sync_pods(self) -> None:
+        response = await self.kube.get("/api/v1/pods")
+        if response.status_code != 200:
             return
-        for item in answer.json()["items"]:
+        for item in response.json()["items"]:
             uid = item["metadata"]["uid"]
             if uid in self.pods:
                 self.pods[uid].item = item
             else:
-                self._begin(uid, item)
+                self._start_pod(uid, item)
 
-    def _begin(self, uid: str, item: Object) -> None:
+    def _start_pod(self, uid: str, item: Object) -> None:
         pod = self.pods[uid] = Pod(self, item, self._address())
         task = self._tasks[uid] = asyncio.ensure_future(pod.run())
         task.add_done_callback(lambda _done: self._forget(uid))
@@ -103,17 +103,17 @@ class Node:
 
     def _address(self) -> Address:
         """Returns a loopback address that only this test process uses."""
-        self._taken += 1
-        at, mine = divmod(self._taken, 200), os.getpid()
+        self._address_count += 1
+        at, pid = divmod(self._address_count, 200), os.getpid()
         address = Address(
-            f"10.244.{at[0]}.{at[1] + 2}", f"127.{mine // 250 % 250 + 1}.{mine % 250 + 1}.{self._taken % 250 + 2}"
+            f"10.244.{at[0]}.{at[1] + 2}", f"127.{pid // 250 % 250 + 1}.{pid % 250 + 1}.{self._address_count % 250 + 2}"
         )
-        self.addresses[address.ip] = address.here
+        self.addresses[address.ip] = address.loopback
         return address
 
 
 @asynccontextmanager
-async def running(cluster: Cluster, folder: Path) -> AsyncIterator[Node]:
+async def running_node(cluster: ControlPlane, folder: Path) -> AsyncIterator[Node]:
     """Runs a Node and its network, and ends all its processes afterwards."""
     async with cluster.client() as kube:
         node = Node(cluster, kube, folder)

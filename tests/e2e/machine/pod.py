@@ -10,42 +10,35 @@ import os
 import signal
 from contextlib import suppress
 from pathlib import Path
-from typing import NamedTuple, Protocol
+from typing import TYPE_CHECKING, NamedTuple
 
 from hooks.common.http import AsyncClient, HTTPError
-from tests.e2e.controlplane.children import die_with_us
+from tests.e2e.controlplane import pod_status
+from tests.e2e.controlplane.kubelet import bind_pod, remove_pod
+from tests.e2e.controlplane.processes import die_with_parent
 from tests.e2e.machine import files
 from tests.e2e.machine.images import Container, Process, process
+from tests.support.pages import TOP
 from tests.support.types import Object
+
+if TYPE_CHECKING:
+    from tests.e2e.machine.node import Node
 
 STEP = 0.3
 """Seconds between two checks of a Pod."""
-TOP = Path(__file__).parents[3]
-
-
-class Machine(Protocol):
-    """What a Pod needs from its machine."""
-
-    kube: AsyncClient
-    folder: Path
-    name: str
-    proxy: str
-
-    async def kubeconfig(self, item: Object) -> Path:
-        """Returns a kubeconfig for the Pod's service account."""
 
 
 class Address(NamedTuple):
     """The address in the cluster and the one on this machine."""
 
     ip: str
-    here: str
+    loopback: str
 
 
 class Pod:
     """The machine updates `item`. The Pod ends when it has a deletionTimestamp."""
 
-    def __init__(self, machine: Machine, item: Object, address: Address) -> None:
+    def __init__(self, machine: Node, item: Object, address: Address) -> None:
         self.item = item
         self.address = address
         self._machine = machine
@@ -55,7 +48,7 @@ class Pod:
         self._folder = machine.folder / meta["namespace"] / meta["name"]
         self._running: asyncio.subprocess.Process | None = None
         self._starts = 0
-        self._told: Object = {}
+        self._last_status: Object = {}
 
     @property
     def log(self) -> Path:
@@ -65,27 +58,21 @@ class Pod:
         """Returns when the Pod is gone from the API server."""
         self._folder.mkdir(parents=True, exist_ok=True)
         if not self.item["spec"].get("nodeName"):
-            await self._bind()
-        while not self._leaving:
+            await bind_pod(self._machine.kube, self.item, self._machine.name)
+        while not self._is_deleting:
             try:
                 await self._mount()
-                await self._live()
-            except files.Missing as why:
-                await self._tell(ready=False, waiting=("ContainerCreating", str(why)))
+                await self._run_or_probe()
+            except files.MissingSource as error:
+                await self._write_status(ready=False, waiting=("ContainerCreating", str(error)))
             except HTTPError:
                 pass  # the API server is down; the process keeps running, as with a kubelet
             await asyncio.sleep(STEP)
         await self._end()
 
     @property
-    def _leaving(self) -> bool:
+    def _is_deleting(self) -> bool:
         return bool(self.item["metadata"].get("deletionTimestamp"))
-
-    async def _bind(self) -> None:
-        meta = {key: self.item["metadata"][key] for key in ("name", "namespace", "uid")}
-        target = {"kind": "Node", "name": self._machine.name, "apiVersion": "v1"}
-        body = {"apiVersion": "v1", "kind": "Binding", "metadata": meta, "target": target}
-        await self._machine.kube.post(f"{self._path}/binding", json=body)
 
     async def _mount(self) -> None:
         for volume in self.item["spec"].get("volumes") or ():
@@ -95,35 +82,33 @@ class Pod:
             place = self._folder / "volumes" / volume["name"]
             place.mkdir(parents=True, exist_ok=True)
             if found is not None:
-                files.place(place, found)
+                files.replace_files(place, found)
 
-    async def _live(self) -> None:
+    async def _run_or_probe(self) -> None:
         """Starts the process if it does not run. Otherwise checks its readiness."""
         code = self._running.returncode if self._running else None
         if code is not None and self.item["spec"]["restartPolicy"] == "Never":
-            await self._tell(ready=False, code=code)
+            await self._write_status(ready=False, code=code)
             return
-        if self._running is None or code is not None:
-            started = await self._start()
-            if not started:
-                return
-        await self._tell(ready=await self._ready())
+        if (self._running is None or code is not None) and not await self._start():
+            return
+        await self._write_status(ready=await self._ready())
 
     async def _start(self) -> bool:
-        given = await self._given()
-        made = process(self._container["image"], given)
-        if made is None:
-            await self._tell(ready=False, waiting=("ImagePullBackOff", f"nobody has {self._container['image']}"))
+        inputs = await self._container_inputs()
+        spec = process(self._container["image"], inputs)
+        if spec is None:
+            await self._write_status(ready=False, waiting=("ImagePullBackOff", f"unknown: {self._container['image']}"))
             return False
         self._starts += 1
-        self._running = await self._spawn(made)
+        self._running = await self._spawn(spec)
         return True
 
-    async def _given(self) -> Container:
-        words = [*self._container.get("command", ()), *self._container.get("args", ())]
+    async def _container_inputs(self) -> Container:
+        arguments = [*self._container.get("command", ()), *self._container.get("args", ())]
         return Container(
-            [self._here(word) for word in words if word not in ("/manager", "/usr/bin/metacontroller")],
-            self.address.here,
+            [self._local_path(word) for word in arguments if word not in ("/manager", "/usr/bin/metacontroller")],
+            self.address.loopback,
             await self._machine.kubeconfig(self.item),
             self._machine.proxy,
         )
@@ -133,7 +118,7 @@ class Pod:
         assert self._running is not None, "the Pod has not started"
         return self._running.pid
 
-    def _here(self, word: str) -> str:
+    def _local_path(self, word: str) -> str:
         """Replaces the path of a mount with its path on this machine. The folder of a released version stays."""
         if Path(word, "hooks", "__main__.py").exists():
             return word
@@ -142,17 +127,21 @@ class Pod:
                 return word.replace(mount["mountPath"], str(self._folder / "volumes" / mount["name"]))
         return word
 
-    async def _spawn(self, made: Process) -> asyncio.subprocess.Process:
+    async def _spawn(self, spec: Process) -> asyncio.subprocess.Process:
         own = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
-        said = {item["name"]: self._here(item["value"]) for item in self._container.get("env") or () if "value" in item}
+        variables = {
+            item["name"]: self._local_path(item["value"])
+            for item in self._container.get("env") or ()
+            if "value" in item
+        }
         with self.log.open("ab") as log:
             return await asyncio.create_subprocess_exec(
-                *made.command,
-                env={**own, **said, **made.environ},
+                *spec.command,
+                env={**own, **variables, **spec.environ},
                 cwd=TOP,
                 stdout=log,
                 stderr=log,
-                preexec_fn=die_with_us,
+                preexec_fn=die_with_parent,
             )
 
     async def _ready(self) -> bool:
@@ -164,41 +153,27 @@ class Pod:
         port = ports.get(probe["port"], probe["port"])
         try:
             async with AsyncClient(timeout=30, verify=False) as client:  # plain HTTP; loading the CAs takes 35 ms
-                return (await client.get(f"http://{self.address.here}:{port}{probe['path']}")).status_code == 200
+                return (await client.get(f"http://{self.address.loopback}:{port}{probe['path']}")).status_code == 200
         except HTTPError:
             return False
 
-    async def _tell(self, *, ready: bool, waiting: tuple[str, str] | None = None, code: int | None = None) -> None:
+    async def _write_status(
+        self, *, ready: bool, waiting: tuple[str, str] | None = None, code: int | None = None
+    ) -> None:
         """Writes the status if it has changed. `code` is the exit code of a process that does not start again."""
-        state: Object = {"running": {"startedAt": self.item["metadata"]["creationTimestamp"]}}
+        since, restarts = self.item["metadata"]["creationTimestamp"], max(0, self._starts - 1)
         if waiting is not None:
-            state = {"waiting": {"reason": waiting[0], "message": waiting[1]}}
-        phase = "Pending" if waiting else "Running"
-        if code is not None:
-            phase, state = "Failed" if code else "Succeeded", {"terminated": {"exitCode": code}}
-        conditions = {"Initialized": True, "ContainersReady": ready, "Ready": ready, "PodScheduled": True}
-        status = {
-            "phase": phase,
-            "podIP": self.address.ip,
-            "podIPs": [{"ip": self.address.ip}],
-            "conditions": [{"type": name, "status": str(yes)} for name, yes in conditions.items()],
-            "containerStatuses": [
-                {
-                    "name": self._container["name"],
-                    "image": self._container["image"],
-                    "imageID": self._container["image"],
-                    "ready": ready,
-                    "started": waiting is None,
-                    "restartCount": max(0, self._starts - 1),
-                    "state": state,
-                }
-            ],
-        }
-        if status != self._told:
+            status = pod_status.waiting(self.item, since, *waiting)
+        elif code is not None:
+            status = pod_status.ended(self.item, since, since, code, restarts)
+        else:
+            status = pod_status.running(self.item, since, ready=ready, restarts=restarts)
+        status |= {"podIP": self.address.ip, "podIPs": [{"ip": self.address.ip}]}
+        if status != self._last_status:
             headers = {"Content-Type": "application/merge-patch+json"}
-            answer = await self._machine.kube.patch(f"{self._path}/status", json={"status": status}, headers=headers)
-            if answer.status_code == 200:
-                self._told = status
+            response = await self._machine.kube.patch(f"{self._path}/status", json={"status": status}, headers=headers)
+            if response.status_code == 200:
+                self._last_status = status
 
     async def _end(self) -> None:
         """Waits for `preStop`, sends SIGTERM, kills the process after the grace period, and removes the Pod."""
@@ -208,10 +183,8 @@ class Pod:
         if self._running is not None and self._running.returncode is None:
             await asyncio.sleep(min(float(pause.get("seconds", 0)), grace))
             await self.kill(max(1.0, began + grace - asyncio.get_running_loop().time()))
-        meta = self.item["metadata"]
-        options = {"gracePeriodSeconds": 0, "preconditions": {"uid": meta["uid"]}}
         with suppress(HTTPError):
-            await self._machine.kube.request("DELETE", self._path, json=options)
+            await remove_pod(self._machine.kube, self.item)
 
     async def kill(self, grace: float) -> None:
         """Sends SIGTERM, and SIGKILL after the grace period."""

@@ -14,7 +14,7 @@ from pathlib import Path
 from tests.e2e import programs
 from tests.e2e.node import disks, images
 from tests.e2e.node.checks import CHECKS
-from tests.e2e.node.shell import Shell
+from tests.e2e.node.shell import NodeShell
 from tests.e2e.node.testbed import running_testbed
 
 TOOLS = {
@@ -25,7 +25,7 @@ TOOLS = {
     "ssh": "openssh-client",
 }
 """The Debian package of each program."""
-EVIDENCE = """
+DIAGNOSTICS = """
 kubectl get pods,components -A -o wide
 kubectl get events -A --field-selector type=Warning --sort-by=.lastTimestamp | tail -n 30
 """
@@ -40,7 +40,7 @@ def main() -> None:
     args = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     if args.use:
-        run_checks(Shell(args.use.absolute()), args.only)
+        run_checks(NodeShell(args.use.absolute()), args.only)
         return
     metacontroller = check_prerequisites()
     programs.install(["etcd", "kube-apiserver", "kube-controller-manager", "helm", *programs.NODE_PACKAGES])
@@ -57,14 +57,14 @@ def main() -> None:
 
         def boot() -> str:
             stack.enter_context(running_testbed(folder, *built))
-            info = Shell(folder).items("nodes")[0]["status"]["nodeInfo"]
+            info = NodeShell(folder).items("nodes")[0]["status"]["nodeInfo"]
             return "kubelet {kubeletVersion}, {containerRuntimeVersion}, Linux {kernelVersion}".format(**info)
 
         if not (run_step("The images and disks are built", build) and run_step("The node is Ready", boot)):
             sys.exit(1)
         if args.keep:
             signal.pause()
-        run_checks(Shell(folder), args.only)
+        run_checks(NodeShell(folder), args.only)
 
 
 def check_prerequisites() -> Path:
@@ -79,12 +79,12 @@ def check_prerequisites() -> Path:
     return metacontroller.absolute()
 
 
-def run_checks(shell: Shell, names: Sequence[str]) -> None:
+def run_checks(shell: NodeShell, names: Sequence[str]) -> None:
     """Exits at the first failure, because each check builds on the earlier ones."""
     for name in names:
         title, check = CHECKS[name]
         if not run_step(title, lambda check=check: check(shell)):
-            sys.exit(shell.run(EVIDENCE, check=False))
+            sys.exit(shell.run(DIAGNOSTICS, check=False))
 
 
 def run_step(title: str, step: Callable[[], str | None]) -> bool:

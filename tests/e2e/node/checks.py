@@ -19,15 +19,15 @@ from tests.e2e.node.operators import (
     service_name,
     stored_token,
 )
-from tests.e2e.node.shell import PATIENCE, Shell, until
+from tests.e2e.node.shell import TIMEOUT, NodeShell, wait_for
 from tests.support.pages import TOP
 
 STACK = TOP / "hooks/cli/first-steps.yaml"
-WAIT = f"--timeout={PATIENCE}s"
+WAIT = f"--timeout={TIMEOUT}s"
 MIB = 2**20
 
 
-def check_probes(shell: Shell) -> str:
+def check_probes(shell: NodeShell) -> str:
     """The Events also cover the Pods that have been replaced."""
     pods, startups = operator_pods(shell), []
     assert len(pods) == 3, [pod["metadata"]["name"] for pod in pods]
@@ -44,14 +44,14 @@ def check_probes(shell: Shell) -> str:
     return f"Ready after {', '.join(startups)}"
 
 
-def check_cloud_stack(shell: Shell) -> str:
+def check_cloud_stack(shell: NodeShell) -> str:
     shell.run(f"kubectl apply -f {STACK} && kubectl wait --for=condition=Ready -f {STACK} {WAIT}")
     objects, resources = shell.items(f"-f {STACK}"), _ask_simulator(shell, "state")["resources"]
     assert {item["status"]["resourceID"] for item in objects} == {item["id"] for item in resources}
     return f"{len(objects)} objects, {len(resources)} cloud resources, {len(_cloud_writes(shell))} writes"
 
 
-def check_component(shell: Shell) -> None:
+def check_component(shell: NodeShell) -> None:
     shell.apply(components.SHOP)
     shell.run(f"kubectl wait --for=condition=Ready component/shop {WAIT}")
     assert shell.run("kubectl logs job/shop-migrate") == "the schema is migrated\n"
@@ -60,7 +60,7 @@ def check_component(shell: Shell) -> None:
     assert job["status"]["completionTime"] <= deployment["metadata"]["creationTimestamp"], "the hook did not run first"
 
 
-def check_authentication(shell: Shell) -> str:
+def check_authentication(shell: NodeShell) -> str:
     for controller in shell.items("compositecontrollers"):
         for hook in controller["spec"]["hooks"].values():
             assert hook["webhook"]["url"].startswith("https://"), hook
@@ -74,32 +74,32 @@ def check_authentication(shell: Shell) -> str:
     return f"{', '.join(calls)}; without a token, 401"
 
 
-def check_image_pull(shell: Shell) -> str:
+def check_image_pull(shell: NodeShell) -> str:
     expected = r"cannot pull its image \S+/missing:1"
-    return _explain(shell, "unpullable", components.UNPULLABLE, "ImagePullBackOff", expected)
+    return _check_why(shell, "unpullable", components.UNPULLABLE, "ImagePullBackOff", expected)
 
 
-def check_crash_loop(shell: Shell) -> str:
-    return _explain(shell, "crashing", components.CRASHING, "CrashLoopBackOff", "keeps exiting.*? exit code 3")
+def check_crash_loop(shell: NodeShell) -> str:
+    return _check_why(shell, "crashing", components.CRASHING, "CrashLoopBackOff", "keeps exiting.*? exit code 3")
 
 
-def check_restart(shell: Shell) -> str:
+def check_restart(shell: NodeShell) -> str:
     before, errors = {pod["metadata"]["uid"] for pod in operator_pods(shell)}, _count_sync_errors(shell)
     workloads = [f"-n {chart.namespace} deployment/{service_name(chart)}" for chart in CHARTS.values()]
-    with _nothing_is_lost(shell):
+    with _losing_nothing(shell):
         for workload in (*workloads, f"-n {ARUBA.namespace} statefulset/metacontroller"):
             shell.run(f"kubectl rollout restart {workload} && kubectl rollout status {workload} {WAIT}")
     assert not before & {pod["metadata"]["uid"] for pod in operator_pods(shell)}, "a Pod was not replaced"
     return f"3 new Pods, {_count_sync_errors(shell) - errors} SyncError Events"
 
 
-def check_rotation(shell: Shell) -> str:
+def check_rotation(shell: NodeShell) -> str:
     errors = _count_sync_errors(shell)
-    with _nothing_is_lost(shell):
+    with _losing_nothing(shell):
         for chart in CHARTS.values():
             old = stored_token(shell, chart)
             shell.run(_rotation_commands(chart))
-            until("the old Pod is deleted", lambda: "Terminating" not in shell.run("kubectl get pods -A"))
+            wait_for("the old Pod is deleted", lambda: "Terminating" not in shell.run("kubectl get pods -A"))
             assert call_webhook(shell, chart, old) == 401, f"the {chart.title} still accepts the old token"
             assert call_webhook(shell, chart, stored_token(shell, chart)) == 400, "the new token is not accepted"
     denied = [event["message"] for event in _events(shell, "SyncError") if re.search(r"\b401\b", event["message"])]
@@ -107,7 +107,7 @@ def check_rotation(shell: Shell) -> str:
     return f"the old tokens get 401, {_count_sync_errors(shell) - errors} SyncError Events"
 
 
-def check_memory(shell: Shell) -> str:
+def check_memory(shell: NodeShell) -> str:
     """A cgroup cannot exceed its limit, so the check is that no Pod has reached it. The peak includes cached files."""
     peaks: dict[str, tuple[int, int]] = {}
     for line in shell.on_node("cd /run/memory && grep . *-system_*").splitlines():
@@ -119,25 +119,25 @@ def check_memory(shell: Shell) -> str:
     return ", ".join(f"{name} {peak // MIB} of {limit // MIB} MiB" for name, (peak, limit) in peaks.items())
 
 
-def _explain(shell: Shell, name: str, manifests: str, reason: str, expected: str) -> str:
+def _check_why(shell: NodeShell, name: str, manifests: str, reason: str, expected: str) -> str:
     """Returns the cause that `why` names. The Pod alternates between this reason and others."""
 
     def ask() -> str:
         if reason not in shell.run(f"kubectl get pods -l app={name}"):
             return ""
-        answer = shell.run(f"aruba-hooks why component/{name} | tee why-{name}.txt", check=False)
-        return answer if reason in shell.run(f"kubectl get pods -l app={name}") else ""
+        response = shell.run(f"aruba-hooks why component/{name} | tee why-{name}.txt", check=False)
+        return response if reason in shell.run(f"kubectl get pods -l app={name}") else ""
 
     shell.apply(manifests)
-    answer = until(f"a Pod is in {reason}", ask)
-    cause = re.search(f"The container main {expected}", " ".join(answer.split()))
-    assert cause, answer
+    response = wait_for(f"a Pod is in {reason}", ask)
+    cause = re.search(f"The container main {expected}", " ".join(response.split()))
+    assert cause, response
     shell.run(f"kubectl delete component/{name} blueprint/{name} {WAIT}")
     return cause[0]
 
 
 @contextmanager
-def _nothing_is_lost(shell: Shell) -> Iterator[None]:
+def _losing_nothing(shell: NodeShell) -> Iterator[None]:
     """Compares the cloud and the application before and after, once both operators have reconciled everything."""
 
     def snapshot() -> dict[str, object]:
@@ -148,7 +148,7 @@ def _nothing_is_lost(shell: Shell) -> Iterator[None]:
             "application": [item["metadata"]["uid"] for item in shell.items("deployments,jobs,pods")],
         }
 
-    until("the failing Pods are deleted", lambda: len(shell.items("pods")) == 2)
+    wait_for("the failing Pods are deleted", lambda: len(shell.items("pods")) == 2)
     before = snapshot()
     check_probes(shell)
     yield
@@ -174,22 +174,22 @@ def _workload(pod: str) -> str:
     return re.sub(r"-hooks-.*|-\d+$", "", pod)
 
 
-def _events(shell: Shell, reason: str) -> list[dict[str, Any]]:
+def _events(shell: NodeShell, reason: str) -> list[dict[str, Any]]:
     return shell.items(f"events -A --field-selector reason={reason}")
 
 
-def _count_sync_errors(shell: Shell) -> int:
+def _count_sync_errors(shell: NodeShell) -> int:
     """Under emulation, some calls exceed their time limit. Metacontroller repeats them, so they are only reported."""
     return sum(event.get("count") or 1 for event in _events(shell, "SyncError"))
 
 
-def _ask_simulator(shell: Shell, subject: str) -> Any:
+def _ask_simulator(shell: NodeShell, subject: str) -> Any:
     url = f"{(shell.folder / 'cloud-url').read_text()}{ADMIN_PATH}/{subject}"
     with urlopen(url, timeout=60) as response:  # noqa: S310 - the simulator on loopback
         return json.load(response)
 
 
-def _cloud_writes(shell: Shell) -> list[str]:
+def _cloud_writes(shell: NodeShell) -> list[str]:
     calls = [call for call in _ask_simulator(shell, "calls") if not call["path"].startswith("/auth")]
     return [f"{call['method']} {call['path']}" for call in calls if call["method"] != "GET"]
 

@@ -35,8 +35,21 @@ def cached(name: str, inputs: Iterable[bytes], make: Callable[[Path], None]) -> 
 
 def write_disk(content: Path, disk: Path, size: str) -> None:
     """Writes a sparse file with an ext4 file system that holds the content of a folder."""
-    words = ["mke2fs", "-q", "-t", "ext4", "-O", "^has_journal", "-E", "lazy_itable_init=0", "-d", content, disk, size]
-    subprocess.run(words, check=True, stdout=subprocess.DEVNULL)
+    arguments = [
+        "mke2fs",
+        "-q",
+        "-t",
+        "ext4",
+        "-O",
+        "^has_journal",
+        "-E",
+        "lazy_itable_init=0",
+        "-d",
+        content,
+        disk,
+        size,
+    ]
+    subprocess.run(arguments, check=True, stdout=subprocess.DEVNULL)
 
 
 def system() -> Path:
@@ -47,8 +60,8 @@ def system() -> Path:
 
 def _build_system(folder: Path) -> None:
     root = folder / "root"
-    words = ["mmdebstrap", "--quiet", "--mode=root", "--variant=extract", f"--include={PACKAGES}"]
-    subprocess.run([*words, "--skip=setup/mknod", SUITE, root], check=True, stdin=subprocess.DEVNULL)
+    arguments = ["mmdebstrap", "--quiet", "--mode=root", "--variant=extract", f"--include={PACKAGES}"]
+    subprocess.run([*arguments, "--skip=setup/mknod", SUITE, root], check=True, stdin=subprocess.DEVNULL)
     # The packages are only unpacked, so the work of their installation scripts is done here.
     (modules,) = root.glob("lib/modules/*")
     subprocess.run(["chroot", root, "/sbin/depmod", modules.name], check=True)

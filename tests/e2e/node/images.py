@@ -13,7 +13,7 @@ from pathlib import Path
 from hooks import __version__
 from hooks.cli.shared.operators import CHARTS
 from tests.e2e import debian
-from tests.e2e.controlplane.children import die_with_us
+from tests.e2e.controlplane.processes import die_with_parent
 from tests.e2e.node.disks import cached, write_disk
 from tests.support.pages import TOP
 from tools.release.image import build_command
@@ -59,9 +59,9 @@ def _build_disk(root: Path, metacontroller: Path, target: Path) -> None:
 def _build_archives(root: Path, metacontroller: Path, folder: Path) -> list[Path]:
     environ = debian.engine(folder)
 
-    def run(*words: str | Path) -> None:
-        done = subprocess.run(words, cwd=TOP, env=environ, capture_output=True, text=True, check=False)
-        assert done.returncode == 0, f"{words} failed:\n{done.stdout[-2000:]}{done.stderr[-2000:]}"
+    def run(*arguments: str | Path) -> None:
+        result = subprocess.run(arguments, cwd=TOP, env=environ, capture_output=True, text=True, check=False)
+        assert result.returncode == 0, f"{arguments} failed:\n{result.stdout[-2000:]}{result.stderr[-2000:]}"
 
     def wrap(image: str, base: str, program: Path, path: str, entrypoint: str) -> None:
         run("buildah", "from", "--name=draft", base)
@@ -86,7 +86,7 @@ def _unpack(root: Path, archives: list[Path], folder: Path) -> None:
     (config := folder / "containerd.toml").write_text(UNPACKER.format(folder=folder))
     server = subprocess.Popen(
         [root / "usr/bin/containerd", f"--config={config}", "--log-level=fatal"],
-        preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
+        preexec_fn=die_with_parent,  # noqa: PLW1509 - it makes one system call and takes no lock
     )
     ctr = [root / "usr/bin/ctr", f"--address={folder}/containerd.sock", "--connect-timeout=60s", "--namespace=k8s.io"]
     try:

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from tests.e2e.node.machine import ssh_command
-from tests.e2e.node.shell import Shell
+from tests.e2e.node.shell import NodeShell
 
 HOSTS_LINES = (
     "{range .items[*]}{.spec.clusterIP} {.metadata.name}.{.metadata.namespace}.svc.cluster.local{'\\n'}{end}"
@@ -25,8 +25,8 @@ def egress_tunnel(socket: Path, folder: Path) -> Iterator[None]:
             while self.rfile.readline().strip():
                 pass
             self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
-            words = ssh_command(folder, "-W", target)
-            subprocess.run(words, stdin=self.request, stdout=self.request, stderr=subprocess.DEVNULL, check=False)
+            arguments = ssh_command(folder, "-W", target)
+            subprocess.run(arguments, stdin=self.request, stdout=self.request, stderr=subprocess.DEVNULL, check=False)
 
     with socketserver.ThreadingUnixStreamServer(str(socket), Handler) as server:
         server.daemon_threads = True
@@ -38,7 +38,7 @@ def egress_tunnel(socket: Path, folder: Path) -> Iterator[None]:
 
 
 @contextmanager
-def service_names(shell: Shell) -> Iterator[None]:
+def service_names(shell: NodeShell) -> Iterator[None]:
     """Keeps the machine's DNS server informed about the Services. It takes the place of CoreDNS."""
     stopped = threading.Event()
 

@@ -10,10 +10,10 @@ import trustme
 import yaml
 
 from hooks.cli.shared.operators import ARUBA, CHARTS, OperatorChart
+from tests.e2e.install_environment import KEYS
 from tests.e2e.node.images import REGISTRY
-from tests.e2e.node.shell import Shell
+from tests.e2e.node.shell import NodeShell
 from tests.e2e.node.testbed import CLOUD
-from tests.e2e.site import KEYS
 
 INSTALL = (
     f"aruba-hooks install --registry {REGISTRY} --values values.yaml --timeout 20m "
@@ -31,15 +31,15 @@ def service_name(chart: OperatorChart) -> str:
     return f"{chart.name}-hooks"
 
 
-def install_operators(shell: Shell) -> None:
+def install_operators(shell: NodeShell) -> None:
     """Probes, resources and time limits keep the defaults of the charts."""
     authority = trustme.CA()
-    authority.cert_pem.write_to_path(shell.desk / "ca.crt")
+    authority.cert_pem.write_to_path(shell.workdir / "ca.crt")
     values: dict[str, Any] = {}
     for operator, chart in CHARTS.items():
         certificate = authority.issue_cert(f"{service_name(chart)}.{chart.namespace}.svc")
-        certificate.cert_chain_pems[0].write_to_path(shell.desk / "tls.crt")
-        certificate.private_key_pem.write_to_path(shell.desk / "tls.key")
+        certificate.cert_chain_pems[0].write_to_path(shell.workdir / "tls.crt")
+        certificate.private_key_pem.write_to_path(shell.workdir / "tls.key")
         shell.run(f"""
             kubectl create namespace {chart.namespace}
             kubectl label namespace {chart.namespace} pod-security.kubernetes.io/enforce=restricted
@@ -52,23 +52,23 @@ def install_operators(shell: Shell) -> None:
     shell.run(f"kubectl -n {ARUBA.namespace} create configmap simulator {literals}")
     values["aruba"]["config"] = {"existingConfigMap": "simulator"}
     for name, text in (KEYS | {"values.yaml": yaml.safe_dump(values)}).items():
-        (shell.desk / name).write_text(text)
+        (shell.workdir / name).write_text(text)
     shell.run(f"{INSTALL} 2>&1 | tee install.log")
 
 
-def operator_pods(shell: Shell) -> list[dict[str, Any]]:
+def operator_pods(shell: NodeShell) -> list[dict[str, Any]]:
     """Returns the Pods of both operators and of Metacontroller, except those that are being deleted."""
     namespaces = {chart.namespace for chart in CHARTS.values()}
     pods = [pod for pod in shell.items("pods -A") if pod["metadata"]["namespace"] in namespaces]
     return [pod for pod in pods if "deletionTimestamp" not in pod["metadata"]]
 
 
-def stored_token(shell: Shell, chart: OperatorChart) -> str:
+def stored_token(shell: NodeShell, chart: OperatorChart) -> str:
     template = "{{.data.token | base64decode}}"
     return shell.run(f"kubectl -n {chart.namespace} get secret {chart.token_secret} --template='{template}'")
 
 
-def call_webhook(shell: Shell, chart: OperatorChart, token: str) -> int:
+def call_webhook(shell: NodeShell, chart: OperatorChart, token: str) -> int:
     """Sends an empty request to a webhook over TLS, verifying the certificate. Returns the HTTP status."""
     url = shell.run(f"kubectl get compositecontroller {chart.main_kind} -o jsonpath={{.spec.hooks.sync.webhook.url}}")
     host, port, path = re.fullmatch(r"https://(.+?):(\d+)(/.*)", url).groups()
@@ -78,7 +78,7 @@ def call_webhook(shell: Shell, chart: OperatorChart, token: str) -> int:
         tunnel.connect(str(shell.folder / "cluster/egress.sock"))
         tunnel.sendall(f"CONNECT {address}:{port} HTTP/1.1\r\n\r\n".encode())
         tunnel.recv(1024)
-        context = ssl.create_default_context(cafile=shell.desk / "ca.crt")
+        context = ssl.create_default_context(cafile=shell.workdir / "ca.crt")
         with context.wrap_socket(tunnel, server_hostname=host) as secured:
             connection = http.client.HTTPConnection(host)
             connection.sock = secured
@@ -87,7 +87,7 @@ def call_webhook(shell: Shell, chart: OperatorChart, token: str) -> int:
             return connection.getresponse().status
 
 
-def count_calls(shell: Shell, chart: OperatorChart, outcome: str) -> int:
+def count_calls(shell: NodeShell, chart: OperatorChart, outcome: str) -> int:
     """Returns how many webhook calls of the chart's Pod have had this outcome."""
     (name,) = (
         pod["metadata"]["name"]

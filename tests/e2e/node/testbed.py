@@ -1,16 +1,15 @@
 """Starts a cluster with one real node, and a simulated cloud. Only the node is emulated."""
 
-import subprocess
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from tests.e2e.controlplane.children import die_with_us
-from tests.e2e.controlplane.cluster import HOST, Cluster, free_ports
+from tests.e2e.controlplane.cluster import HOST, ControlPlane, free_ports
+from tests.e2e.controlplane.processes import background_process
 from tests.e2e.node import machine
 from tests.e2e.node.network import egress_tunnel, service_names
-from tests.e2e.node.shell import Shell, until
+from tests.e2e.node.shell import NodeShell, wait_for
 from tests.support.pages import TOP
 
 API_SERVICE = "10.0.0.1"
@@ -27,7 +26,7 @@ ports: [{{name: https, port: {API_PORT}}}]
 """
 
 
-class NodeCluster(Cluster):
+class NodeControlPlane(ControlPlane):
     """A control plane that a kubelet can join."""
 
     def __init__(self, folder: Path) -> None:
@@ -43,11 +42,13 @@ class NodeCluster(Cluster):
             # No node controller runs, which would remove the taint of a new node.
             "--disable-admission-plugins=TaintNodesByCondition",
         )
-        self._pair("forwarded", HOST, API_HOST, API_SERVICE)
-        self._pair("kubelet-client", "client.test", common_name="kube-apiserver", organization_name="system:masters")
+        self._write_key_pair("forwarded", HOST, API_HOST, API_SERVICE)
+        self._write_key_pair(
+            "kubelet-client", "client.test", common_name="kube-apiserver", organization_name="system:masters"
+        )
 
-    def start(self) -> None:
-        super().start()
+    def _start(self) -> None:
+        super()._start()
         self._run("kube-scheduler", [f"--kubeconfig={self.admin}", "--leader-elect=false", "--secure-port=0"])
 
     def node_files(self) -> dict[str, bytes]:
@@ -55,58 +56,39 @@ class NodeCluster(Cluster):
         users = {"kubelet": ("system:node:node", "system:nodes"), "kube-proxy": ("system:kube-proxy", "proxies")}
         inside = f"https://{API_HOST}:{API_PORT}"
         return {"ca.crt": (self.folder / "ca.crt").read_bytes()} | {
-            f"{name}.kubeconfig": self.certified(*user).replace(self.url, inside).encode()
+            f"{name}.kubeconfig": self.user_kubeconfig(*user).replace(self.url, inside).encode()
             for name, user in users.items()
         }
 
 
 @contextmanager
 def running_testbed(folder: Path, system: Path, images: Path) -> Iterator[None]:
-    """Yields when the node is Ready. `folder` gets all logs, and everything that a `Shell` needs."""
-    shell, cluster = Shell(folder), NodeCluster(folder / "cluster")
+    """Yields when the node is Ready. `folder` gets all logs, and everything that a `NodeShell` needs."""
+    shell, cluster = NodeShell(folder), NodeControlPlane(folder / "cluster")
     with ExitStack() as stack:
-        stack.callback(cluster.stop)
-        cluster.start()
+        stack.enter_context(cluster)
         shell.apply(API_ENDPOINTS)
         cloud_port, ssh_port = free_ports(2)
         (folder / "cloud-url").write_text(f"http://{HOST}:{cloud_port}")
         simulator = [sys.executable, "-m", "hooks", "simulator", f"--port={cloud_port}"]
-        stack.enter_context(_process(simulator, folder / "simulator.log"))
+        stack.enter_context(background_process(simulator, folder / "simulator.log", cwd=TOP))
 
         files = cluster.node_files() | {"authorized_keys": machine.prepare_ssh(folder, ssh_port)}
         ram_disk = machine.write_ram_disk(system / "root", folder, files)
         forwards = {f"{API_HOST}:{API_PORT}": int(cluster.url.rpartition(":")[2]), CLOUD: cloud_port}
         console = folder / "console.log"
         qemu = stack.enter_context(
-            _process(machine.qemu_command(system, images, ram_disk, ssh_port, forwards), console)
+            background_process(machine.qemu_command(system, images, ram_disk, ssh_port, forwards), console, cwd=TOP)
         )
 
         def is_ready() -> bool:
             assert qemu.poll() is None, f"the machine has stopped:\n{console.read_text()[-3000:]}"
             return " Ready " in shell.run("kubectl get nodes")
 
-        until("the node is Ready", is_ready)
+        wait_for("the node is Ready", is_ready)
         # All later ssh commands share this connection, because each handshake takes seconds.
-        stack.enter_context(_process(machine.ssh_command(folder, "-M", "-N"), folder / "ssh.log"))
-        until("ssh is connected", (folder / "ssh.sock").exists)
+        stack.enter_context(background_process(machine.ssh_command(folder, "-M", "-N"), folder / "ssh.log", cwd=TOP))
+        wait_for("ssh is connected", (folder / "ssh.sock").exists)
         stack.enter_context(egress_tunnel(cluster.egress, folder))
         stack.enter_context(service_names(shell))
         yield
-
-
-@contextmanager
-def _process(words: Sequence[str], log: Path) -> Iterator[subprocess.Popen[bytes]]:
-    with log.open("wb") as output:
-        process = subprocess.Popen(
-            words,
-            cwd=TOP,
-            stdin=subprocess.DEVNULL,
-            stdout=output,
-            stderr=output,
-            preexec_fn=die_with_us,  # noqa: PLW1509 - it makes one system call and takes no lock
-        )
-    try:
-        yield process
-    finally:
-        process.kill()
-        process.wait()

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from hooks.component.render.fault import BadInput
 from tests.e2e.programs import Unavailable, binary
-from tests.e2e.rendering.compare import DIFFERENT, UNSTABLE, charts_below, compare, started
+from tests.e2e.rendering.compare import DIFFERENT, UNSTABLE, charts_below, compare, running_renderer
 
 
 def main() -> int:
@@ -27,7 +27,7 @@ def main() -> int:
     if helm is None:
         parser.error(f"{args.helm} is no program: correct HELM")
     verdicts: Counter[str] = Counter()
-    with started() as operator:
+    with running_renderer() as operator:
         for chart in charts:
             try:
                 verdict, reason = compare(operator, Path(helm), chart, {})

@@ -24,10 +24,10 @@ from tests.support.offline import KUBE_VERSION, load_component
 
 EQUAL, RANDOM, REFUSED, INVALID = "equal", "equal but for random text", "refused", "refused by Helm too"
 DIFFERENT, UNSTABLE = "different", "not repeatable"
-PATIENCE = 120.0
+TIMEOUT = 120.0
 
 
-class Operator(NamedTuple):
+class WorkerRenderer(NamedTuple):
     runner: asyncio.Runner
     pool: WorkerPool
 
@@ -37,16 +37,16 @@ class Operator(NamedTuple):
 
 
 @contextmanager
-def started() -> Iterator[Operator]:
+def running_renderer() -> Iterator[WorkerRenderer]:
     with asyncio.Runner() as runner:
-        pool = WorkerPool([WorkerProcess()], PATIENCE)
+        pool = WorkerPool([WorkerProcess()], TIMEOUT)
         try:
-            yield Operator(runner, pool)
+            yield WorkerRenderer(runner, pool)
         finally:
             runner.run(pool.aclose())
 
 
-def compare(operator: Operator, helm: Path, chart: Path, values: Raw, revision: int = 1) -> tuple[str, str]:
+def compare(operator: WorkerRenderer, helm: Path, chart: Path, values: Raw, revision: int = 1) -> tuple[str, str]:
     """Returns the verdict and its reason. A field is random if it differs between two runs of Helm."""
     ours, theirs = (
         operator.render(SourceFolder(chart), values=values, revision=revision),
@@ -58,14 +58,14 @@ def compare(operator: Operator, helm: Path, chart: Path, values: Raw, revision: 
         return DIFFERENT, f"only Helm refuses it: {theirs}"
     again = operator.render(SourceFolder(chart), values=values, revision=revision)
     if again.objects != ours.objects:
-        return UNSTABLE, again.fault or _some(_differences(ours.objects, again.objects))
+        return UNSTABLE, again.fault or _summarise(_differences(ours.objects, again.objects))
     differences = _differences(ours.objects, theirs)
     if not differences:
         return EQUAL, ""
     second = _helm(helm, chart, values, revision)
     assert not isinstance(second, str), second
     random = _differences(theirs, second) & _fields(ours.objects).keys()
-    return (DIFFERENT, _some(differences - random)) if differences - random else (RANDOM, _some(differences))
+    return (DIFFERENT, _summarise(differences - random)) if differences - random else (RANDOM, _summarise(differences))
 
 
 def _helm(helm: Path, chart: Path, values: Raw, revision: int) -> list[Raw] | str:
@@ -78,17 +78,17 @@ def _helm(helm: Path, chart: Path, values: Raw, revision: int) -> list[Raw] | st
             "--api-versions",
             ",".join([version, *(f"{version}/{apiresource['Kind']}" for apiresource in group["APIResources"])]),
         ]
-    done = subprocess.run(
-        command, input=json.dumps(values).encode(), capture_output=True, check=False, timeout=PATIENCE
+    result = subprocess.run(
+        command, input=json.dumps(values).encode(), capture_output=True, check=False, timeout=TIMEOUT
     )
-    if done.returncode:
-        return " ".join(done.stderr.decode().split())
+    if result.returncode:
+        return " ".join(result.stderr.decode().split())
 
     def runs(item: Raw) -> bool:
         hook = (item.get("metadata", {}).get("annotations") or {}).get("helm.sh/hook")
         return not hook or any(operation in hook for operation in ("install", "upgrade", "delete"))
 
-    return list(filter(runs, read_objects({"the output of Helm": done.stdout.decode()})))
+    return list(filter(runs, read_objects({"the output of Helm": result.stdout.decode()})))
 
 
 def _differences(left: list[Raw], right: list[Raw]) -> set[str]:
@@ -115,7 +115,7 @@ def _leaves(path: str, value: Any) -> Iterator[tuple[str, str]]:
         yield path, json.dumps(value)
 
 
-def _some(paths: set[str]) -> str:
+def _summarise(paths: set[str]) -> str:
     return ", ".join(sorted(paths)[:3]) + f" ({len(paths)} in all)"
 
 

@@ -10,13 +10,13 @@ from collections import Counter
 from pathlib import Path
 from textwrap import indent
 
-from tests.e2e.controlplane.cluster import Cluster, temporary
+from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
 from tests.e2e.flux import controller
-from tests.e2e.installing.absent import WITHOUT_WEBHOOKS
+from tests.e2e.installing.stand_ins import WITHOUT_WEBHOOKS
 from tests.e2e.rendering.compare import charts_below
 from tests.e2e.switching.cases import HELM_CLIENT, HELM_CONTROLLER, HELM_SERVER, TOOLS, Case, chart_cases, folder_case
+from tests.e2e.switching.environment import CONTROLLERS, takeover_environment
 from tests.e2e.switching.generated import generated_case
-from tests.e2e.switching.stage import CONTROLLERS, staged
 from tests.e2e.switching.switch import Result, Switch, Verdict
 
 AT_ONCE = 4
@@ -46,25 +46,25 @@ def main() -> int:
             cases = [case for case in cases if case not in needing]
     if not controller.BINARY:
         print("SOURCE_CONTROLLER is not set, so a stand-in publishes the artifacts", flush=True)
-    with temporary(*API_SERVER_FLAGS) as cluster:
+    with temporary_control_plane(*API_SERVER_FLAGS) as cluster:
         results = asyncio.run(_run(cluster, cases))
     _print_counts(results)
     verdicts = {result.verdict for result in results}
     return int(Verdict.FAULT in verdicts or verdicts <= {Verdict.NOT_INSTALLED})
 
 
-async def _run(cluster: Cluster, cases: list[Case]) -> list[Result]:
+async def _run(cluster: ControlPlane, cases: list[Case]) -> list[Result]:
     results: list[Result] = []
     waiting = iter(cases)
 
     async def work() -> None:
         for case in waiting:
-            results.append(result := await Switch(stage, case).run())
+            results.append(result := await Switch(env, case).run())
             print(f"{case.title} ({case.tool}{', scaled' * case.scaled}): {result.verdict}", flush=True)
             if result.text:
                 print(indent(result.text, "    "), flush=True)
 
-    async with staged(cluster) as stage, asyncio.TaskGroup() as group:
+    async with takeover_environment(cluster) as env, asyncio.TaskGroup() as group:
         for _ in range(AT_ONCE):
             group.create_task(work())
     return results

@@ -38,15 +38,17 @@ def generated_case(seed: int) -> Case:
 
 
 class _Generator:
+    """Chooses the settings of one seed."""
+
     def __init__(self, seed: int) -> None:
-        self._chance = random.Random(seed)  # noqa: S311 - repeatable test data
+        self._rng = random.Random(seed)  # noqa: S311 - repeatable test data
         self._seed, self._home = seed, f"seed-{seed}"
-        self._turn = seed // 5 * 2 + (seed % 5 > 2) if seed % 5 else seed // 5 - 1
+        self._sequence_number = seed // 5 * 2 + (seed % 5 > 2) if seed % 5 else seed // 5 - 1
         """The number of earlier seeds with the same tool."""
 
     def with_kustomization(self) -> Case:
         home, settings = self._home, self._common_settings()
-        deleting = {"prune": self._chance.random() < 0.5, "deletionPolicy": self._chance.choice(_DELETING)}
+        deleting = {"prune": self._rng.random() < 0.5, "deletionPolicy": self._rng.choice(_DELETING)}
         orphaning = {"prune": True, "deletionPolicy": "Orphan"}
         settings |= self._pick("pruning", {"prune": True}, {"prune": False}, orphaning, deleting)
         settings |= self._one_of("wait", None, True, False)
@@ -101,13 +103,13 @@ class _Generator:
         commits[1] = commits[1]._replace(is_forbidden="serviceAccountName" in spec)
         has_parent, scaled = self._pick("parent", False, True), self._pick("scaled", False, True)
         parent = kustomization("parent", self._home, PARENT_FOLDER) if has_parent else None
-        objects = (*self._places(spec), *provided)
+        objects = (*self._namespaces_and_roles(spec), *provided)
         title = f"seed {self._seed}"
         return Case(
             title, tool, self._home, tuple(commits), tuple(applied), parent, objects, edits=edits, scaled=scaled
         )
 
-    def _places(self, spec: Object) -> Iterator[Object]:
+    def _namespaces_and_roles(self, spec: Object) -> Iterator[Object]:
         """Yields the Namespaces, and the ServiceAccount with a Role in each of those that it writes to."""
         home = self._home
         for namespace in {spec.get("targetNamespace", home), spec.get("storageNamespace", home), home}:
@@ -145,7 +147,7 @@ class _Generator:
             {"kind": "Secret", "name": "absent", "optional": True},
         )
         inline = self._one_of("values", None, {"greeting": "inline", "database": {"password": "example-inline"}})
-        return inline | {"valuesFrom": self._chance.sample(references, self._chance.randint(0, 4))}, provided
+        return inline | {"valuesFrom": self._rng.sample(references, self._rng.randint(0, 4))}, provided
 
     def _post_renderers(self) -> Object:
         patch = "- {op: add, path: /spec/template/metadata/labels/patched, value: 'yes'}"
@@ -169,6 +171,6 @@ class _Generator:
 
     def _pick(self, name: str, *values: T) -> T:
         """Takes all values in a random order before it repeats one, so that a few seeds have each of them."""
-        cycle, position = divmod(self._turn, len(values))
-        chance = random.Random(f"{name} {len(values)} {cycle} {self._seed % 5 % 2}")  # noqa: S311 - repeatable test data
-        return chance.sample(values, len(values))[position]
+        cycle, position = divmod(self._sequence_number, len(values))
+        rng = random.Random(f"{name} {len(values)} {cycle} {self._seed % 5 % 2}")  # noqa: S311 - repeatable test data
+        return rng.sample(values, len(values))[position]

@@ -39,7 +39,7 @@ def small_chart(name: str) -> Files:
 
 def generated_chart(seed: int, home: str, version: int, *, with_crd: bool, with_role: bool) -> Files:
     """All versions after the first have the same objects, apart from the ClusterRole."""
-    chance = random.Random(f"chart {seed}")  # noqa: S311 - repeatable test data
+    rng = random.Random(f"chart {seed}")  # noqa: S311 - repeatable test data
     own = "only-in-first" if version == 1 else "only-in-second"
     data = {"values": "{{ toJson .Values | sha256sum }}", "greeting": "{{ .Values.greeting }}", own: "yes"}
     password = {"password": "{{ .Values.database.password | b64enc }}"}
@@ -49,14 +49,14 @@ def generated_chart(seed: int, home: str, version: int, *, with_crd: bool, with_
         _labelled("v1", "ConfigMap", own),
         _labelled("v1", "PersistentVolumeClaim", own, spec=STORAGE),
         _labelled("v1", "Service", "web", spec={"selector": {"app": _RELEASE}, "ports": [{"port": 80}]}),
-        _labelled("apps/v1", "Deployment", "web", spec=_workload(chance.random() < 0.5)),
+        _labelled("apps/v1", "Deployment", "web", spec=_workload(rng.random() < 0.5)),
         _hook("install", "pre-install", "before-hook-creation"),
-        _hook("migrate", chance.choice(("pre-upgrade", "post-install,post-upgrade")), "before-hook-creation"),
+        _hook("migrate", rng.choice(("pre-upgrade", "post-install,post-upgrade")), "before-hook-creation"),
         _hook("notify", "post-upgrade", "before-hook-creation,hook-succeeded"),
         _hook("test", "test", "before-hook-creation,hook-succeeded"),
     ]
-    prefix = chance.choice(("", "v"))
-    if chance.random() < 0.5 and version == 1:
+    prefix = rng.choice(("", "v"))
+    if rng.random() < 0.5 and version == 1:
         objects.append(kept := _labelled("v1", "PersistentVolumeClaim", "kept", spec=STORAGE))
         kept["metadata"]["annotations"] = {"helm.sh/resource-policy": "keep"}
     files = _files(CHART, f"{prefix}{version}.0.0", objects + [cluster_role(home)] * with_role)

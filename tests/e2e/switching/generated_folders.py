@@ -26,7 +26,7 @@ class Folder:
     """
 
     def __init__(self, seed: int, home: str, settings: Object, *, later: bool) -> None:
-        self.chance = random.Random(f"folder {seed}")  # noqa: S311 - repeatable test data
+        self.rng = random.Random(f"folder {seed}")  # noqa: S311 - repeatable test data
         self.home, self.settings, self.later = home, settings, later
         self.version = "second" if later else "first"
         self.objects: list[Object] = []
@@ -35,9 +35,9 @@ class Folder:
         self.edits: list[Edit] = []
         self.spec: Object = {"postBuild": {"substitute": VARIABLES}}
         for add in FEATURES:
-            if add in (Folder.add_changes, Folder.add_variables) or self.chance.random() < 0.5:
+            if add in (Folder.add_changes, Folder.add_variables) or self.rng.random() < 0.5:
                 add(self)
-        self._has_kustomization = self.chance.random() < 0.5
+        self._has_kustomization = self.rng.random() < 0.5
 
     def build(self, *more: Object) -> Files:
         """Returns the files of the repository, with further objects in the folder `app`."""
@@ -71,48 +71,46 @@ class Folder:
         }
         self._add("v1", "ConfigMap", "variables-used", data=data)
         present, absent = {"kind": "ConfigMap", "name": "variables"}, {"kind": "Secret", "name": "absent"}
-        if references := self.chance.choice(
-            ([], [present], [present | {"optional": True}, absent | {"optional": True}])
-        ):
+        if references := self.rng.choice(([], [present], [present | {"optional": True}, absent | {"optional": True}])):
             self.spec["postBuild"]["substituteFrom"] = references
 
     def add_script(self) -> None:
         script = self._add("v1", "ConfigMap", "script", data={"run.sh": 'echo "${CACHE_DIR}/"\n'})
-        self._mark(script, "substitute", "disabled")
+        self._set_flux_option(script, "substitute", "disabled")
 
     def add_deployment(self) -> None:
-        replicas = self.chance.choice(({}, {"replicas": 1}, {"replicas": "${REPLICAS}"}))
+        replicas = self.rng.choice(({}, {"replicas": 1}, {"replicas": "${REPLICAS}"}))
         spec = self._workload("web") | replicas
         spec["template"]["metadata"]["annotations"] = {f"only-in-{self.version}": "yes"}
         self._add("apps/v1", "Deployment", "web", spec=spec)
-        if self.chance.random() < 0.5:
+        if self.rng.random() < 0.5:
             patch = "- {op: add, path: /spec/template/metadata/labels/tag, value: '${TAG}'}"
             self.spec["patches"] = [{"target": {"kind": "Deployment"}, "patch": patch}]
             self.spec["images"] = [{"name": "app", "newName": "example.org/app"}]
 
     def add_stateful_set(self) -> None:
         claims = {"volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": STORAGE}], "serviceName": "db"}
-        retention = self.chance.choice(({}, {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}}))
+        retention = self.rng.choice(({}, {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}}))
         self._add("apps/v1", "StatefulSet", "db", spec=self._workload("db") | claims | retention)
         self._add("v1", "Service", "db", spec={"clusterIP": "None", "selector": {"app": "db"}})
 
     def add_jobs(self) -> None:
         pod = {"spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "migrate:1"}]}}
         self._add("batch/v1", "Job", "plain", spec={"template": pod})
-        metadata = self.chance.choice(({"labels": {"job": "yes"}}, {"annotations": {"note": "a"}}, {}))
+        metadata = self.rng.choice(({"labels": {"job": "yes"}}, {"annotations": {"note": "a"}}, {}))
         job = self._add("batch/v1", "Job", "with-metadata", spec={"template": pod | {"metadata": metadata}})
-        if self.chance.random() < 0.5:
-            self._mark(job, "force", "enabled")
+        if self.rng.random() < 0.5:
+            self._set_flux_option(job, "force", "enabled")
 
     def add_claim(self) -> None:
         claim = self._add("v1", "PersistentVolumeClaim", "uploads", spec=STORAGE)
-        if self.chance.random() < 0.7:
-            self._mark(claim, "prune", "disabled")
+        if self.rng.random() < 0.7:
+            self._set_flux_option(claim, "prune", "disabled")
         if self.later:
             self.objects.remove(claim)
 
     def add_service(self) -> None:
-        kind = self.chance.choice(({}, {"type": "NodePort"}, {"clusterIP": ""}, {"type": "LoadBalancer"}))
+        kind = self.rng.choice(({}, {"type": "NodePort"}, {"clusterIP": ""}, {"type": "LoadBalancer"}))
         self._add("v1", "Service", "web", spec={"selector": {"app": "web"}, "ports": [{"port": 80}], **kind})
 
     def add_aggregated_role(self) -> None:
@@ -120,11 +118,11 @@ class Folder:
             return
         name, rule = self.home, {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]}
         aggregation = {"clusterRoleSelectors": [{"matchLabels": {"part-of": name}}]}
-        self._add(RBAC, "ClusterRole", name, aggregationRule=aggregation, **self.chance.choice(({}, {"rules": []})))
+        self._add(RBAC, "ClusterRole", name, aggregationRule=aggregation, **self.rng.choice(({}, {"rules": []})))
         self._add(RBAC, "ClusterRole", f"{name}-part", rules=[rule])["metadata"]["labels"] = {"part-of": name}
 
     def add_secret(self) -> None:
-        data = self.chance.choice(({}, {"data": {"user": "YWRtaW4="}}))
+        data = self.rng.choice(({}, {"data": {"user": "YWRtaW4="}}))
         self._add("v1", "Secret", "login", stringData={"password": "example-${ID}"}, **data)
 
     def add_generators(self) -> None:
@@ -150,16 +148,16 @@ class Folder:
             self.files["drafts/draft.yaml"] = "this is: no manifest"
 
     def add_created_once(self) -> None:
-        self._mark(self._add("v1", "ConfigMap", "once", data={"state": self.version}), "ssa", "IfNotPresent")
+        self._set_flux_option(self._add("v1", "ConfigMap", "once", data={"state": self.version}), "ssa", "IfNotPresent")
         self.edits.append(Edit("v1", "ConfigMap", "once", {"data": {"state": "changed"}}))
 
     def add_merged(self) -> None:
-        self._mark(self._add("v1", "ConfigMap", "merged", data={"from": self.version}), "ssa", "Merge")
+        self._set_flux_option(self._add("v1", "ConfigMap", "merged", data={"from": self.version}), "ssa", "Merge")
         self.edits.append(Edit("v1", "ConfigMap", "merged", {"data": {"added": "by hand"}}))
 
     def add_ignored(self) -> None:
-        name, value = self.chance.choice((("ssa", "Ignore"), ("reconcile", "disabled")))
-        self._mark(self._add("v1", "ConfigMap", "never-applied"), name, value)
+        name, value = self.rng.choice((("ssa", "Ignore"), ("reconcile", "disabled")))
+        self._set_flux_option(self._add("v1", "ConfigMap", "never-applied"), name, value)
 
     def add_paused(self) -> None:
         self._add("v1", "ConfigMap", "paused", data={"state": self.version})
@@ -172,7 +170,7 @@ class Folder:
             "image": "app:${TAG}",
             "env": [{"name": "ID", "value": "${quote}${ID}${quote}"}],
             "ports": [{"containerPort": 8080}],
-            "resources": {"requests": {"cpu": self.chance.choice(("0.5", "100m", 1)), "memory": "1024Mi"}},
+            "resources": {"requests": {"cpu": self.rng.choice(("0.5", "100m", 1)), "memory": "1024Mi"}},
         }
         template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [container]}}
         return {"selector": {"matchLabels": {"app": name}}, "template": template}
@@ -186,8 +184,8 @@ class Folder:
         """Flux has no default Namespace. Its target replaces the one that some manifests name."""
         return "" if "targetNamespace" in self.settings and len(name) % 2 else self.home
 
-    def _mark(self, obj: Object, name: str, value: str) -> None:
-        obj["metadata"][self.chance.choice(("annotations", "annotations", "labels"))] = {f"{FLUX}/{name}": value}
+    def _set_flux_option(self, obj: Object, name: str, value: str) -> None:
+        obj["metadata"][self.rng.choice(("annotations", "annotations", "labels"))] = {f"{FLUX}/{name}": value}
 
 
 FEATURES: list[Callable[[Folder], None]] = [add for name, add in vars(Folder).items() if name.startswith("add_")]

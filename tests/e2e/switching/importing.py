@@ -7,7 +7,7 @@ import shlex
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.e2e.switching.stage import Failed
+from tests.e2e.switching.environment import StepFailed
 from tests.e2e.switching.tools import Tool, objects_in
 from tests.support.types import Object
 
@@ -32,7 +32,7 @@ async def run_import(tool: Tool) -> Imported:
     folder = tool.folder / "imported"
     printed = await tool.run_ours("import", tool.IMPORT_OPTION, f"--output={folder}", exit_codes=(0, 1))
     if not folder.is_dir():
-        raise Failed(printed)
+        raise StepFailed(printed)
     manifests = [obj for file in sorted(folder.glob("*.yaml")) for obj in objects_in(file.read_bytes())]
     notes, errors = (re.findall(rf"(?m)^import: {severity}: (.*)", printed) for severity in ("note", "error"))
     texts = re.split(r"(?m)^\d+\. ", printed)[1:]

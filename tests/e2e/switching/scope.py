@@ -2,24 +2,24 @@
 
 from __future__ import annotations
 
-import asyncio
 from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.component.model.names import API_VERSION
 from tests.e2e.switching import snapshots
 from tests.e2e.switching.cases import Case
-from tests.e2e.switching.snapshots import Difference, Event, Key, Kinds, Snapshot, differences
-from tests.e2e.switching.stage import CONTROLLERS, EVERYTHING, Failed, Stage, path_of
+from tests.e2e.switching.environment import CONTROLLERS, EVERYTHING, StepFailed, TakeoverEnvironment, path_of
+from tests.e2e.switching.snapshots import Change, Difference, Key, Kinds, Snapshot, differences
 from tests.e2e.switching.tools import hook_events
 from tests.support.types import Object
+from tests.support.waiting import until
 
 SYSTEM_NAMESPACES = ("default", "kube-system", "kube-public")
 _DERIVED_KINDS = ("Namespace", "Pod", "ReplicaSet", "ControllerRevision", "PersistentVolumeClaim", "Secret")
 _MANAGERS = {"Component": API_VERSION, **{side.KIND: side.API for side in CONTROLLERS}}
 
 
-class Moment(NamedTuple):
+class Checkpoint(NamedTuple):
     """The objects, and the positions in the kubelet's runs and in the audit log."""
 
     objects: Snapshot
@@ -34,9 +34,11 @@ class AfterCommit(NamedTuple):
 
 
 class Scope:
-    def __init__(self, stage: Stage, case: Case, kinds: Kinds, manifests: list[Object]) -> None:
+    """The Namespaces and cluster-scoped objects of one case."""
+
+    def __init__(self, env: TakeoverEnvironment, case: Case, kinds: Kinds, manifests: list[Object]) -> None:
         """`manifests` are those of all commits."""
-        self._stage, self._case, self._kinds = stage, case, kinds
+        self._env, self._case, self._kinds = env, case, kinds
         for crd in (obj["spec"] for obj in manifests if obj["kind"] == "CustomResourceDefinition"):
             root = f"/apis/{crd['group']}/{crd['versions'][0]['name']}"
             kind = snapshots.Kind(root, crd["names"]["plural"], crd["scope"] == "Namespaced")
@@ -64,41 +66,46 @@ class Scope:
 
     async def set_manifests(self) -> None:
         for name in self._namespaces - {key.name for key in self._keys if key.kind == "Namespace"}:
-            await self._stage.admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
-        await self._stage.admin.apply(*self._case.provided)
+            await self._env.admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
+        await self._env.admin.apply(*self._case.provided)
 
-    async def settled(self) -> Moment:
+    async def settled(self) -> Checkpoint:
         """Waits until nothing is starting or ending, and two snapshots in a row are equal."""
         earlier = None
-        for _ in range(60):
+
+        async def find_checkpoint() -> Checkpoint | None:
+            nonlocal earlier
             kinds = await self._compared_kinds()
-            objects = await snapshots.take(self._stage.kube, kinds, self._case.home, self._namespaces, self._keys)
-            if earlier is not None and snapshots.is_quiet(objects) and not differences(earlier, objects, exact=True):
-                return Moment(objects, len(self._stage.node.runs), self._stage.audit_position())
-            earlier = objects
-            await asyncio.sleep(1)
-        raise Failed("the objects continue to change, or a workload is not ready")
+            objects = await snapshots.take(self._env.kube, kinds, self._case.home, self._namespaces, self._keys)
+            is_equal, earlier = earlier is not None and not differences(earlier, objects, exact=True), objects
+            checkpoint = Checkpoint(objects, len(self._env.node.runs), self._env.audit_position())
+            return checkpoint if is_equal and snapshots.is_quiet(objects) else None
+
+        try:
+            return await until(find_checkpoint, every=1)
+        except AssertionError:
+            raise StepFailed("the objects continue to change, or a workload is not ready") from None
 
     async def _compared_kinds(self) -> Kinds:
         """Listing all kinds takes most of the time, so a generated case lists only those that it can have."""
         if not self._case.is_generated:
-            return await snapshots.discover(self._stage.kube)
+            return await snapshots.discover(self._env.kube)
         names = {*_DERIVED_KINDS, *(key.kind for key in self._keys)}
         return {key: kind for key, kind in self._kinds.items() if key[1] in names}
 
-    def started_between(self, before: Moment, after: Moment) -> list[Key]:
+    def started_between(self, before: Checkpoint, after: Checkpoint) -> list[Key]:
         """Returns the owner of each Pod that has started."""
-        runs = (run for run in self._stage.node.runs[before.runs : after.runs] if run.namespace in self._namespaces)
+        runs = (run for run in self._env.node.runs[before.runs : after.runs] if run.namespace in self._namespaces)
         owners = ((run.namespace, *run.owner.split("/")) for run in runs)
         groups = {"Pod": "", "Job": "batch"}
         return [Key(groups.get(kind, "apps"), kind, namespace, name) for namespace, kind, name in owners]
 
-    def changes_between(self, before: Moment, after: Moment, *, exact: bool = False) -> list[str]:
+    def changes_between(self, before: Checkpoint, after: Checkpoint, *, exact: bool = False) -> list[str]:
         """Also finds what has come and gone between two snapshots, as a hook does."""
         found = [difference.text for difference in differences(before.objects, after.objects, exact=exact)]
         found += [f"a Pod of {key} has started" for key in self.started_between(before, after)]
         names = {(group, kind.plural): name for (group, name), kind in self._kinds.items()}
-        for event in self._stage.writes_since(before.audit):
+        for event in self._env.writes_since(before.audit):
             target = event["objectRef"]
             group, resource = target.get("apiGroup", ""), target["resource"]
             namespace = "" if resource == "namespaces" else target.get("namespace", "")
@@ -110,36 +117,42 @@ class Scope:
                 found.append(f"the operator has sent {event['verb']} for {key}")
         return found
 
-    def differences_from_twin(self, twin: AfterCommit, own: AfterCommit, earlier: Snapshot) -> list[Difference]:
-        found = differences(twin.objects, own.objects)
-        found += [Difference(key, Event.NOT_RUN, f"only the twin has run {key}") for key in twin.started - own.started]
-        found += [Difference(key, Event.ALSO_RUN, f"the twin has not run {key}") for key in own.started - twin.started]
+    def differences_from_control(self, control: AfterCommit, own: AfterCommit, earlier: Snapshot) -> list[Difference]:
+        found = differences(control.objects, own.objects)
+        found += [
+            Difference(key, Change.NOT_RUN, f"only the control run has run {key}")
+            for key in control.started - own.started
+        ]
+        found += [
+            Difference(key, Change.ALSO_RUN, f"the control run has not run {key}")
+            for key in own.started - control.started
+        ]
         return [
             item._replace(hook=self._hooks.get(item.key, ""), existed_earlier=item.key in earlier) for item in found
         ]
 
     async def clean_up(self) -> None:
         """Removes the case without the help of the operator or the tool."""
-        stage, free = self._stage, {"metadata": {"finalizers": None}}
+        env, no_finalizers = self._env, {"metadata": {"finalizers": None}}
         managers = []
         for kind, api_version in _MANAGERS.items():
-            listed = await stage.kube.get(f"/apis/{api_version}/namespaces/{self._case.home}/{kind.lower()}s")
+            listed = await env.kube.get(f"/apis/{api_version}/namespaces/{self._case.home}/{kind.lower()}s")
             managers += map(path_of, listed.json()["items"] if listed.is_success else ())
         for path in managers:
-            with suppress(Failed):
-                await stage.patch(path, {"spec": {"suspend": True}})
+            with suppress(StepFailed):
+                await env.patch(path, {"spec": {"suspend": True}})
         for path in managers:
-            await stage.kube.delete(path)
-            with suppress(Failed):
-                await stage.patch(path, free)
+            await env.kube.delete(path)
+            with suppress(StepFailed):
+                await env.patch(path, no_finalizers)
         namespaces = [f"/api/v1/namespaces/{name}" for name in self._namespaces - {*SYSTEM_NAMESPACES}]
         served = (key for key in self._keys if key[:2] in self._kinds)
         shared = [self.path(key) for key in served if key.namespace in ("", *SYSTEM_NAMESPACES)]
         for path in (*shared, *namespaces):
-            await stage.kube.delete(path)
-            with suppress(Failed):
+            await env.kube.delete(path)
+            with suppress(StepFailed):
                 if "/customresourcedefinitions/" in path or "/apiservices/" in path:
-                    await stage.patch(path, free)
-        with suppress(Failed):
+                    await env.patch(path, no_finalizers)
+        with suppress(StepFailed):
             for path in (*shared, *namespaces):
-                await stage.delete(path)
+                await env.delete(path)

@@ -17,7 +17,7 @@ from tests.support.types import Object
 _DISCOVERY = {"Accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
 _NOT_COMPARED = ("Event", "EndpointSlice", "Endpoints", "Lease", "ComponentStatus")
 """Kubernetes changes objects of these kinds all the time. They count only if a manifest describes them."""
-_MARKS = (
+_TOOL_METADATA = (
     *("meta.helm.sh/release-name", "meta.helm.sh/release-namespace"),
     *(f"{tool}.toolkit.fluxcd.io/{part}" for tool in ("kustomize", "helm") for part in ("name", "namespace")),
 )
@@ -48,18 +48,18 @@ class Kind(NamedTuple):
         return f"{self.root}{place}/{self.plural}/{name}".removesuffix("/")
 
 
-class Event(Enum):
+class Change(Enum):
     ADDED = auto()
     CHANGED = auto()
     LOST = auto()
     NOT_RUN = auto()
-    """Only the twin has started a Pod of this hook or workload."""
+    """Only the control run has started a Pod of this hook or workload."""
     ALSO_RUN = auto()
 
 
 class Difference(NamedTuple):
     key: Key
-    event: Event
+    event: Change
     text: str
     hook: str = ""
     """The events, if the object is a Helm hook."""
@@ -96,10 +96,12 @@ async def take(
         wanted = {key for key in described if key[:3] == (group, name, namespace)}
         if name in _NOT_COMPARED and not wanted:
             return
-        answer = await kube.get(kind.path(namespace), params={} if namespace or wanted else {"labelSelector": OWNER_ID})
-        if answer.status_code == 404 or (answer.status_code == 429 and not wanted):
+        response = await kube.get(
+            kind.path(namespace), params={} if namespace or wanted else {"labelSelector": OWNER_ID}
+        )
+        if response.status_code == 404 or (response.status_code == 429 and not wanted):
             return  # the CRD is absent, or another case is creating it
-        for obj in answer.raise_for_status().json()["items"]:
+        for obj in response.raise_for_status().json()["items"]:
             key = Key(group, name, namespace, obj["metadata"]["name"])
             owned = f"/{home}/" in f"/{obj['metadata'].get('annotations', {}).get(OWNER_ID, '')}"
             if key in wanted or (name not in _NOT_COMPARED and (namespace or owned) and not _is_record(obj)):
@@ -163,11 +165,11 @@ def belongs_to(key: Key, owners: Collection[Key], known: Snapshot) -> bool:
 
 def differences(before: Snapshot, after: Snapshot, *, exact: bool = False) -> list[Difference]:
     """Says how each object differs. Unless `exact`, the metadata of the tools may change."""
-    found = [Difference(key, Event.LOST, f"{key} is missing") for key in before.keys() - after.keys()]
-    found += [Difference(key, Event.ADDED, f"{key} is new") for key in after.keys() - before.keys()]
+    found = [Difference(key, Change.LOST, f"{key} is missing") for key in before.keys() - after.keys()]
+    found += [Difference(key, Change.ADDED, f"{key} is new") for key in after.keys() - before.keys()]
     for key in before.keys() & after.keys():
         if changed := list(_changed(_content(before[key], exact), _content(after[key], exact), "")):
-            found.append(Difference(key, Event.CHANGED, f"{key} has changed: {', '.join(changed[:4])}"))
+            found.append(Difference(key, Change.CHANGED, f"{key} has changed: {', '.join(changed[:4])}"))
     return sorted(found, key=lambda difference: difference.key)
 
 
@@ -180,13 +182,15 @@ def _content(obj: Object, exact: bool) -> Object:
     meta["generation"] = None  # a Deployment also counts changes of its annotations
     meta["finalizers"] = [name for name in meta.get("finalizers", ()) if not name.startswith(SAP_OPERATOR_NAME)]
     for part in ("labels", "annotations"):
-        meta[part] = {name: value for name, value in meta.get(part, {}).items() if not _is_mark(name, value)}
+        meta[part] = {name: value for name, value in meta.get(part, {}).items() if not _is_tool_metadata(name, value)}
     return obj | {"status": None, "metadata": meta}
 
 
-def _is_mark(name: str, value: str) -> bool:
+def _is_tool_metadata(name: str, value: str) -> bool:
     return (
-        name in _MARKS or name.partition("/")[0].endswith(SAP_OPERATOR_NAME) or (name, value) == (_MANAGED_BY, "Helm")
+        name in _TOOL_METADATA
+        or name.partition("/")[0].endswith(SAP_OPERATOR_NAME)
+        or (name, value) == (_MANAGED_BY, "Helm")
     )
 
 

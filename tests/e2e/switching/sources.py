@@ -9,7 +9,7 @@ from tests.e2e.controlplane.watching import changes
 from tests.support.artifacts import GROUP, FakeSourceController, Meanwhile, Repository, digest_of
 
 
-class PlayedSources(FakeSourceController):
+class SimulatedSources(FakeSourceController):
     """Has revisions in Flux's format, and also serves the HelmCharts that others create."""
 
     def revision(self, source: Repository, tag: str) -> str:

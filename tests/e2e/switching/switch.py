@@ -1,7 +1,7 @@
 """Takes one case from its tool to Components and back, and judges each step by snapshots of the API server.
 
-A case with later commits runs twice: first as a twin that stays with its tool, and then with the switch. The twin is
-removed in between, so both have the same names and their objects can be compared directly.
+A case with later commits runs twice: first as a control run that stays with its tool, and then with the switch. The
+control run is removed in between, so both have the same names and their objects can be compared directly.
 """
 
 from __future__ import annotations
@@ -17,12 +17,13 @@ from hooks.component.model.names import CONFIRM, RECONCILE_AT
 from hooks.component.model.status import Reason
 from tests.e2e.switching import snapshots
 from tests.e2e.switching.cases import Case, manifest
+from tests.e2e.switching.environment import StepFailed, TakeoverEnvironment, path_of
 from tests.e2e.switching.importing import Imported, run_import
-from tests.e2e.switching.scope import AfterCommit, Moment, Scope
+from tests.e2e.switching.scope import AfterCommit, Checkpoint, Scope
 from tests.e2e.switching.snapshots import belongs_to, differences, has_all_replicas, without_identity
-from tests.e2e.switching.stage import Failed, Stage, path_of, ready_condition
 from tests.e2e.switching.tolerated import faults_among
 from tests.e2e.switching.tools import FluxControllers, Helm
+from tests.support.checks import condition
 from tests.support.types import Object
 
 
@@ -42,34 +43,36 @@ class Result(NamedTuple):
 
 
 class Switch:
-    def __init__(self, stage: Stage, case: Case) -> None:
-        self._stage, self._case = stage, case
-        self._tool = (FluxControllers if case.applied else Helm)(stage, case)
+    """Runs the steps of one case. `run` returns the verdict."""
+
+    def __init__(self, env: TakeoverEnvironment, case: Case) -> None:
+        self._env, self._case = env, case
+        self._tool = (FluxControllers if case.applied else Helm)(env, case)
         self._step = "installation"
 
     async def run(self) -> Result:
         try:
             self._manifests = await self._tool.prepare()
-            kinds, manifests = await snapshots.discover(self._stage.kube), [*chain(*self._manifests)]
-            self._scope = Scope(self._stage, self._case, kinds, manifests)
-            async with self._stage.reservations.holding(self._scope.reserved):
+            kinds, manifests = await snapshots.discover(self._env.kube), [*chain(*self._manifests)]
+            self._scope = Scope(self._env, self._case, kinds, manifests)
+            async with self._env.reservations.holding(self._scope.reserved):
                 try:
-                    return await self._switch(await self._run_twin() if self._case.is_generated else [])
+                    return await self._switch(await self._run_control() if self._case.is_generated else [])
                 finally:
                     await self._scope.clean_up()
-        except Failed as failure:
+        except StepFailed as failure:
             is_foreign = self._step == "installation" and not self._case.is_generated
             return Result(
                 self._case, Verdict.NOT_INSTALLED if is_foreign else Verdict.FAULT, f"{self._step}: {failure}"
             )
 
-    async def _run_twin(self) -> list[AfterCommit]:
+    async def _run_control(self) -> list[AfterCommit]:
         await self._install()
         await self._scale_back()
-        self._step = "commits of the twin"
-        outcomes, moment = [], await self._scope.settled()
+        self._step = "commits of the control run"
+        outcomes, checkpoint = [], await self._scope.settled()
         for commit in range(1, len(self._case.commits)):
-            moment, outcome = await self._play(partial(self._tool.upgrade, commit), moment)
+            checkpoint, outcome = await self._apply_commit(partial(self._tool.upgrade, commit), checkpoint)
             outcomes.append(outcome)
         await self._scope.clean_up()
         return outcomes
@@ -80,10 +83,10 @@ class Switch:
         await self._tool.install()
         for edit in self._case.edits:
             key = self._scope.key(manifest(edit.api_version, edit.kind, edit.name))
-            await self._stage.patch(self._scope.path(key), edit.patch)
+            await self._env.patch(self._scope.path(key), edit.patch)
         await self._scale(self._manifests[0], by=1)
 
-    async def _switch(self, twin: list[AfterCommit]) -> Result:
+    async def _switch(self, control: list[AfterCommit]) -> Result:
         await self._install()
         await self._tool.save_records()
         before = await self._scope.settled()
@@ -91,7 +94,7 @@ class Switch:
         imported = await run_import(self._tool)
         if stop := "; ".join(imported.errors) or await self._follow_steps(imported):
             if self._case.is_generated:
-                raise Failed(stop)
+                raise StepFailed(stop)
             return await self._judge_stop(stop, imported, before)
         self._step = "reapply"
         for component in imported.components:
@@ -99,7 +102,7 @@ class Switch:
         self._step = "switch"
         await self._require_unchanged(before)
         await self._scale_back()
-        before = await self._compare_commits(twin, imported)
+        before = await self._compare_commits(control, imported)
         self._step = "deletion of the Components"
         await self._delete_components(imported)
         before = await self._require_unchanged(before)
@@ -111,29 +114,33 @@ class Switch:
         """Does what `import` has printed. Returns the message of a Component that stops, or nothing."""
         for number, commands in enumerate(imported.steps, 1):
             self._step = f"step {number} of the switch"
-            for _, *words in commands:
-                if "wait" in words and (stop := await self._find_stop(imported)):
+            for _, *arguments in commands:
+                if "wait" in arguments and (stop := await self._find_stop(imported)):
                     return stop  # kubectl would wait for its whole timeout
-                await self._tool.run_kubectl(*words)
+                await self._tool.run_kubectl(*arguments)
             if not commands:
                 await self._tool.replace_manifests(imported.manifests)
         return ""
 
-    async def _compare_commits(self, twin: list[AfterCommit], imported: Imported) -> Moment:
-        first = moment = await self._scope.settled()
-        for commit, expected in enumerate(twin, 1):
-            self._step = f"commit {commit + 1}, compared with the twin"
-            moment, own = await self._play(partial(self._tool.upgrade_components, commit, imported.components), moment)
-            found = self._scope.differences_from_twin(expected, own, first.objects)
+    async def _compare_commits(self, control: list[AfterCommit], imported: Imported) -> Checkpoint:
+        first = checkpoint = await self._scope.settled()
+        for commit, expected in enumerate(control, 1):
+            self._step = f"commit {commit + 1}, compared with the control run"
+            checkpoint, own = await self._apply_commit(
+                partial(self._tool.upgrade_components, commit, imported.components), checkpoint
+            )
+            found = self._scope.differences_from_control(expected, own, first.objects)
             _require_none(faults_among(found, imported.notes))
-        return moment
+        return checkpoint
 
-    async def _play(self, upgrade: Callable[[], Awaitable[None]], before: Moment) -> tuple[Moment, AfterCommit]:
+    async def _apply_commit(
+        self, upgrade: Callable[[], Awaitable[None]], before: Checkpoint
+    ) -> tuple[Checkpoint, AfterCommit]:
         await upgrade()
         after = await self._scope.settled()
         return after, AfterCommit(without_identity(after.objects), set(self._scope.started_between(before, after)))
 
-    async def _judge_stop(self, stop: str, imported: Imported, before: Moment) -> Result:
+    async def _judge_stop(self, stop: str, imported: Imported, before: Checkpoint) -> Result:
         """Requires that nothing was written, and shows whether the stop has prevented anything."""
         await self._require_unchanged(before, exact=True)
         if not imported.components:
@@ -145,24 +152,24 @@ class Switch:
         self._step = "confirmation"
         (component,) = imported.components
         await self._tool.run_kubectl("apply", "--server-side", "--force-conflicts", "-f", imported.folder)
-        await self._stage.patch(path_of(component), {"spec": {"suspend": False}})
+        await self._env.patch(path_of(component), {"spec": {"suspend": False}})
         value = re.search(rf"{re.escape(CONFIRM)}=([\w:]+)", await self._find_stop(imported))
         if value is None:
-            raise Failed("the Component has not stopped with a value to confirm")
+            raise StepFailed("the Component has not stopped with a value to confirm")
         await self._require_unchanged(before, exact=True)
         try:
             await self._change(component, {"metadata": {"annotations": {CONFIRM: value[1]}}})
             changes = self._scope.changes_between(before, await self._scope.settled())
-        except Failed as failure:
-            live = await self._stage.until(path_of(component), bool)
-            if ready_condition(live)["reason"] == Reason.TAKEOVER_BLOCKED:
+        except StepFailed as failure:
+            live = await self._env.until(path_of(component), bool)
+            if condition(live, "Ready")["reason"] == Reason.TAKEOVER_BLOCKED:
                 raise
             changes = [str(failure)]
         if not changes:
             return Result(self._case, Verdict.NEEDLESS, stop)
         return Result(self._case, Verdict.STOPPED, f"{stop}\nAfter the confirmation: {'; '.join(changes[:6])}")
 
-    async def _go_back(self, before: Moment) -> None:
+    async def _go_back(self, before: Checkpoint) -> None:
         """Allows only the changes that the tool makes in each of its own upgrades."""
         await self._tool.take_back()
         after = await self._scope.settled()
@@ -174,24 +181,24 @@ class Switch:
         """Waits until all Components are Ready. Returns the message of the first one that stops instead."""
 
         def has_ended(live: Object) -> bool:
-            state, reason = live.get("status", {}).get("state"), ready_condition(live).get("reason")
+            state, reason = live.get("status", {}).get("state"), condition(live, "Ready").get("reason")
             return state == "Ready" or (state, reason) == ("Error", Reason.TAKEOVER_BLOCKED)
 
         for component in sorted(imported.components, key=lambda obj: "dependencies" in obj["spec"]):
-            ready = ready_condition(await self._stage.until(path_of(component), has_ended, strict=True))
+            ready = condition(await self._env.until(path_of(component), has_ended, strict=True), "Ready")
             if ready["status"] != "True":
                 return str(ready["message"])
         return ""
 
     async def _change(self, component: Object, change: Object) -> None:
         """Returns when the Component is Ready with the change."""
-        previous = (await self._stage.patch(path_of(component), change))["status"]
+        previous = (await self._env.patch(path_of(component), change))["status"]
 
         def is_ready(live: Object) -> bool:
             is_new = previous["state"] != "Ready" or live["status"]["processingDigest"] != previous["processingDigest"]
             return is_new and live["status"]["state"] == "Ready"
 
-        await self._stage.until(path_of(component), is_ready, strict=True)
+        await self._env.until(path_of(component), is_ready, strict=True)
 
     async def _delete_components(self, imported: Imported) -> None:
         """Deletes the parent first, because it would restore the others. A dependency waits for its dependents."""
@@ -200,8 +207,8 @@ class Switch:
             imported.components, key=lambda obj: (obj["metadata"]["name"] != parent, "dependencies" not in obj["spec"])
         )
         for path in map(path_of, order):
-            await self._stage.patch(path, {"spec": {"deletePolicy": "Orphan"}})
-            await self._stage.delete(path)
+            await self._env.patch(path, {"spec": {"deletePolicy": "Orphan"}})
+            await self._env.delete(path)
 
     async def _scale_back(self) -> None:
         """Flux and Helm reset the replicas that a manifest has, while a Component keeps them."""
@@ -211,11 +218,11 @@ class Switch:
         for key in map(self._scope.key, manifests if self._case.scaled else ()):
             if key.kind in ("Deployment", "StatefulSet"):
                 path = self._scope.path(key)
-                replicas = (await self._stage.kube.get(path)).json()["spec"]["replicas"] + by
-                await self._stage.patch(f"{path}/scale", {"spec": {"replicas": replicas}}, "kube-controller-manager")
-                await self._stage.until(path, has_all_replicas)
+                replicas = (await self._env.kube.get(path)).json()["spec"]["replicas"] + by
+                await self._env.patch(f"{path}/scale", {"spec": {"replicas": replicas}}, "kube-controller-manager")
+                await self._env.until(path, has_all_replicas)
 
-    async def _require_unchanged(self, before: Moment, *, exact: bool = False) -> Moment:
+    async def _require_unchanged(self, before: Checkpoint, *, exact: bool = False) -> Checkpoint:
         after = await self._scope.settled()
         _require_none(self._scope.changes_between(before, after, exact=exact))
         return after
@@ -223,4 +230,4 @@ class Switch:
 
 def _require_none(faults: Iterable[str]) -> None:
     if texts := list(faults):
-        raise Failed("; ".join(texts[:6]))
+        raise StepFailed("; ".join(texts[:6]))

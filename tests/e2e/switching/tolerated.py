@@ -1,4 +1,4 @@
-"""The only differences from the twin that are no fault. Each is tolerated only if `import` has printed its note.
+"""The only differences from the control run that are no fault. Each is tolerated only if `import` has printed its note.
 
 None of them allows an object to be missing.
 """
@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from tests.e2e.switching.snapshots import Difference, Event
+from tests.e2e.switching.snapshots import Change, Difference
 
 
 class Tolerance(NamedTuple):
@@ -20,14 +20,14 @@ class Tolerance(NamedTuple):
 TOLERANCES = (
     Tolerance(
         "also keeps the objects that a commit removes",
-        lambda found: found.event is Event.ADDED and found.existed_earlier,
+        lambda found: found.event is Change.ADDED and found.existed_earlier,
     ),
     Tolerance(
         "also updates the chart's CRDs",
-        lambda found: found.event is Event.CHANGED and found.key.kind == "CustomResourceDefinition",
+        lambda found: found.event is Change.CHANGED and found.key.kind == "CustomResourceDefinition",
     ),
-    Tolerance("also changes the chart's hooks", lambda found: found.event is Event.CHANGED and bool(found.hook)),
-    Tolerance("also skips the chart's tests", lambda found: found.event is Event.NOT_RUN and found.hook == "test"),
+    Tolerance("also changes the chart's hooks", lambda found: found.event is Change.CHANGED and bool(found.hook)),
+    Tolerance("also skips the chart's tests", lambda found: found.event is Change.NOT_RUN and found.hook == "test"),
 )
 
 

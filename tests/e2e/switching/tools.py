@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import json
 import sys
 from abc import ABC, abstractmethod
@@ -14,27 +13,23 @@ from typing import ClassVar
 
 import yaml
 
-import hooks
 from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
 from hooks.component.render.sandbox import kubectl_path
-from tests.e2e.installing.expected import capabilities
+from tests.e2e.controlplane.processes import run_program
+from tests.e2e.installing.expected import Loader, capabilities
 from tests.e2e.programs import binary
-from tests.e2e.switching.cases import APP, HELM_SERVER, REPOSITORY, TIMEOUT, Case, Files
+from tests.e2e.switching.cases import APP, HELM_SERVER, REPOSITORY, TIMEOUT, Case
+from tests.e2e.switching.environment import StepFailed, TakeoverEnvironment, path_of
 from tests.e2e.switching.generated import PARENT_FOLDER
-from tests.e2e.switching.stage import Failed, Stage, path_of, ready_condition
 from tests.support.artifacts import Repository, pack
+from tests.support.checks import condition
+from tests.support.offline import write_files
+from tests.support.pages import TOP
 from tests.support.types import Object
 
 
-class _Loader(yaml.CSafeLoader):
-    """Reads a plain `=`, which occurs in CRDs, as a string."""
-
-
-_Loader.add_constructor("tag:yaml.org,2002:value", _Loader.construct_yaml_str)
-
-
 def objects_in(text: str | bytes) -> list[Object]:
-    return [obj for obj in yaml.load_all(text, _Loader) if isinstance(obj, dict) and "name" in obj.get("metadata", ())]
+    return [obj for obj in yaml.load_all(text, Loader) if isinstance(obj, dict) and "name" in obj.get("metadata", ())]
 
 
 def _resources(path: Path) -> list[Path]:
@@ -46,19 +41,14 @@ def _resources(path: Path) -> list[Path]:
     return [resource for inner in sorted(path.iterdir()) for resource in _resources(inner)]
 
 
-def _write(folder: Path, files: Files) -> Path:
-    for path, content in files.items():
-        (folder / path).parent.mkdir(parents=True, exist_ok=True)
-        (folder / path).write_bytes(content)
-    return folder
-
-
 class Tool(ABC):
+    """The tool from which a case is taken over: Helm, or Flux's controllers."""
+
     IMPORT_OPTION: ClassVar[str]
 
-    def __init__(self, stage: Stage, case: Case) -> None:
-        self.stage, self.case = stage, case
-        self.folder = stage.cluster.folder / case.home
+    def __init__(self, env: TakeoverEnvironment, case: Case) -> None:
+        self.env, self.case = env, case
+        self.folder = env.cluster.folder / case.home
         self.folder.mkdir()
         self.commit = 0
         """The index of the newest published commit."""
@@ -72,7 +62,7 @@ class Tool(ABC):
             self._archives.append({})
             for name, files in commit.charts.items():
                 folder = self.folder / str(index) / name
-                await self._helm("package", _write(folder / name, files), f"--destination={folder}")
+                await self._helm("package", write_files(folder / name, files), f"--destination={folder}")
                 (self._archives[-1][name],) = folder.glob("*.tgz")
         return [await self._render(index) for index in range(len(self.case.commits))]
 
@@ -90,7 +80,7 @@ class Tool(ABC):
 
     async def replace_manifests(self, imported: list[Object]) -> None:
         """Replaces Flux's objects in Git, and returns when that is applied."""
-        raise Failed("import has printed a step without a command")
+        raise StepFailed("import has printed a step without a command")
 
     @abstractmethod
     async def take_back(self) -> None:
@@ -99,7 +89,7 @@ class Tool(ABC):
     async def save_records(self) -> None:
         path = f"/api/v1/namespaces/{self.case.spec.get('storageNamespace', self.case.home)}/secrets"
         for place in {path, f"/api/v1/namespaces/{self.case.home}/secrets"}:
-            self._records += (await self.stage.kube.get(place, params={"labelSelector": "owner=helm"})).json()["items"]
+            self._records += (await self.env.kube.get(place, params={"labelSelector": "owner=helm"})).json()["items"]
 
     async def manifests_of_upgrade(self) -> list[Object]:
         """Returns the manifests with which Helm itself changes objects in each upgrade.
@@ -111,28 +101,28 @@ class Tool(ABC):
         installed, upgraded = await self._render(self.commit), await self._render(self.commit, "--is-upgrade")
         return [obj for obj in upgraded if hook_events(obj) or obj not in installed]
 
-    async def run_kubectl(self, *words: str | Path) -> str:
-        return await self._run(kubectl_path(), *words)
+    async def run_kubectl(self, *arguments: str | Path) -> str:
+        return await self._run(kubectl_path(), *arguments)
 
-    async def run_ours(self, *words: str | Path, exit_codes: Container[int] = (0,)) -> str:
+    async def run_ours(self, *arguments: str | Path, exit_codes: Container[int] = (0,)) -> str:
         """Runs a command of `kubectl component`, and returns its messages."""
-        command = sys.executable, "-m", "hooks", *words, f"--namespace={self.case.home}"
+        command = sys.executable, "-m", "hooks", *arguments, f"--namespace={self.case.home}"
         return await self._run(*command, exit_codes=exit_codes, returns_stderr=True)
 
     async def _restore_records(self) -> None:
         for record in self._records:
             metadata = {name: record["metadata"][name] for name in ("name", "labels")}
             path = f"/api/v1/namespaces/{record['metadata']['namespace']}/secrets"
-            (await self.stage.kube.post(path, json=record | {"metadata": metadata})).raise_for_status()
+            (await self.env.kube.post(path, json=record | {"metadata": metadata})).raise_for_status()
 
     async def _render(self, commit: int, *flags: str) -> list[Object]:
         spec = self.case.spec
         if self._archives[commit]:
             release = spec.get("releaseName") or "-".join(filter(None, (spec.get("targetNamespace"), APP)))
-            flags = (*flags, "--include-crds", *await capabilities(self.stage.kube))
+            flags = (*flags, "--include-crds", *await capabilities(self.env.kube))
             return objects_in(await self._helm("template", release, *self._chart_and_values(commit), *flags))
         manifests = []
-        for path in _resources(_write(self.folder / str(commit), self.case.commits[commit].files) / spec["path"]):
+        for path in _resources(write_files(self.folder / str(commit), self.case.commits[commit].files) / spec["path"]):
             command = "kustomize", "--load-restrictor=LoadRestrictionsNone", path
             manifests += objects_in(path.read_bytes() if path.is_file() else await self.run_kubectl(*command))
         if not any("namespace" in obj["metadata"] for obj in manifests):
@@ -144,18 +134,16 @@ class Tool(ABC):
     def _chart_and_values(self, commit: int) -> tuple[Path, str]:
         return next(iter(self._archives[commit].values())), f"--values={self.folder / 'values.yaml'}"
 
-    async def _helm(self, *words: str | Path) -> str:
-        return await self._run(binary("helm"), f"--namespace={self.case.target}", *words)
+    async def _helm(self, *arguments: str | Path) -> str:
+        return await self._run(binary("helm"), f"--namespace={self.case.target}", *arguments)
 
     async def _run(self, *command: str | Path, exit_codes: Container[int] = (0,), returns_stderr: bool = False) -> str:
         # Without git in the PATH, kustomize cannot clone a remote base.
-        environ = {"HOME": str(self.folder), "KUBECONFIG": str(self.stage.cluster.admin), "PATH": ""}
-        pipe, top = asyncio.subprocess.PIPE, Path(hooks.__file__).parents[1]
-        process = await asyncio.create_subprocess_exec(*command, env=environ, cwd=top, stdout=pipe, stderr=pipe)
-        printed, error = await process.communicate()
-        if process.returncode not in exit_codes:
-            raise Failed(error.decode().strip()[-600:])
-        return (error if returns_stderr else printed).decode()
+        environ = {"HOME": str(self.folder), "KUBECONFIG": str(self.env.cluster.admin), "PATH": ""}
+        result = await run_program(*command, env=environ, cwd=TOP)
+        if result.returncode not in exit_codes:
+            raise StepFailed(result.stderr.strip()[-600:])
+        return result.stderr if returns_stderr else result.stdout
 
 
 def hook_events(obj: Object) -> str:
@@ -220,33 +208,33 @@ class FluxControllers(Tool):
     async def _create(self, applied: tuple[Object, ...]) -> None:
         self._in_git = list(applied) if self.case.parent else []
         await self._publish()
-        await self.stage.admin.apply(*([self.case.parent] if self.case.parent else applied))
+        await self.env.admin.apply(*([self.case.parent] if self.case.parent else applied))
         await self._until_applied(self.case.flux_objects)
 
     async def _publish(self) -> None:
         """Publishes the present commit, with the manifests that the parent applies."""
-        publish, tag = partial(self.stage.flux.publish, namespace=self.case.home), f"v{self.commit + 1}"
+        publish, tag = partial(self.env.flux.publish, namespace=self.case.home), f"v{self.commit + 1}"
         children = {f"{PARENT_FOLDER}/children.yaml": yaml.safe_dump_all(self._in_git)} if self._in_git else {}
         if files := self.case.commits[self.commit].files | children:
             await publish(REPOSITORY, pack(files), tag)
-            self._revision = self.stage.flux.revision(Repository(REPOSITORY, namespace=self.case.home), tag)
+            self._revision = self.env.flux.revision(Repository(REPOSITORY, namespace=self.case.home), tag)
         for number, (name, archive) in enumerate(self._archives[self.commit].items()):
             kind = "OCIRepository" if "chartRef" in self.case.applied[number]["spec"] else "HelmChart"
             await publish(name, archive.read_bytes(), tag if number == 0 else "v1", kind)
             if number == 0:
-                self._chart_revision = self.stage.flux.revision(Repository(name, kind, self.case.home), tag)
+                self._chart_revision = self.env.flux.revision(Repository(name, kind, self.case.home), tag)
 
     async def _until_applied(self, objects: list[Object]) -> None:
         """Waits for Kustomizations, HelmReleases or Components. APP must fail with a forbidden commit."""
         for obj in sorted(objects, key=lambda obj: obj["metadata"]["name"] != APP):
             is_app = obj["metadata"]["name"] == APP
             is_forbidden = is_app and self.case.commits[self.commit].is_forbidden
-            await self.stage.until(path_of(obj), partial(self._has_applied, is_forbidden=is_forbidden), strict=True)
+            await self.env.until(path_of(obj), partial(self._has_applied, is_forbidden=is_forbidden), strict=True)
             if is_forbidden:
                 return
 
     def _has_applied(self, live: Object, is_forbidden: bool) -> bool:
-        status, ready = live.get("status", {}), ready_condition(live)
+        status, ready = live.get("status", {}), condition(live, "Ready")
         if is_forbidden and "forbidden" in ready.get("message", ""):
             return True
         if ready.get("status") != "True" or status.get("observedGeneration") != live["metadata"]["generation"]:
@@ -259,5 +247,5 @@ class FluxControllers(Tool):
             return status["lastAppliedRevision"] == self._chart_revision
         chart = yaml.safe_load(next(iter(self.case.commits[self.commit].charts.values()))["Chart.yaml"])
         versions = status["history"][0]["chartVersion"], str(chart["version"])
-        is_busy = any(condition["type"] == "Reconciling" for condition in status["conditions"])
+        is_busy = any(item["type"] == "Reconciling" for item in status["conditions"])
         return len({version.removeprefix("v").partition("+")[0] for version in versions}) == 1 and not is_busy

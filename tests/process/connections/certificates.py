@@ -16,7 +16,9 @@ HOSTS = ("127.0.0.1", ANY_ADDRESS, "kube.test")
 ECDSA_WITH_SHA256 = bytes.fromhex("300a06082a8648ce3d040302")
 
 
-class Issued(NamedTuple):
+class Certificate(NamedTuple):
+    """A certificate in PEM format, with its subject and its private key."""
+
     name: x509.Name
     private: Any
     pem: str
@@ -28,18 +30,18 @@ class Issued(NamedTuple):
 
 def issue(
     name: str,
-    issuer: Issued | None = None,
+    issuer: Certificate | None = None,
     *,
     hosts: tuple[str, ...] = (),
     ca: bool = False,
     years: tuple[int, int] = (2020, 2120),
     with_rsa: bool = False,
     version_1: bool = False,
-) -> Issued:
+) -> Certificate:
     """Returns a certificate without keyUsage, as from MicroK8s, and without key identifiers, as from older EKS."""
     key = rsa.generate_private_key(65537, 2048) if with_rsa else ec.generate_private_key(ec.SECP256R1())
     subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, name)])
-    issuer = issuer or Issued(subject, key, "")
+    issuer = issuer or Certificate(subject, key, "")
     validity = (datetime(year, 1, 1, tzinfo=UTC) for year in years)
     builder = x509.CertificateBuilder(issuer.name, subject, key.public_key(), x509.random_serial_number(), *validity)
     if ca:
@@ -49,10 +51,10 @@ def issue(
         builder = builder.add_extension(x509.SubjectAlternativeName(names), critical=False)
     certificate = builder.sign(issuer.private, hashes.SHA256())
     der = _as_version_1(certificate, issuer) if version_1 else certificate.public_bytes(serialization.Encoding.DER)
-    return Issued(subject, key, ssl.DER_cert_to_PEM_cert(der))
+    return Certificate(subject, key, ssl.DER_cert_to_PEM_cert(der))
 
 
-def _as_version_1(certificate: x509.Certificate, issuer: Issued) -> bytes:
+def _as_version_1(certificate: x509.Certificate, issuer: Certificate) -> bytes:
     """Signs the certificate again without its version field. The library writes only version 3."""
     signed = _der(0x30, certificate.tbs_certificate_bytes.partition(bytes.fromhex("a003020102"))[2])
     signature = issuer.private.sign(signed, ec.ECDSA(hashes.SHA256()))
@@ -60,6 +62,7 @@ def _as_version_1(certificate: x509.Certificate, issuer: Issued) -> bytes:
 
 
 def _der(tag: int, content: bytes) -> bytes:
+    """Encodes one ASN.1 value in DER."""
     size = len(content).to_bytes(1 if len(content) < 256 else 2)
     return bytes([tag]) + (b"" if len(content) < 128 else bytes([0x80 + len(size)])) + size + content
 

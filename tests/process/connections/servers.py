@@ -6,16 +6,15 @@ import json
 import socket
 import ssl
 from base64 import b64encode
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
-from http.server import BaseHTTPRequestHandler
+from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 from select import select
-from socketserver import BaseRequestHandler, ThreadingTCPServer
-from threading import Thread
-from typing import NamedTuple
+from socketserver import BaseRequestHandler
+from typing import Any, NamedTuple
 
-from tests.process.connections.certificates import CLIENT_CA, SERVER, Issued
+from tests.process.connections.certificates import CLIENT_CA, SERVER, Certificate
+from tests.process.http_server import Handler, Server
 
 PROXY_LOGIN = "me:made-up"
 VERSION = {"major": "1", "minor": "37", "gitVersion": "v1.37.0"}
@@ -31,16 +30,14 @@ class Caller(NamedTuple):
     proxy: str = ""
 
 
-class RecordingServer(ThreadingTCPServer):
+class RecordingServer(Server):
     """`accepts` decides between a response and 401. `tunnels` has the proxy of each connection, by its port."""
 
-    daemon_threads = True
-
-    def __init__(self, handler: type[BaseRequestHandler], tls: ssl.SSLContext | None) -> None:
-        super().__init__(("127.0.0.1", 0), handler)
-        self.port = self.server_address[1]
-        self.tls = tls
-        self.target = self
+    def __init__(self, handler: type[BaseRequestHandler], tls: ssl.SSLContext | None, target: Any = None) -> None:
+        super().__init__(handler)
+        self.port, self.tls = self.server_port, tls
+        self.target = target
+        """The API server to which a proxy leads."""
         self.callers: list[Caller] = []
         self.tunnels: dict[int, str] = {}
         self.accepts: Callable[[Caller], bool] = lambda _: True
@@ -50,13 +47,13 @@ class RecordingServer(ThreadingTCPServer):
             super().finish_request(connection, client_address)
 
 
-class Api(BaseHTTPRequestHandler):
+class Api(Handler):
     """Answers /version, and any other path with an empty list."""
 
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
 
-    def do_GET(self) -> None:
+    def do_GET(self) -> None:  # noqa: N802
         path, peer = self.path.partition("?")[0], self.server.tls and self.connection.getpeercert()
         headers = (f"{name.lower()}: {value}" for name, value in self.headers.items())
         caller = Caller(
@@ -69,18 +66,11 @@ class Api(BaseHTTPRequestHandler):
         self.server.callers.append(caller)
         accepted = self.server.accepts(caller)
         body = json.dumps((VERSION if path.endswith("/version") else {"items": []}) if accepted else {}).encode()
-        self.send_response(200 if accepted else 401)
-        self.send_header("Content-Type", "application/json")
-        self.send_header("Content-Length", str(len(body)))
-        self.end_headers()
-        self.wfile.write(body)
-
-    def log_message(self, *_) -> None:
-        pass
+        self.respond(200 if accepted else 401, body)
 
 
 class HttpProxy(Api):
-    def do_CONNECT(self) -> None:
+    def do_CONNECT(self) -> None:  # noqa: N802
         allowed = self.headers.get("Proxy-Authorization") == f"Basic {b64encode(PROXY_LOGIN.encode()).decode()}"
         self.send_response(200 if allowed else 407)
         self.end_headers()
@@ -90,6 +80,8 @@ class HttpProxy(Api):
 
 
 class SocksProxy(BaseRequestHandler):
+    """A SOCKS 5 proxy. It checks the password if the client offers one (method 2)."""
+
     def handle(self) -> None:
         def read(length: int) -> bytes:
             return self.request.recv(length, socket.MSG_WAITALL)
@@ -120,7 +112,8 @@ def _relay(client: socket.socket, target: RecordingServer, name: str) -> None:
             (server if source is client else client).sendall(data)
 
 
-def presenting(folder: Path, certificate: Issued = SERVER, *chain: Issued) -> ssl.SSLContext:
+def server_tls(folder: Path, certificate: Certificate = SERVER, *chain: Certificate) -> ssl.SSLContext:
+    """Returns a server's TLS context with this certificate chain. It also accepts client certificates."""
     file = folder / "server.pem"
     file.write_text("".join(item.pem for item in (certificate, *chain)) + certificate.key())
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -128,16 +121,3 @@ def presenting(folder: Path, certificate: Issued = SERVER, *chain: Issued) -> ss
     context.load_verify_locations(cadata=CLIENT_CA.pem)
     context.verify_mode = ssl.CERT_OPTIONAL
     return context
-
-
-@contextmanager
-def serving(
-    handler: type[BaseRequestHandler], tls: ssl.SSLContext | None = None, target: RecordingServer | None = None
-) -> Iterator[RecordingServer]:
-    with RecordingServer(handler, tls) as server:
-        server.target = target or server
-        Thread(target=server.serve_forever, args=(0.005,), daemon=True).start()
-        try:
-            yield server
-        finally:
-            server.shutdown()

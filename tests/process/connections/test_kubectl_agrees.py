@@ -8,21 +8,24 @@ from typing import Any, NamedTuple
 import pytest
 
 from hooks.cli.install.helm import Helm
-from tests.process.connections.certificates import ANY_ADDRESS, CA, CLIENT, CLIENT_CA, HOSTS, SERVER, Issued, issue
+from tests.process.connections.certificates import ANY_ADDRESS, CA, CLIENT, CLIENT_CA, HOSTS, SERVER, Certificate, issue
 from tests.process.connections.servers import PROXY_LOGIN
-from tests.process.connections.workstation import CA_DATA, V1, encoded, kubeconfig, plugin, printing, workstation
+from tests.process.connections.workstation import CA_DATA, V1, encoded, kubeconfig, plugin, plugin_script, workstation
 
 pytestmark = pytest.mark.real_time
 
 
 class Variant(NamedTuple):
-    """`refusal` is a part of our message if the kubeconfig is refused."""
+    """One way to connect.
+
+    `chain` has the server's certificates. If the kubeconfig must be refused, `refusal` is a part of our message.
+    """
 
     config: str = kubeconfig()
     refusal: str = ""
     files: Any = ()
     environ: Any = ()
-    chain: tuple[Issued, ...] = (SERVER,)
+    chain: tuple[Certificate, ...] = (SERVER,)
 
 
 def trusting(*texts: str, **more: Any) -> Variant:
@@ -38,7 +41,7 @@ def with_plugin(script: str, refusal: str = "", **fields: Any) -> Variant:
     return Variant(kubeconfig(user=plugin(**fields)), refusal, {"login": script})
 
 
-def through(proxy: str, refusal: str = "") -> Variant:
+def with_proxy(proxy: str, refusal: str = "") -> Variant:
     return Variant(kubeconfig({"server": "https://kube.test:$PORT", "proxy-url": proxy}), refusal)
 
 
@@ -46,14 +49,18 @@ def with_variables(host: str = ANY_ADDRESS, **environ: str) -> Variant:
     return Variant(kubeconfig({"server": f"https://{host}:$PORT"}), environ=environ)
 
 
-def merging(listed: str, first: str, second: str, refusal: str = "", **files: str) -> Variant:
+def with_two_files(listed: str, first: str, second: str, refusal: str = "", **files: str) -> Variant:
+    """Returns a variant with two kubeconfig files. `listed` is the value of KUBECONFIG."""
     return Variant(first, refusal, {"other/config": second, **files}, {"KUBECONFIG": listed})
 
 
-BOTH = "$DIR/config:$DIR/other/config"
+BOTH_FILES = "$DIR/config:$DIR/other/config"
 PROXY = f"http://{PROXY_LOGIN}@$HTTP"
-MIDDLE, CLIENT_MIDDLE = issue("middle", CA, ca=True), issue("middle", CLIENT_CA, ca=True)
-BELOW_MIDDLE, CLIENT_BELOW_MIDDLE = issue("apiserver", MIDDLE, hosts=HOSTS), issue("chained", CLIENT_MIDDLE)
+INTERMEDIATE, CLIENT_INTERMEDIATE = issue("middle", CA, ca=True), issue("middle", CLIENT_CA, ca=True)
+SERVER_OF_INTERMEDIATE, CLIENT_OF_INTERMEDIATE = (
+    issue("apiserver", INTERMEDIATE, hosts=HOSTS),
+    issue("chained", CLIENT_INTERMEDIATE),
+)
 SELF_SIGNED, FOREIGN = issue("apiserver", hosts=HOSTS), issue("kubernetes", ca=True)
 V1_CA, V1_CLIENT = issue("old", version_1=True), issue("old", CLIENT_CA, version_1=True)
 RSA_CLIENT = issue("rsa", CLIENT_CA, with_rsa=True)
@@ -69,11 +76,13 @@ VARIANTS = {
     "a CA without keyUsage and key identifiers": Variant(),
     "a foreign CA of the same name": trusting(FOREIGN.pem, refusal="not signed by a trusted CA"),
     "no CA": Variant(kubeconfig({CA_DATA: None}), "not signed by a trusted CA"),
-    "an intermediate as the CA": trusting(MIDDLE.pem, chain=(BELOW_MIDDLE,)),
-    "an intermediate from the server": Variant(chain=(BELOW_MIDDLE, MIDDLE)),
+    "an intermediate as the CA": trusting(INTERMEDIATE.pem, chain=(SERVER_OF_INTERMEDIATE,)),
+    "an intermediate from the server": Variant(chain=(SERVER_OF_INTERMEDIATE, INTERMEDIATE)),
     "a self-signed server as the CA": trusting(SELF_SIGNED.pem, chain=(SELF_SIGNED,)),
     "a CA of version 1": trusting(V1_CA.pem, chain=(issue("apiserver", V1_CA, hosts=HOSTS),)),
-    "a bundle with other things": trusting("# è\n", BROKEN, MIDDLE.key(), CLIENT_CA.pem, CA.pem.replace("\n", "\r\n")),
+    "a bundle with other things": trusting(
+        "# è\n", BROKEN, INTERMEDIATE.key(), CLIENT_CA.pem, CA.pem.replace("\n", "\r\n")
+    ),
     "a CA that is no certificate": trusting(BROKEN, refusal="no certificate in PEM format"),
     "wrapped base64": Variant(kubeconfig({CA_DATA: encodebytes(CA.pem.encode()).decode()})),
     "an expired server": Variant(refusal="has expired", chain=(issue("a", CA, hosts=HOSTS, years=(2020, 2021)),)),
@@ -90,7 +99,8 @@ VARIANTS = {
     "insecure with a CA": Variant(kubeconfig(INSECURE), "exclude each other"),
     "https without TLS": Variant(refusal="does not use TLS", chain=()),
     "the chain and EC key of k3s": with_certificate(
-        CLIENT_BELOW_MIDDLE.pem + CLIENT_MIDDLE.pem + CLIENT_CA.pem, CLIENT_BELOW_MIDDLE.key("TraditionalOpenSSL")
+        CLIENT_OF_INTERMEDIATE.pem + CLIENT_INTERMEDIATE.pem + CLIENT_CA.pem,
+        CLIENT_OF_INTERMEDIATE.key("TraditionalOpenSSL"),
     ),
     "a PKCS#1 key": with_certificate(RSA_CLIENT.pem.strip(), RSA_CLIENT.key("TraditionalOpenSSL")),
     "a client of version 1": with_certificate(V1_CLIENT.pem, V1_CLIENT.key()),
@@ -107,26 +117,31 @@ VARIANTS = {
     "a password": Variant(kubeconfig(user={"username": "me", "password": "made-up"})),
     "impersonation": Variant(kubeconfig(user={"token": "t"} | IMPERSONATION)),
     "groups without a user": Variant(kubeconfig(user={"token": "t", "as-groups": ["a"]}), "set 'as'"),
-    "a plugin": with_plugin(printing(token="$1-$WHO"), args=["x"], env=[{"name": "WHO", "value": "me"}]),
-    "a plugin of v1beta1": with_plugin(printing(f"{V1}beta1", token="p"), apiVersion=f"{V1}beta1", interactiveMode=""),
-    "a plugin of v1alpha1": with_plugin(printing(token="p"), "exec.apiVersion", apiVersion=f"{V1}alpha1"),
-    "a plugin of another version": with_plugin(printing(f"{V1}beta1", token="made-up"), "exec.apiVersion"),
-    "a plugin's certificate": with_plugin(printing(clientCertificateData=CLIENT.pem, clientKeyData=CLIENT.key())),
-    "a plugin that needs the cluster": Variant(
-        kubeconfig(EXTENSION, plugin(provideClusterInfo=True)), files={"login": printing(V1, CLUSTER_INFO, token="p")}
+    "a plugin": with_plugin(plugin_script(token="$1-$WHO"), args=["x"], env=[{"name": "WHO", "value": "me"}]),
+    "a plugin of v1beta1": with_plugin(
+        plugin_script(f"{V1}beta1", token="p"), apiVersion=f"{V1}beta1", interactiveMode=""
     ),
-    "a plugin that needs a terminal": with_plugin(printing(token="p"), "in a terminal", interactiveMode="Always"),
+    "a plugin of v1alpha1": with_plugin(plugin_script(token="p"), "exec.apiVersion", apiVersion=f"{V1}alpha1"),
+    "a plugin of another version": with_plugin(plugin_script(f"{V1}beta1", token="made-up"), "exec.apiVersion"),
+    "a plugin's certificate": with_plugin(plugin_script(clientCertificateData=CLIENT.pem, clientKeyData=CLIENT.key())),
+    "a plugin that needs the cluster": Variant(
+        kubeconfig(EXTENSION, plugin(provideClusterInfo=True)),
+        files={"login": plugin_script(V1, CLUSTER_INFO, token="p")},
+    ),
+    "a plugin that needs a terminal": with_plugin(plugin_script(token="p"), "in a terminal", interactiveMode="Always"),
     "a plugin that is missing": with_plugin("", "see the wiki", command="./other", installHint="see the wiki"),
     "a plugin that fails": with_plugin("#!/bin/sh\necho made-up; exit 3", "exit code 3"),
     "a plugin that prints nonsense": with_plugin("#!/bin/sh\necho made-up", "printed no token"),
     "a token before a plugin": Variant(kubeconfig(user=plugin() | {"token": "t"})),
-    "an HTTP proxy": through(PROXY),
-    "an HTTPS proxy": through(f"https://{PROXY_LOGIN}@$TLS_PROXY"),
-    "a proxy that refuses": through("http://you:made-up@$HTTP", "407 Proxy Authentication Required (through the proxy"),
-    "a SOCKS proxy": through("socks5://$SOCKS"),
+    "an HTTP proxy": with_proxy(PROXY),
+    "an HTTPS proxy": with_proxy(f"https://{PROXY_LOGIN}@$TLS_PROXY"),
+    "a proxy that refuses": with_proxy(
+        "http://you:made-up@$HTTP", "407 Proxy Authentication Required (through the proxy"
+    ),
+    "a SOCKS proxy": with_proxy("socks5://$SOCKS"),
     "a SOCKS proxy with a password": Variant(kubeconfig({"proxy-url": f"socks5://{PROXY_LOGIN}@$SOCKS"})),
-    "a SOCKS proxy that refuses": through("socks5://you:made-up@$SOCKS", "Invalid username/password"),
-    "an invalid proxy": through("ftp://you:made-up@$HTTP", "proxy-url is not the address of a proxy"),
+    "a SOCKS proxy that refuses": with_proxy("socks5://you:made-up@$SOCKS", "Invalid username/password"),
+    "an invalid proxy": with_proxy("ftp://you:made-up@$HTTP", "proxy-url is not the address of a proxy"),
     "HTTPS_PROXY before https_proxy": with_variables(HTTPS_PROXY="socks5://$SOCKS", https_proxy=PROXY),
     "https_proxy without a scheme": with_variables(https_proxy=f"{PROXY_LOGIN}@$HTTP", NO_PROXY=f"{ANY_ADDRESS}:1"),
     "other proxy variables": with_variables(HTTP_PROXY=PROXY, ALL_PROXY=PROXY),
@@ -134,16 +149,22 @@ VARIANTS = {
     "a network in NO_PROXY": with_variables(HTTPS_PROXY=PROXY, NO_PROXY=f".svc, {ANY_ADDRESS}/8"),
     "a port in no_proxy": with_variables(HTTPS_PROXY=PROXY, no_proxy=f"{ANY_ADDRESS}:$PORT"),
     "the file in HOME": Variant("", files={".kube/config": kubeconfig()}, environ={"KUBECONFIG": ""}),
-    "empty, missing and repeated files": merging(f":$DIR/missing:{BOTH}::{BOTH}", "# nothing\n", kubeconfig()),
-    "the first entry wins as a whole": merging(BOTH, kubeconfig(), kubeconfig(user={"token": "u", "as": "root"})),
-    "the first current context wins": merging(BOTH, kubeconfig(), kubeconfig(user={"token": "u"}, name="b")),
-    "paths are relative to their own file": merging(
-        BOTH,
+    "empty, missing and repeated files": with_two_files(
+        f":$DIR/missing:{BOTH_FILES}::{BOTH_FILES}", "# nothing\n", kubeconfig()
+    ),
+    "the first entry wins as a whole": with_two_files(
+        BOTH_FILES, kubeconfig(), kubeconfig(user={"token": "u", "as": "root"})
+    ),
+    "the first current context wins": with_two_files(
+        BOTH_FILES, kubeconfig(), kubeconfig(user={"token": "u"}, name="b")
+    ),
+    "paths are relative to their own file": with_two_files(
+        BOTH_FILES,
         kubeconfig({CA_DATA: None, "certificate-authority": "ca"}, users=None),
         kubeconfig(user={"client-certificate": "me", "client-key": "me"}, clusters=None),
         **{"ca": CA.pem, "other/me": CLIENT.key() + CLIENT.pem},
     ),
-    "a broken second file": merging(BOTH, kubeconfig(), "{a: b: c}", "not a readable kubeconfig"),
+    "a broken second file": with_two_files(BOTH_FILES, kubeconfig(), "{a: b: c}", "not a readable kubeconfig"),
     "a name twice in a file": Variant(kubeconfig(users=[{"name": "a", "user": {"token": "t"}}] * 2), "two entries"),
     "an unknown context": Variant(kubeconfig(**{"current-context": "b"}), "no entry named 'b'"),
 }
@@ -156,15 +177,15 @@ async def test_kubectl_agrees(name: str, tmp_path, request) -> None:
         request.getfixturevalue("failed_socks_handshake")
     with workstation(
         tmp_path, {"config": variant.config, **dict(variant.files)}, variant.environ, variant.chain
-    ) as here:
-        error = here.call_with_kubectl()
-        expected = set(here.api.callers)
+    ) as station:
+        error = station.call_with_kubectl()
+        expected = set(station.api.callers)
         assert (bool(error), len(expected)) == ((True, 0) if variant.refusal else (False, 1)), error
         for lean in (False, True):
-            message = await here.call(lean=lean)
+            message = await station.call(lean=lean)
             assert (variant.refusal in message) if variant.refusal else not message, message
             assert "made-up" not in message
         # For a direct connection, Helm's library would read the proxy variables of this process.
-        if not variant.refusal and (ANY_ADDRESS not in variant.config or here.access().config.proxy):
-            assert await Helm(here.access()).read("app", "default") is None
-        assert set(here.api.callers) == expected
+        if not variant.refusal and (ANY_ADDRESS not in variant.config or station.access().config.proxy):
+            assert await Helm(station.access()).read("app", "default") is None
+        assert set(station.api.callers) == expected

@@ -1,4 +1,4 @@
-"""Logins that expire during a command, and what the commands do where kubectl is no oracle."""
+"""Tests logins that expire during a command, and the cases in which we cannot compare with kubectl."""
 
 from __future__ import annotations
 
@@ -25,16 +25,17 @@ from hooks.kube import KubeconfigError, connect
 from hooks.kube.config import untrusted_client
 from hooks.kube.kubeconfig import parse_untrusted
 from tests.process.connections.certificates import CA, CLIENT_CA, HOSTS, issue
-from tests.process.connections.workstation import V1, Workstation, kubeconfig, plugin, printing, workstation
+from tests.process.connections.workstation import V1, Workstation, kubeconfig, plugin, plugin_script, workstation
 
 pytestmark = pytest.mark.real_time
 
-COUNT = "echo >>$DIR/runs; n=$(($(wc -l <$DIR/runs))); test ! -e $DIR/fail || exit 3"
-POD = {"KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": "$PORT"}
+COUNT_RUNS = "echo >>$DIR/runs; n=$(($(wc -l <$DIR/runs))); test ! -e $DIR/fail || exit 3"
+"""A script that sets `n` to the number of its run. It fails while the file `fail` exists."""
+POD_VARIABLES = {"KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": "$PORT"}
 START = datetime(2020, 1, 1, tzinfo=UTC)
 
 
-class SetClock(SystemClock):
+class ManualClock(SystemClock):
     seconds = 0.0
 
     def now(self) -> datetime:
@@ -44,41 +45,42 @@ class SetClock(SystemClock):
         return self.seconds
 
 
-def counting(folder: Path, **status: str):
+def with_counting_plugin(folder: Path, **status: str):
     """A workstation whose plugin prints the number of its run as the token."""
     return workstation(
-        folder, {"config": kubeconfig(user=plugin()), "login": printing(V1, COUNT, token="$n", **status)}
+        folder, {"config": kubeconfig(user=plugin()), "login": plugin_script(V1, COUNT_RUNS, token="$n", **status)}
     )
 
 
-def tokens(here: Workstation) -> list[str]:
-    return [caller.authorization.removeprefix("Bearer ") for caller in here.api.callers]
+def tokens(station: Workstation) -> list[str]:
+    """Returns the token of each request that the API server has received."""
+    return [caller.authorization.removeprefix("Bearer ") for caller in station.api.callers]
 
 
 async def test_a_plugin_runs_once_for_all_requests_until_its_token_expires(tmp_path) -> None:
-    clock = SetClock()
-    with counting(tmp_path, expirationTimestamp="2020-01-01T00:0$n:00Z") as here:
-        async with here.access(clock).client("test") as client:
+    clock = ManualClock()
+    with with_counting_plugin(tmp_path, expirationTimestamp="2020-01-01T00:0$n:00Z") as station:
+        async with station.access(clock).client("test") as client:
             for clock.seconds in (59, 60):
                 await asyncio.gather(client.get("/version"), client.get("/version"))
-        assert tokens(here) == ["1", "1", "2", "2"]
+        assert tokens(station) == ["1", "1", "2", "2"]
 
 
 async def test_a_rejected_request_is_sent_again_with_a_new_token(tmp_path) -> None:
-    with counting(tmp_path) as here:
-        async with here.access(SetClock()).client("test") as client:
+    with with_counting_plugin(tmp_path) as station:
+        async with station.access(ManualClock()).client("test") as client:
             for valid in "123":
-                here.api.accepts = lambda caller, valid=valid: caller.authorization == f"Bearer {valid}"
+                station.api.accepts = lambda caller, valid=valid: caller.authorization == f"Bearer {valid}"
                 async with client.stream("GET", "/version") as watch:
                     assert watch.status_code == 200
-        assert tokens(here) == ["1", "1", "2", "2", "3"]
+        assert tokens(station) == ["1", "1", "2", "2", "3"]
 
 
 async def test_a_plugin_that_does_not_help_runs_only_now_and_then(tmp_path) -> None:
-    clock = SetClock()
-    with counting(tmp_path) as here:
-        here.api.accepts = lambda _: False
-        async with here.access(clock).client("test") as client:
+    clock = ManualClock()
+    with with_counting_plugin(tmp_path) as station:
+        station.api.accepts = lambda _: False
+        async with station.access(clock).client("test") as client:
             assert [(await client.get("/version")).status_code for _ in range(3)] == [401] * 3
             (tmp_path / "fail").touch()
             clock.seconds += RETRY_DELAY
@@ -88,41 +90,41 @@ async def test_a_plugin_that_does_not_help_runs_only_now_and_then(tmp_path) -> N
             (tmp_path / "fail").unlink()
             clock.seconds += RETRY_DELAY
             await client.get("/version")
-        assert sorted(set(tokens(here))) == ["1", "2", "4"]
+        assert sorted(set(tokens(station))) == ["1", "2", "4"]
 
 
 async def test_a_new_certificate_gets_a_new_connection(tmp_path) -> None:
     files = {"config": kubeconfig(user=plugin())}
     for name in ("login", "next"):
         issued = issue(name, CLIENT_CA)
-        files[name] = printing(clientCertificateData=issued.pem, clientKeyData=issued.key())
-    with workstation(tmp_path, files) as here:
-        here.api.accepts = lambda caller: caller.certificate == "next"
-        async with here.access().client("test") as client:
+        files[name] = plugin_script(clientCertificateData=issued.pem, clientKeyData=issued.key())
+    with workstation(tmp_path, files) as station:
+        station.api.accepts = lambda caller: caller.certificate == "next"
+        async with station.access().client("test") as client:
             (tmp_path / "next").replace(tmp_path / "login")
             assert (await client.get("/version")).status_code == 200
 
 
 def test_helm_gets_the_login_of_the_command_and_a_new_one_after_a_rejection(tmp_path) -> None:
-    with counting(tmp_path) as here:
-        access = here.access()
+    with with_counting_plugin(tmp_path) as station:
+        access = station.access()
         access.plugin.log_in()
         with lend_access(access) as connection, Config(**connection) as helm:
             helm.list()
-            here.api.accepts = lambda caller: caller.authorization != "Bearer 1"
+            station.api.accepts = lambda caller: caller.authorization != "Bearer 1"
             with pytest.raises(HelmError):  # Helm does not repeat a request; its waits do
                 helm.list()
             helm.list()
-        assert list(dict.fromkeys(tokens(here))) == ["1", "2"]
+        assert list(dict.fromkeys(tokens(station))) == ["1", "2"]
 
 
 async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path, monkeypatch) -> None:
     (too_long_for_a_socket := tmp_path / ("t" * 100)).mkdir()
     monkeypatch.setattr(tempfile, "tempdir", str(too_long_for_a_socket))
-    with counting(tmp_path, expirationTimestamp="2020-01-01T00:00:00Z") as here:
-        here.api.accepts = lambda _: len(set(tokens(here))) == len(tokens(here))
-        assert await Helm(here.access()).read("app", "default") is None
-        assert len(tokens(here)) > 1
+    with with_counting_plugin(tmp_path, expirationTimestamp="2020-01-01T00:00:00Z") as station:
+        station.api.accepts = lambda _: len(set(tokens(station))) == len(tokens(station))
+        assert await Helm(station.access()).read("app", "default") is None
+        assert len(tokens(station)) > 1
 
 
 @pytest.mark.parametrize(
@@ -134,35 +136,37 @@ async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path, monk
     ],
 )
 async def test_no_other_user_or_cluster_is_used_instead(files, listed, message, tmp_path) -> None:
-    with workstation(tmp_path, files, POD | {"KUBECONFIG": listed}) as here:
-        assert message in await here.call()
+    with workstation(tmp_path, files, POD_VARIABLES | {"KUBECONFIG": listed}) as station:
+        assert message in await station.call()
 
 
 async def test_a_closed_port_is_named(tmp_path) -> None:
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         config = kubeconfig({"server": f"https://127.0.0.1:{closed.getsockname()[1]}"})
-        with workstation(tmp_path, {"config": config}) as here:
+        with workstation(tmp_path, {"config": config}) as station:
             for lean in (False, True):
-                assert (await here.call(lean=lean)).endswith("could not be reached: the connection was refused")
+                assert (await station.call(lean=lean)).endswith("could not be reached: the connection was refused")
 
 
 async def test_a_service_account_and_a_secret_get_the_same_certificate_rules(tmp_path) -> None:
     files = {"token": "\ufeffpod\r\n", "ca.crt": CA.pem, "namespace": "shop", "config": ""}
     files["remote"] = kubeconfig({"tls-server-name": "kube.test"})
-    with workstation(tmp_path, files, POD) as here:
-        command = resolve_access(None, "", here.environ, SystemClock(), tmp_path)
+    with workstation(tmp_path, files, POD_VARIABLES) as station:
+        command = resolve_access(None, "", station.environ, SystemClock(), tmp_path)
         remote = untrusted_client(parse_untrusted((tmp_path / "remote").read_text()), "test")
-        for client in (connect(None, "test", here.environ, tmp_path, lean=True), command.client("test"), remote):
+        for client in (connect(None, "test", station.environ, tmp_path, lean=True), command.client("test"), remote):
             async with client:
                 await client.get("/version")
-        assert (tokens(here), command.namespace) == (["pod", "pod", "t"], "shop")
+        assert (tokens(station), command.namespace) == (["pod", "pod", "t"], "shop")
 
 
 async def test_vault_and_other_servers_get_the_same_certificate_rules(tmp_path, monkeypatch) -> None:
-    middle = issue("middle", CA, ca=True)
-    with workstation(tmp_path, {"ca": middle.pem}, chain=(issue("server", middle, hosts=HOSTS),)) as here:
-        url = f"https://127.0.0.1:{here.api.port}"
+    intermediate = issue("middle", CA, ca=True)
+    with workstation(
+        tmp_path, {"ca": intermediate.pem}, chain=(issue("server", intermediate, hosts=HOSTS),)
+    ) as station:
+        url = f"https://127.0.0.1:{station.api.port}"
         with pytest.raises(VaultDownError, match="not from Vault"):
             vault.is_token_valid(VaultConfig(address=url, ca_file=str(tmp_path / "ca")), "t")
         monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca"))

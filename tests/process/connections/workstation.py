@@ -1,4 +1,4 @@
-"""A folder with kubeconfigs and credential plugins, and the three clients that read them."""
+"""A folder with kubeconfigs and credential plugins, which kubectl, our commands and Helm's library all read."""
 
 from __future__ import annotations
 
@@ -17,12 +17,13 @@ from hooks.common.clock import Clock, SystemClock
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube import KubeconfigError
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
-from tests.process.connections.certificates import CA, SERVER, Issued
-from tests.process.connections.servers import Api, HttpProxy, RecordingServer, SocksProxy, presenting, serving
+from tests.process.connections.certificates import CA, SERVER, Certificate
+from tests.process.connections.servers import Api, HttpProxy, RecordingServer, SocksProxy, server_tls
 
 V1 = "client.authentication.k8s.io/v1"
 CA_DATA = "certificate-authority-data"
 PROXIES = {"$HTTP": (HttpProxy, False), "$TLS_PROXY": (HttpProxy, True), "$SOCKS": (SocksProxy, False)}
+"""For each placeholder in a file or a variable: the proxy's handler, and whether the proxy uses TLS."""
 
 
 def encoded(text: str) -> str:
@@ -48,13 +49,15 @@ def plugin(**fields: Any) -> dict[str, Any]:
     return {"exec": {"apiVersion": V1, "command": "./login", "interactiveMode": "Never", **fields}}
 
 
-def printing(version: str = V1, before: str = "", **status: str) -> str:
+def plugin_script(version: str = V1, before: str = "", **status: str) -> str:
     """Returns a plugin that runs `before` and prints this status. The shell expands the variables in it."""
     credential = json.dumps({"apiVersion": version, "kind": "ExecCredential", "status": status})
     return f"#!/bin/sh\n{before}\ncat <<END\n{credential}\nEND\n"
 
 
 class Workstation(NamedTuple):
+    """A user's folder and environment variables, and the API server that they lead to."""
+
     folder: Path
     environ: dict[str, str]
     api: RecordingServer
@@ -73,23 +76,25 @@ class Workstation(NamedTuple):
 
     def call_with_kubectl(self) -> str:
         """Sends one request with kubectl. Returns the error, or an empty text."""
-        words = [KUBECTL, "version"]
-        done = subprocess.run(words, env=self.environ, input="", capture_output=True, text=True, check=False)
-        return done.stderr if done.returncode else ""
+        arguments = [KUBECTL, "version"]
+        result = subprocess.run(arguments, env=self.environ, input="", capture_output=True, text=True, check=False)
+        return result.stderr if result.returncode else ""
 
 
 @contextmanager
 def workstation(
-    folder: Path, files: dict[str, str], environ: Any = (), chain: tuple[Issued, ...] = (SERVER,)
+    folder: Path, files: dict[str, str], environ: Any = (), chain: tuple[Certificate, ...] = (SERVER,)
 ) -> Iterator[Workstation]:
     """Writes the files, and starts the server and the proxies that they name. Without a chain, there is no TLS."""
     environ = {"HOME": "$DIR", "PATH": os.environ["PATH"], "KUBECONFIG": "$DIR/config", **dict(environ)}
     with ExitStack() as stack:
-        api = stack.enter_context(serving(Api, presenting(folder, *chain) if chain else None))
+        api = stack.enter_context(RecordingServer(Api, server_tls(folder, *chain) if chain else None).running())
         values = {"$PORT": str(api.port), "$DIR": str(folder)}
         for name, (handler, has_tls) in PROXIES.items():
             if name in f"{files} {environ}":
-                proxy = stack.enter_context(serving(handler, presenting(folder) if has_tls else None, api))
+                proxy = stack.enter_context(
+                    RecordingServer(handler, server_tls(folder) if has_tls else None, api).running()
+                )
                 values[name] = f"127.0.0.1:{proxy.port}"
 
         def expand(text: str) -> str:

@@ -8,13 +8,12 @@ from __future__ import annotations
 
 import os
 
-import yaml
-
-from tests.process.local.conftest import Newcomer
+from tests.process.local.reader import GuideReader
+from tests.support.component.user import crd_manifest
 from tests.support.pages import Step
 
 PAGE = "docs/apps/describe-kind.md"
-USERS = """
+DEPENDENTS = """
 apiVersion: postgresql.cnpg.io/v1
 kind: Pooler
 metadata: {name: shop, annotations: {helm.sh/resource-policy: keep}}
@@ -29,28 +28,16 @@ GROUP, KINDS = "postgresql.cnpg.io", ("Cluster", "Database", "Pooler", "Schedule
 PLURALS = ",".join(f"{kind.lower()}s.{GROUP}" for kind in KINDS)
 
 
-def schemaless_crd(kind: str) -> dict:
-    names = {"kind": kind, "singular": kind.lower(), "plural": f"{kind.lower()}s"}
-    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
-    version = {"name": "v1", "served": True, "storage": True, "schema": schema}
-    return {
-        "apiVersion": "apiextensions.k8s.io/v1",
-        "kind": "CustomResourceDefinition",
-        "metadata": {"name": f"{names['plural']}.{GROUP}"},
-        "spec": {"group": GROUP, "scope": "Namespaced", "names": names, "versions": [version]},
-    }
-
-
-def follow_guide(reader: Newcomer) -> None:
+def follow_guide(reader: GuideReader) -> None:
     if not (crds := os.environ.get("CLOUDNATIVE_PG_CRDS")):
         crds = "crds.yaml"
-        reader.follow(Step("", yaml.safe_dump_all(map(schemaless_crd, KINDS)), crds))
+        reader.follow(Step("", "---\n".join(crd_manifest(GROUP, kind) for kind in KINDS), crds))
     reader.run(f"kubectl create -f {crds}; kubectl wait --for=condition=Established -f {crds}")
     reader.walk(PAGE)
 
     # A kept Pooler keeps the Cluster that it uses, and so its Database. A ScheduledBackup is not the Cluster's data.
-    reader.follow(Step("", USERS, "postgres/users.yaml"))
+    reader.follow(Step("", DEPENDENTS, "postgres/users.yaml"))
     reader.run("sed -i /orphan/d postgres/shop.yaml; kubectl component deploy again postgres")
     reader.run("kubectl component remove again")
-    left = reader.run(f"kubectl get {PLURALS} -o name").split()
-    assert {name.partition(".")[0] for name in left} == {"cluster", "database", "pooler"}
+    remaining = reader.run(f"kubectl get {PLURALS} -o name").split()
+    assert {name.partition(".")[0] for name in remaining} == {"cluster", "database", "pooler"}

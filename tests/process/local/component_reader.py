@@ -1,4 +1,4 @@
-"""A reader whose objects a Component applies, and who changes the steps as docs/cloud/with-gitops.md says."""
+"""A reader who deploys the objects of a guide with a Component, as docs/cloud/with-gitops.md describes."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ import re
 from pathlib import Path
 from typing import Any
 
-from tests.process.local.conftest import Newcomer
+from tests.process.local.reader import GuideReader
 from tests.support.pages import Step
 
 _WITH_FILES = re.compile(r"^kubectl (apply|delete)((?: -f [\w./][\w./-]*)+).*$", re.MULTILINE)
 _REMOVE = "kubectl component remove guides --delete-data"
 _DEPLOY = f"""if [ -n "$(find source -type f)" ]; then kubectl component deploy guides source; else {_REMOVE}; fi"""
-_OWN_STEPS = {
+_REPLACED_COMMANDS = {
     "kubectl delete projects.arubacloud.com website": f"rm -r source/*; {_REMOVE}",  # tutorial.md
     "kubectl delete dbaasbackups.arubacloud.com shop-year-end": "kubectl delete -f database-backup.yaml",  # database.md
     "kubectl delete blockstorages.arubacloud.com web-boot\n": "",  # rename.md
@@ -23,13 +23,14 @@ _SET_BY_GUIDES = ("suspend", "run-at", "allow-restore", "mode", "allow-adoption-
 
 
 def _edit_source(command: re.Match[str]) -> str:
+    """Turns `kubectl apply -f` or `kubectl delete -f` into a change of the folder `source` and a `deploy`."""
     files = command[2].replace(" -f ", " ").split()
     if command[1] == "delete":
         return f"(cd source; rm -r {' '.join(files)}); {_DEPLOY}"
     return f"mkdir -p source; cp -r --parents {' '.join(files)} source; find source -name '*.bak' -delete; {_DEPLOY}"
 
 
-class ComponentReader(Newcomer):
+class ComponentReader(GuideReader):
     """The folder `source` is the source of the Component `guides`. A reapply after each step must undo nothing."""
 
     def __init__(self, checkout: Path) -> None:
@@ -40,23 +41,23 @@ class ComponentReader(Newcomer):
         if step.file:
             return super().follow(step)
         text = step.text
-        for printed, instead in _OWN_STEPS.items():
+        for printed, instead in _REPLACED_COMMANDS.items():
             text = text.replace(printed, instead)
         text = _WITH_FILES.sub(_edit_source, text)
         shown = step.output.replace("11 of 11 Ready", "12 of 12 Ready")  # `tree` counts the Component too
         output = super().follow(step._replace(text=text, output=shown))
         if any(self._source.rglob("*.yaml")):
-            before = self._instructions()
+            before = self._desired_state()
             self.run("kubectl component reconcile guides")
-            after = self._instructions()
+            after = self._desired_state()
             assert {uid: after.get(uid) for uid in before} == before, f"a reapply undoes this step:\n{step.text}"
         return output
 
-    def _instructions(self) -> dict[str, Any]:
-        """Returns what the reader has asked of each object."""
+    def _desired_state(self) -> dict[str, Any]:
+        """Returns the spec and the annotations that the reader has set, by the UID of each object."""
         found = {}
         for item in json.loads(self.run("kubectl get aruba,namespaces -A -o json"))["items"]:
             annotations = item["metadata"].get("annotations", {})
-            wishes = [annotations.get(f"arubacloud.com/{key}") for key in _SET_BY_GUIDES]
-            found[item["metadata"]["uid"]] = item["kind"], item["metadata"]["name"], item.get("spec"), wishes
+            values = [annotations.get(f"arubacloud.com/{key}") for key in _SET_BY_GUIDES]
+            found[item["metadata"]["uid"]] = item["kind"], item["metadata"]["name"], item.get("spec"), values
         return found

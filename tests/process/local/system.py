@@ -14,14 +14,14 @@ from typing import Any
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.kube import connect
-from tests.process.local.command import Local
+from tests.process.local.process import LocalModeProcess
 from tests.support.system import PLURALS, System
 from tests.support.types import Object
 
 MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
-class Outside(System):
+class RealTimeSystem(System):
     """A system that the test reaches only through sockets."""
 
     def __init__(self, cloud: AsyncClient, kube: AsyncClient, log: io.StringIO) -> None:
@@ -46,10 +46,11 @@ class Outside(System):
             await self.kube.patch(url, json={"metadata": {"finalizers": None}}, headers=MERGE)
 
 
-class LocalSystem(Outside):
+class LocalSystem(RealTimeSystem):
     """A system in a process that has run other scenarios before. It ignores their calls and resources."""
 
     before: tuple[int, frozenset[str]] = (0, frozenset())
+    """The number of the last cloud call of earlier scenarios, and the IDs of their cloud resources."""
 
     async def begin(self) -> None:
         """Remembers the existing calls and resources."""
@@ -72,7 +73,7 @@ class LocalSystem(Outside):
 class _Errors(io.StringIO):
     """Everything that a process has written to stderr so far."""
 
-    def __init__(self, local: Local) -> None:
+    def __init__(self, local: LocalModeProcess) -> None:
         super().__init__()
         self._local = local
 
@@ -81,7 +82,7 @@ class _Errors(io.StringIO):
 
 
 @asynccontextmanager
-async def local_system(local: Local) -> AsyncIterator[LocalSystem]:
+async def local_system(local: LocalModeProcess) -> AsyncIterator[LocalSystem]:
     """Yields a system for a running `hooks local`. It is empty before and after."""
     async with AsyncExitStack() as opened:
         cloud = await opened.enter_async_context(AsyncClient(base_url=local.endpoints["cloud"], timeout=30))

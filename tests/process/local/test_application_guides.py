@@ -8,14 +8,16 @@ import pyrage
 import pytest
 
 from tests.process.local import cloudnative_pg
-from tests.process.local.conftest import Newcomer
+from tests.process.local.reader import GuideReader
 from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
 TUTORIAL = "docs/apps/tutorial.md"
-IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.containers[0].image}'"
-LEFT = "kubectl get aruba,components,blueprints,blueprintversions,deployments,services,pvc,secrets --all-namespaces"
+GET_IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.containers[0].image}'"
+LIST_ALL_OBJECTS = (
+    "kubectl get aruba,components,blueprints,blueprintversions,deployments,services,pvc,secrets --all-namespaces"
+)
 PULL = """
 cp -r myapp podinfo
 sed -i s/Values.replicas/Values.replicaCount/ podinfo/templates/web.yaml
@@ -25,60 +27,60 @@ tar czf podinfo-6.9.2.tgz podinfo
 
 
 @pytest.mark.quick
-def test_the_tutorial(reader: Newcomer) -> None:
+def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     reader.walk("docs/start/local-mode.md", "Check")
     reader.walk(TUTORIAL)
-    assert reader.run(LEFT) == ""
+    assert reader.run(LIST_ALL_OBJECTS) == ""
     reader.interrupt()
     reader.run("! kubectl get components --request-timeout=5s 2>/dev/null")
 
 
 @pytest.mark.sweep
-def test_the_guides_about_changes(reader: Newcomer) -> None:
+def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     reader.walk(TUTORIAL, "1.", "2.")
     reader.walk("docs/apps/preview.md")
     reader.walk("docs/apps/drift.md")
     reader.walk("docs/apps/rollback.md")
-    assert reader.run(IMAGE) == "nginx:1.29"
+    assert reader.run(GET_IMAGE) == "nginx:1.29"
 
 
 @pytest.mark.sweep
-def test_the_guides_about_deploying(reader: Newcomer) -> None:
+def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None:
     reader.walk(TUTORIAL, "1.")
     reader.run(PULL)
     for step in steps("docs/apps/helm-chart.md"):
         reader.follow(step if step.file else step._replace(text=f"chart=podinfo-6.9.2.tgz\n{step.text}"))
     for page in ("kustomize", "order", "protect-data"):
         reader.walk(f"docs/apps/{page}.md")
-    assert reader.run(LEFT) == ""
+    assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
 @pytest.mark.sweep
-def test_the_guide_about_secrets(reader: Newcomer, checkout: Path) -> None:
+def test_the_guide_about_secrets_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     """The real sops encrypts. A function replaces age-keygen, which is not installed."""
     key = pyrage.x25519.Identity.generate()
     keygen = f'age-keygen() {{ if [ "$1" = -o ]; then echo {key} > "$2"; else echo {key.to_public()}; fi; }}'
     for step in steps("docs/apps/secrets.md"):
         reader.follow(step if step.file else step._replace(text=f"{keygen}\n{step.text}"))
     assert "ENC[" in (checkout / "encrypted/password.yaml").read_text()
-    assert reader.run(LEFT) == ""
+    assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
 @pytest.mark.sweep
-def test_the_guide_about_other_operators(reader: Newcomer) -> None:
+def test_the_guide_about_other_operators_can_be_followed(reader: GuideReader) -> None:
     cloudnative_pg.follow_guide(reader)
 
 
-def test_the_environment(reader: Newcomer) -> None:
+def test_the_guide_to_the_environment_can_be_followed(reader: GuideReader) -> None:
     page = "docs/together/environment.md"
     reader.walk(page, "1.", "2.", "Check")
     assert reader.run("kubectl get aruba").count(" Active ") == 9
     reader.run("kubectl delete component shop --cascade=orphan --dry-run=server")  # refused only for Aruba's kinds
     reader.walk(page, "Undo")
-    assert reader.run(LEFT) == ""
+    assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
 @pytest.mark.sweep
-def test_the_platform(reader: Newcomer) -> None:
+def test_the_guide_to_the_platform_can_be_followed(reader: GuideReader) -> None:
     assert " Active " in reader.walk("docs/together/platform.md")
     assert reader.run("kubectl get aruba,components,blueprints") == ""

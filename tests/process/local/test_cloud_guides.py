@@ -5,18 +5,14 @@ Each guide is followed twice: with kubectl alone, and with its objects inside a 
 
 from __future__ import annotations
 
-import asyncio
 import re
-from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from hooks.common.http import AsyncClient
 from tests.process.local.component_reader import ComponentReader
-from tests.process.local.conftest import Newcomer
-from tests.support.foreign_project import ForeignProject, make_foreign_project
+from tests.process.local.reader import GuideReader
+from tests.support.foreign_project import make_foreign_project
 from tests.support.pages import TOP, Step, steps
 from tests.support.plausible_quirks import plausible_quirks
 
@@ -24,8 +20,8 @@ pytestmark = pytest.mark.real_time
 
 TUTORIAL = "docs/cloud/tutorial.md"
 DOWNLOADS = "docs/cloud/download-backup.md"
-IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
-NO_SERVER = """
+GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
+STUB_COMMANDS = """
 curl() { echo curl "$@"; }
 ssh() { echo ssh "$@"; }
 type ssh-keygen >/dev/null || ssh-keygen() { grep -o 'ssh-ed.*' docs/reference/samples/keypairs* >website-key.pub; }
@@ -36,26 +32,13 @@ SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "meta
 
 def for_both_readers(sampled: int = 0) -> pytest.MarkDecorator:
     """Also runs a test inside a Component. The CI runs only `sampled` of those cases."""
-    inside = pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(sampled))
-    return pytest.mark.parametrize("reader_type", [pytest.param(Newcomer, id="kubectl"), inside])
+    in_component = pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(sampled))
+    return pytest.mark.parametrize("reader_type", [pytest.param(GuideReader, id="kubectl"), in_component])
 
 
-def in_cloud(address: str, action: Callable[[AsyncClient], Awaitable[Any]]) -> Any:
-    async def run() -> Any:
-        async with AsyncClient(base_url=address, trust_env=False, timeout=120) as http:
-            return await action(http)
-
-    return asyncio.run(run())
-
-
-def resources(address: str) -> set[str]:
-    state = in_cloud(address, lambda http: ForeignProject(http).admin("GET", "state"))
-    return {row["id"] for row in state["resources"]}
-
-
-def follow_tutorial(reader: Newcomer, *sections: str) -> str:
+def follow_tutorial(reader: GuideReader, *sections: str) -> str:
     return "".join(
-        reader.follow(step if step.file else step._replace(text=NO_SERVER + step.text))
+        reader.follow(step if step.file else step._replace(text=STUB_COMMANDS + step.text))
         for step in steps(TUTORIAL)
         if step.section.startswith(sections)
     )
@@ -72,27 +55,27 @@ def apply_diffs(page: str, file: Path) -> None:
 @pytest.mark.parametrize(
     "reader_type",
     [
-        pytest.param(Newcomer, id="kubectl", marks=pytest.mark.quick),
+        pytest.param(GuideReader, id="kubectl", marks=pytest.mark.quick),
         pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(0)),
     ],
 )
-def test_the_tutorial(reader: Newcomer) -> None:
+def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     printed = follow_tutorial(reader, "")
     assert "Warning" not in printed
     assert re.search(r"deploy@\d+\.\d+\.\d+\.\d+", printed)
-    assert resources(reader.cloud) == set()
+    assert reader.resource_ids() == set()
     reader.interrupt()
     reader.run("! kubectl get projects --request-timeout=5s 2>/dev/null")
 
 
 @pytest.mark.sample(0)
-def test_the_tutorial_with_all_plausible_quirks(reader: Newcomer) -> None:
-    in_cloud(reader.cloud, lambda http: ForeignProject(http).admin("POST", "quirks", plausible_quirks(lag=2.0)))
+def test_the_tutorial_works_with_all_plausible_quirks(reader: GuideReader) -> None:
+    reader.simulator("POST", "quirks", plausible_quirks(lag=2.0))
     follow_tutorial(reader, "")
-    assert resources(reader.cloud) == set()
+    assert reader.resource_ids() == set()
 
 
-def test_the_samples_become_ready_and_an_invalid_name_warns(reader: Newcomer) -> None:
+def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader) -> None:
     reader.walk("docs/reference/manifests.md", "Samples")
     warned = reader.run(f"! kubectl apply --dry-run=server --warnings-as-errors -f - 2>&1 <<<'{SHORT_NAME}'")
     assert "Warning: Project db: the name 'db' is invalid in the cloud" in warned
@@ -100,15 +83,15 @@ def test_the_samples_become_ready_and_an_invalid_name_warns(reader: Newcomer) ->
 
 @pytest.mark.sweep
 @for_both_readers()
-def test_the_guides_that_change_the_server(reader: Newcomer, checkout: Path) -> None:
+def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     apply_diffs("docs/cloud/resize-server.md", checkout / "website/server.yaml")
     reader.walk("docs/cloud/resize-server.md")
-    before = resources(reader.cloud)
+    before = reader.resource_ids()
     reader.walk("docs/cloud/undelete.md")
     apply_diffs("docs/cloud/rename.md", checkout / "website/server.yaml")
     reader.walk("docs/cloud/rename.md")
-    assert set(reader.run(IDS).split()) == resources(reader.cloud) == before
+    assert set(reader.run(GET_RESOURCE_IDS).split()) == reader.resource_ids() == before
 
 
 @pytest.mark.sweep
@@ -118,37 +101,39 @@ def test_the_guides_that_change_the_server(reader: Newcomer, checkout: Path) -> 
     ids=lambda guides: guides[0],
 )
 @for_both_readers()
-def test_the_guides_that_add_resources_also_remove_them(reader: Newcomer, guides: tuple[str, ...]) -> None:
+def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, guides: tuple[str, ...]) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
-    before = resources(reader.cloud)
+    before = reader.resource_ids()
     for guide in guides:
         assert "Warning" not in reader.walk(f"docs/cloud/{guide}.md")
-        assert resources(reader.cloud) == before, guide
+        assert reader.resource_ids() == before, guide
 
 
 @pytest.mark.sweep
 @for_both_readers(sampled=1)
-def test_the_guide_to_backups(reader: Newcomer) -> None:
+def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     reader.walk("docs/cloud/database.md", "1.", "2.")
-    before = resources(reader.cloud)
+    before = reader.resource_ids()
     assert "Warning" not in reader.walk("docs/cloud/backups.md")
-    assert resources(reader.cloud) == before
-    calls = in_cloud(reader.cloud, lambda http: ForeignProject(http).admin("GET", "calls"))
+    assert reader.resource_ids() == before
+    calls = reader.simulator("GET", "calls")
     assert [call["method"] for call in calls if call["path"].endswith("/restore")] == ["POST"]
     follow_guide_to_downloads(reader)
 
 
-def follow_guide_to_downloads(reader: Newcomer) -> None:
+def follow_guide_to_downloads(reader: GuideReader) -> None:
     """Downloads by name, and again after the loss of the server and without a cluster. `mysql` prints its input."""
     reader.walk("docs/cloud/database.md", "Back up")
     reader.walk(DOWNLOADS, "1.", "Undo")
-    rows = in_cloud(reader.cloud, lambda http: ForeignProject(http).admin("GET", "state"))["resources"]
+    rows = reader.simulator("GET", "state")["resources"]
     ids = {row["kind"]: row["id"] for row in rows}
-    in_cloud(reader.cloud, lambda http: ForeignProject(http).admin("DELETE", f"resources/{ids['DBaaS']}"))
-    given = f"export KUBECONFIG=/nonexistent; PROJECT_ID={ids['Project']} BACKUP_ID={ids['DBaaSBackup']} DB_HOST=new"
+    reader.simulator("DELETE", f"resources/{ids['DBaaS']}")
+    variables = (
+        f"export KUBECONFIG=/nonexistent; PROJECT_ID={ids['Project']} BACKUP_ID={ids['DBaaSBackup']} DB_HOST=new"
+    )
     *_, loaded = (
-        reader.follow(step._replace(text=f"{given}; mysql() {{ cat; }}\n{step.text}"))
+        reader.follow(step._replace(text=f"{variables}; mysql() {{ cat; }}\n{step.text}"))
         for step in steps(DOWNLOADS)
         if step.section.startswith(("If", "2."))
     )
@@ -156,15 +141,15 @@ def follow_guide_to_downloads(reader: Newcomer) -> None:
 
 
 @for_both_readers()
-def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: Newcomer) -> None:
-    foreign = in_cloud(reader.cloud, lambda http: make_foreign_project(http, server=False))
-    before = resources(reader.cloud)
+def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: GuideReader) -> None:
+    foreign = reader.in_cloud(lambda http: make_foreign_project(http, server=False))
+    before = reader.resource_ids()
     for step in steps("docs/cloud/import.md"):
         reader.follow(step._replace(text=f"PROJECT_ID={foreign.project}\n{step.text}"))
-    assert resources(reader.cloud) == before
+    assert reader.resource_ids() == before
 
     reader.follow(Step("", "kubectl apply -f shop/\nkubectl wait --for=condition=Ready -f shop/ --timeout=1m"))
     reader.walk("docs/cloud/from-terraform.md")
-    assert set(reader.run(IDS).split()) == before
+    assert set(reader.run(GET_RESOURCE_IDS).split()) == before
     reader.follow(Step("", "kubectl delete -f shop/elasticip-spare-ip.yaml"))
-    assert before - resources(reader.cloud) == {foreign.id("ElasticIP", "Spare-Ip")}
+    assert before - reader.resource_ids() == {foreign.id("ElasticIP", "Spare-Ip")}

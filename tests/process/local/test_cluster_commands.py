@@ -11,28 +11,27 @@ import pytest
 from hooks.__main__ import main
 from hooks.cli.completion.candidates import NameQuery, look_up
 from hooks.cli.completion.lookup import find_names
-from tests.process.local.command import Local
-from tests.process.local.test_local_command import CONTROLLERS, PROJECT, VPC
+from tests.process.local.process import LocalModeProcess, running_local_mode
+from tests.process.local.test_local_command import METACONTROLLER_CRDS, PROJECT, VPC
 from tests.support import kinds
 
-HELD = VPC.replace(
+VPC_WITH_FINALIZER = VPC.replace(
     "name: net-a,", "name: net-a, finalizers: [metacontroller.io/compositecontroller-vpcs.arubacloud.com],"
 )
 COMPOSITES = "compositecontrollers.metacontroller.k8s.io"
 
 
 @pytest.fixture(scope="module")
-def local(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Local]:
+def local(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalModeProcess]:
     """Without a Metacontroller, so that objects stay as they were applied."""
-    running = Local(tmp_path_factory.mktemp("local"), "--metacontroller", "external")
-    running.kubectl("apply", "-f", "-", text=PROJECT)
-    running.kubectl("apply", "-f", "-", text=HELD)
-    yield running
-    assert running.stop() == 0
+    with running_local_mode(tmp_path_factory.mktemp("local"), "--metacontroller", "external") as local:
+        local.kubectl("apply", "-f", "-", text=PROJECT)
+        local.kubectl("apply", "-f", "-", text=VPC_WITH_FINALIZER)
+        yield local
 
 
 @pytest.fixture(autouse=True)
-def found(local: Local, monkeypatch: pytest.MonkeyPatch) -> None:
+def use_local_cluster(local: LocalModeProcess, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("KUBECONFIG", local.endpoints["kubeconfig"])
     for name in ("HTTP_PROXY", "http_proxy", "ALL_PROXY", "all_proxy"):
         monkeypatch.delenv(name, raising=False)
@@ -51,9 +50,9 @@ def test_doctor_names_what_it_cannot_check_in_a_local_cluster(capsys: pytest.Cap
 
 def test_graph_shows_the_objects(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["graph"]) == 0
-    drawn = capsys.readouterr().out
-    assert '["default/shop<br/>Project - no status yet"]:::waiting' in drawn
-    assert "  n0 --> n1\n" in drawn
+    graph = capsys.readouterr().out
+    assert '["default/shop<br/>Project - no status yet"]:::waiting' in graph
+    assert "  n0 --> n1\n" in graph
     assert main(["graph", "--format", "dot", "-n", "default"]) == 0
     assert "n0 -> n1;" in capsys.readouterr().out
 
@@ -78,29 +77,29 @@ def test_completion_finds_namespaces_in_its_own_process(monkeypatch: pytest.Monk
     assert "default" in look_up(NameQuery("NAMESPACE"))
 
 
-def test_why_lists_no_other_kinds_for_an_object_with_its_kind(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_why_lists_no_other_kinds_if_the_kind_is_given(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("hooks.cli.shared.lookup.list_installed", None)
     assert main(["why", "vpc/net-a"]) == 0
 
 
-def test_release_accepts_every_name_and_needs_yes(local: Local, capsys: pytest.CaptureFixture[str]) -> None:
+def test_release_accepts_every_name_and_needs_yes(local: LocalModeProcess, capsys: pytest.CaptureFixture[str]) -> None:
     """Must be the last test of this module, since it installs and removes the CompositeControllers."""
     for word in ("VPC", "vpc", "vpcs", "aruvpc", "vpcs.arubacloud.com"):
         assert main(["release", word, "net-a", "--force"]) == 0
         assert "Run the command again with --yes" in capsys.readouterr().out
     assert main(["release", "vpc", "default/net-a", "default/nope", "--force"]) == 1
     assert capsys.readouterr().out.endswith("\nNot released: VPC default/nope\n")
-    local.kubectl("apply", "-f", "-", text=CONTROLLERS)
+    local.kubectl("apply", "-f", "-", text=METACONTROLLER_CRDS)
     local.kubectl("wait", "--for=create", f"{COMPOSITES}/vpcs.arubacloud.com", "--timeout=90s")
     assert main(["release", "--all", "--yes"]) == 1
-    shown = capsys.readouterr().out
-    assert "kubectl delete compositecontroller vpcs.arubacloud.com`" in shown
-    assert "refused, because CompositeController vpcs.arubacloud.com" in shown
+    output = capsys.readouterr().out
+    assert "kubectl delete compositecontroller vpcs.arubacloud.com`" in output
+    assert "refused, because CompositeController vpcs.arubacloud.com" in output
     assert finalizers(local)
     assert main(["doctor"]) == 0
-    told = capsys.readouterr().out
-    assert f"ok    webhooks at {local.endpoints['hooks']} are ready" in told
-    assert f"CompositeControllers: {kinds.CRD_COUNT} of {kinds.CRD_COUNT} match this version" in told
+    report = capsys.readouterr().out
+    assert f"ok    webhooks at {local.endpoints['hooks']} are ready" in report
+    assert f"CompositeControllers: {kinds.CRD_COUNT} of {kinds.CRD_COUNT} match this version" in report
     assert main(["finalizers", "vpc", "net-a", "--force"]) == 0
     assert "Run the command again with --remove" in capsys.readouterr().out
     assert finalizers(local)
@@ -110,6 +109,6 @@ def test_release_accepts_every_name_and_needs_yes(local: Local, capsys: pytest.C
     assert local.get("admin", "/calls").json() == []
 
 
-def finalizers(local: Local) -> list[str]:
+def finalizers(local: LocalModeProcess) -> list[str]:
     live = json.loads(local.kubectl("get", "vpc", "net-a", "-o", "json"))
     return list(live["metadata"].get("finalizers") or [])

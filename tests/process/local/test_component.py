@@ -8,22 +8,20 @@ from pathlib import Path
 
 import pytest
 
-from tests.process.local.command import Local
+from tests.bench.process import children
+from tests.process.local.process import LocalModeProcess
+from tests.support.waiting import until_blocking
 
 pytestmark = pytest.mark.real_time
 
 
-def _children(pid: int) -> list[int]:
-    return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
-
-
-def _runs(pid: int) -> bool:
+def _is_running(pid: int) -> bool:
     stat = Path(f"/proc/{pid}/stat")
     return stat.exists() and stat.read_text().rpartition(")")[2].split()[0] != "Z"
 
 
 def test_the_printed_commands_work_and_no_process_outlives_a_kill(tmp_path: Path) -> None:
-    local = Local(tmp_path, "--operator", "component")
+    local = LocalModeProcess(tmp_path, "--operator", "component")
     assert "operator is up" in local.welcome
     assert set(local.endpoints) == {"kubernetes", "hooks", "metrics", "kubeconfig", "pid"}
     assert local.process.stdout is not None
@@ -34,8 +32,8 @@ def test_the_printed_commands_work_and_no_process_outlives_a_kill(tmp_path: Path
     local.kubectl(*delete)
     assert local.kubectl("get", "components,configmaps,deployments", "-o", "name") == ""
 
-    workers = _children(local.process.pid)  # a slow render starts a second one
+    workers = children(local.process.pid)  # a slow render starts a second one
     assert workers
     os.kill(local.process.pid, signal.SIGKILL)
-    assert local.ended() == -signal.SIGKILL
-    local.until(lambda: not any(map(_runs, workers)))
+    assert local.wait_for_exit() == -signal.SIGKILL
+    until_blocking(lambda: not any(map(_is_running, workers)))

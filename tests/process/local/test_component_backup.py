@@ -1,4 +1,4 @@
-"""The page about backups of Components, from one local cluster to another."""
+"""Follows the page about backups of Components, and restores them from one local cluster into another."""
 
 from __future__ import annotations
 
@@ -7,48 +7,50 @@ from pathlib import Path
 
 import pytest
 
-from tests.process.local.conftest import Newcomer
+from tests.process.local.reader import GuideReader
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
 PAGE = "docs/operate/restore-components.md"
-PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  word: a{{ randAlphaNum 20 }}\n"
-WORD = "kubectl -n shop get secret db -o jsonpath='{.data.word}'"
-IDS = "kubectl -n shop get namespace/kube-system component/db -o jsonpath='{.items[*].metadata.uid}'"
-READY = "kubectl -n shop wait --for=condition=Ready components --all --timeout=60s"
-STOPPED = "kubectl -n shop wait --for=jsonpath='{.status.state}'=Error component/db --timeout=60s"
+SECRET_TEMPLATE = (
+    "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  password: a{{ randAlphaNum 20 }}\n"
+)
+GET_PASSWORD = "kubectl -n shop get secret db -o jsonpath='{.data.password}'"
+GET_UIDS = "kubectl -n shop get namespace/kube-system component/db -o jsonpath='{.items[*].metadata.uid}'"
+WAIT_UNTIL_READY = "kubectl -n shop wait --for=condition=Ready components --all --timeout=60s"
+WAIT_UNTIL_ERROR = "kubectl -n shop wait --for=jsonpath='{.status.state}'=Error component/db --timeout=60s"
 
 
 def test_generated_passwords_survive_a_restore(
-    newcomer: Newcomer, checkout: Path, request: pytest.FixtureRequest
+    new_reader: GuideReader, checkout: Path, request: pytest.FixtureRequest
 ) -> None:
-    objects = [blueprint("db", PASSWORD), component("db"), blueprint("web", config_map("web")), component("web")]
+    objects = [blueprint("db", SECRET_TEMPLATE), component("db"), blueprint("web", config_map("web")), component("web")]
     (checkout / "shop.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
-    newcomer.start_local_mode()
-    newcomer.run(f"kubectl create namespace shop; kubectl -n shop create -f shop.json; {READY}")
-    word, ids = newcomer.run(WORD), newcomer.run(IDS).split()
-    newcomer.walk(PAGE, "1.")
-    newcomer.interrupt()
+    new_reader.start_local_mode()
+    new_reader.run(f"kubectl create namespace shop; kubectl -n shop create -f shop.json; {WAIT_UNTIL_READY}")
+    password, uids = new_reader.run(GET_PASSWORD), new_reader.run(GET_UIDS).split()
+    new_reader.walk(PAGE, "1.")
+    new_reader.interrupt()
 
-    new = Newcomer(checkout)
-    request.addfinalizer(new.end)
+    new = GuideReader(checkout)
+    request.addfinalizer(new.close)
     new.start_local_mode()
     new.run("kubectl create namespace component-system")  # as the installation does
     new.walk(PAGE, "2.")
     (step,) = (step for step in steps(PAGE) if step.section.startswith("3."))
     create, fingerprints = step.text.split("\n", 1)
-    new.run(f"{create}; {STOPPED}")
-    assert new.run(WORD) == word
+    new.run(f"{create}; {WAIT_UNTIL_ERROR}")
+    assert new.run(GET_PASSWORD) == password
     new.run(fingerprints)
     new.walk(PAGE, "4.")
-    assert not set(new.run(IDS).split()) & set(ids)
-    assert new.run(WORD) == word
+    assert not set(new.run(GET_UIDS).split()) & set(uids)
+    assert new.run(GET_PASSWORD) == password
 
     new.walk(PAGE, "If only the key")
     new.run(
         "kubectl -n shop delete secret db; kubectl -n shop annotate component db component-operator.cs.sap.com/confirm-"
     )
     new.run("kubectl -n shop wait --for=create secret/db --timeout=60s")
-    assert new.run(WORD) == word
+    assert new.run(GET_PASSWORD) == password

@@ -7,11 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.process.local.conftest import Newcomer
-from tests.process.local.test_cloud_guides import in_cloud, resources
+from tests.process.local.reader import GuideReader
 from tests.support import kinds
-from tests.support.foreign_project import ForeignProject
 from tests.support.samples import FOLDER, all_samples, sample_secrets
+from tests.support.waiting import until_blocking
 
 pytestmark = pytest.mark.real_time
 
@@ -22,25 +21,22 @@ aruba-hooks import --project {project} --namespace imported --output imported --
 """
 
 
-def writes(cloud: str) -> list[str]:
-    calls = in_cloud(cloud, lambda http: ForeignProject(http).admin("GET", "calls?since=0"))
-    return [
-        f"{call['method']} {call['path']}" for call in calls if call["method"] != "GET" and "/projects" in call["path"]
-    ]
+def writes(reader: GuideReader) -> list[str]:
+    calls = (call for call in reader.simulator("GET", "calls?since=0") if "/projects" in call["path"])
+    return [f"{call['method']} {call['path']}" for call in calls if call["method"] != "GET"]
 
 
-def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(reader: Newcomer, checkout: Path) -> None:
-    cloud = reader.cloud
+def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(reader: GuideReader, checkout: Path) -> None:
     (checkout / "secrets.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": sample_secrets()}))
     reader.run(f"kubectl apply -f secrets.json -f {FOLDER}")
     reader.run(f"kubectl wait --for=condition=Ready --timeout=110s -f {FOLDER}")
     project = reader.run("kubectl get project shop-prod -o jsonpath='{.status.resourceID}'")
-    before = resources(cloud), writes(cloud)
+    before = reader.resource_ids(), writes(reader)
     reader.run("kubectl annotate aruba --all arubacloud.com/delete-policy=orphan")
     reader.run("kubectl delete aruba --all --wait=false\nkubectl delete -f secrets.json")
-    reader.run('until [ -z "$(kubectl get aruba -o name)" ]; do sleep 1; done')
+    until_blocking(lambda: not reader.run("kubectl get aruba -o name"), every=0.5)
 
-    printed = reader.run(IMPORT.format(cloud=cloud, project=project))
+    printed = reader.run(IMPORT.format(cloud=reader.cloud, project=project))
     steps = [line.strip() for line in printed.splitlines() if line.startswith("  ")]
     assert f"kubectl annotate namespace imported arubacloud.com/allow-adoption-in={project}" in steps, printed
     assert "DBaaSUser shop: the password is unchanged" in printed
@@ -50,4 +46,4 @@ def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(reader: New
     items = json.loads(reader.run("kubectl get aruba -n imported -o json"))["items"]
     importable = [item for item in all_samples() if item["kind"] != "DBaaSRestore"]  # the cloud has no record of it
     assert ({item["kind"] for item in items}, len(items)) == (kinds.KINDS.keys() - {"DBaaSRestore"}, len(importable))
-    assert (resources(cloud), writes(cloud)) == before
+    assert (reader.resource_ids(), writes(reader)) == before

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 from pathlib import Path
 from textwrap import indent
 
 import pytest
 
-from tests.process.local.command import Local
+from tests.process.local.process import LocalModeProcess
 from tests.support import kinds
+from tests.support.pages import TOP
+from tests.support.waiting import until_blocking
 
 PROJECT = """
 apiVersion: arubacloud.com/v1alpha1
@@ -26,30 +27,10 @@ spec: {tenant: t-100, region: ITBG-Bergamo, projectReference: {name: shop, names
 """
 LIST = "apiVersion: v1\nkind: List\nitems:\n-"
 
-CONTROLLERS = """
-apiVersion: apiextensions.k8s.io/v1
-kind: CustomResourceDefinition
-metadata: {name: compositecontrollers.metacontroller.k8s.io}
-spec:
-  group: metacontroller.k8s.io
-  scope: Cluster
-  names: {plural: compositecontrollers, singular: compositecontroller, kind: CompositeController}
-  versions:
-    - name: v1alpha1
-      served: true
-      storage: true
-      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-"""
+METACONTROLLER_CRDS = (TOP / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml").read_text()
 
 
-@pytest.fixture(scope="module")
-def local(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Local]:
-    running = Local(tmp_path_factory.mktemp("local"))
-    yield running
-    assert running.stop() == 0
-
-
-def test_it_writes_all_endpoints(local: Local) -> None:
+def test_local_mode_writes_all_endpoints(local: LocalModeProcess) -> None:
     assert set(local.endpoints) == {
         "kubernetes", "hooks", "metrics", "cloud", "token", "admin", "kubeconfig", "pid",
     }  # fmt: skip
@@ -59,13 +40,13 @@ def test_it_writes_all_endpoints(local: Local) -> None:
     assert local.get("hooks", "/readyz").status_code == 200
 
 
-def test_objects_are_created_edited_and_deleted_with_kubectl(local: Local) -> None:
+def test_objects_are_created_edited_and_deleted_with_kubectl(local: LocalModeProcess) -> None:
     local.kubectl("apply", "-f", "-", text=VPC)
-    local.until(lambda: "Project default/shop does not exist" in local.kubectl("get", "vpc", "net-a", "-o", "wide"))
+    until_blocking(lambda: "Project default/shop does not exist" in local.kubectl("get", "vpc", "net-a", "-o", "wide"))
     local.kubectl("apply", "--server-side", "-f", "-", text=PROJECT)
     local.kubectl("wait", "--for=condition=Ready", "vpc/net-a", "--timeout=90s")
     local.kubectl("wait", "--for=jsonpath={.status.phase}=Active", "prj/shop", "--timeout=90s")
-    local.until(lambda: "Created" in local.kubectl("describe", "vpc", "net-a").split("Events:")[1])
+    until_blocking(lambda: "Created" in local.kubectl("describe", "vpc", "net-a").split("Events:")[1])
     names = local.kubectl("get", "aruba", "-o", "name").split()
     assert names == ["project.arubacloud.com/shop", "vpc.arubacloud.com/net-a"]
     assert "spec.region" in local.kubectl(
@@ -85,7 +66,7 @@ def test_objects_are_created_edited_and_deleted_with_kubectl(local: Local) -> No
 
 
 @pytest.mark.parametrize(
-    ("text", "complaint"),
+    ("text", "message"),
     [
         ("kind: [", "error parsing"),
         (VPC.replace("tenant:", "tenat:"), 'unknown field "spec.tenat"'),
@@ -97,13 +78,13 @@ def test_objects_are_created_edited_and_deleted_with_kubectl(local: Local) -> No
         (VPC.replace("name: net-a", "name: Net_1"), "metadata.name"),
     ],
 )
-def test_invalid_manifests_are_rejected_with_a_useful_message(local: Local, text: str, complaint: str) -> None:
-    assert complaint in local.kubectl("apply", "-f", "-", text=text, fails=True)
+def test_invalid_manifests_are_rejected_with_a_useful_message(local: LocalModeProcess, text: str, message: str) -> None:
+    assert message in local.kubectl("apply", "-f", "-", text=text, fails=True)
     assert local.kubectl("get", "aruba", "-A", "-o", "name") == ""
 
 
 @pytest.mark.parametrize(
-    ("body", "status", "told"),
+    ("body", "status", "message"),
     [
         (b'{"parent": {"apiVersion": "aru', 400, "JSON"),
         (b"", 400, ""),
@@ -113,50 +94,50 @@ def test_invalid_manifests_are_rejected_with_a_useful_message(local: Local, text
         (b'{"parent": {"kind": "VPC", "metadata": {"name": "x"}, "pad": "' + b"x" * 10_000_000 + b'"}}', 400, ""),
     ],
 )
-def test_an_invalid_webhook_call_is_rejected(local: Local, body: bytes, status: int, told: str) -> None:
+def test_an_invalid_webhook_call_is_rejected(local: LocalModeProcess, body: bytes, status: int, message: str) -> None:
     before = len(local.get("admin", "/calls").json())
-    answer = local.post("hooks", "/v2/vpcs/sync", body)
-    assert answer.status_code == status
-    assert told in answer.text
-    assert set(answer.json()) == {"error", "hint"}
+    response = local.post("hooks", "/v2/vpcs/sync", body)
+    assert response.status_code == status
+    assert message in response.text
+    assert set(response.json()) == {"error", "hint"}
     assert len(local.get("admin", "/calls").json()) == before
 
 
-def test_a_list_from_kubectl_get_can_be_applied(local: Local) -> None:
+def test_a_list_from_kubectl_get_can_be_applied(local: LocalModeProcess) -> None:
     local.kubectl("create", "configmap", "listed")
     listed = local.kubectl("get", "configmaps", "-o", "yaml")
     assert "kind: List" in listed
     assert "configmap/listed configured" in local.kubectl("apply", "-f", "-", text=listed)
 
 
-def test_kubectl_explains_fields(local: Local) -> None:
+def test_kubectl_explains_fields(local: LocalModeProcess) -> None:
     assert "FIELD: cidr <string>" in local.kubectl("explain", "subnet.spec.cidr")
     assert "flavorName" in local.kubectl("explain", "cloudservers", "--recursive")
     assert 'field "cdir" does not exist' in local.kubectl("explain", "subnet.spec.cdir", fails=True)
 
 
-def test_a_cluster_with_crds_of_another_installation_is_rejected(local: Local, tmp_path: Path) -> None:
-    other = Local(tmp_path, "--kubernetes", local.endpoints["kubeconfig"])
-    assert other.ended() == 2
+def test_a_cluster_with_crds_of_another_installation_is_rejected(local: LocalModeProcess, tmp_path: Path) -> None:
+    other = LocalModeProcess(tmp_path, "--kubernetes", local.endpoints["kubeconfig"])
+    assert other.wait_for_exit() == 2
     assert "CRD backups.arubacloud.com" in other.errors
     assert "use an empty cluster" in other.errors
 
 
 @pytest.mark.parametrize(
-    "words", [("--timings", "fastest"), ("--timings", "/nowhere.yaml"), ("--repository", "/nowhere")]
+    "arguments", [("--timings", "fastest"), ("--timings", "/nowhere.yaml"), ("--repository", "/nowhere")]
 )
-def test_invalid_options_are_reported(tmp_path: Path, words: tuple[str, ...]) -> None:
-    failed = Local(tmp_path, *words)
-    assert failed.ended() == 2
+def test_invalid_options_are_reported(tmp_path: Path, arguments: tuple[str, ...]) -> None:
+    failed = LocalModeProcess(tmp_path, *arguments)
+    assert failed.wait_for_exit() == 2
     assert failed.errors.startswith("local: ")
-    assert words[1] in failed.errors
+    assert arguments[1] in failed.errors
 
 
 def test_compositecontrollers_are_applied_when_their_crd_exists(tmp_path: Path) -> None:
-    local = Local(tmp_path, "--metacontroller", "external")
+    local = LocalModeProcess(tmp_path, "--metacontroller", "external")
     assert "operator is up" in local.welcome
     assert "when the CRDs of Metacontroller are installed" in local.errors
-    local.kubectl("apply", "-f", "-", text=CONTROLLERS)
+    local.kubectl("apply", "-f", "-", text=METACONTROLLER_CRDS)
     local.kubectl("wait", "--for=create", "compositecontroller/vpcs.arubacloud.com", "--timeout=90s")
     found = json.loads(local.kubectl("get", "compositecontrollers", "-o", "json"))["items"]
     assert len(found) == kinds.CRD_COUNT

@@ -4,48 +4,53 @@ from __future__ import annotations
 
 import json
 import re
+from contextlib import closing
 
 import pytest
 
 from hooks.cli.local.aruba import shell_exports
 from hooks.fakes.aruba_cloud import ADMIN_PATH
-from tests.process.local.conftest import Newcomer
+from tests.process.local.reader import GuideReader
 
-OFFICE = {"http_proxy": "http://127.0.0.1:1", "all_proxy": "socks5://127.0.0.1:1", "no_proxy": "", "NO_PROXY": ""}
-EARLIER = shell_exports(f"http://127.0.0.1:1{ADMIN_PATH}", {})
+UNREACHABLE_PROXY = {
+    "http_proxy": "http://127.0.0.1:1",
+    "all_proxy": "socks5://127.0.0.1:1",
+    "no_proxy": "",
+    "NO_PROXY": "",
+}
+OLD_EXPORTS = shell_exports(f"http://127.0.0.1:1{ADMIN_PATH}", {})
 """What a terminal still has from the file `env` of an earlier start."""
 
 
 @pytest.fixture
 def laptop(checkout):
-    made = Newcomer(checkout, **OFFICE, **EARLIER)
-    yield made
-    made.end()
+    with closing(GuideReader(checkout, **UNREACHABLE_PROXY, **OLD_EXPORTS)) as reader:
+        yield reader
 
 
-def printed(laptop: Newcomer, command: str) -> list[str]:
+def start_and_read_commands(laptop: GuideReader, command: str) -> list[str]:
     laptop.start(command)
-    source, *commands = re.findall(r"^  (\S.*)", laptop.said.partition("Press Ctrl-C")[0], re.MULTILINE)
+    source, *commands = re.findall(r"^  (\S.*)", laptop.output.partition("Press Ctrl-C")[0], re.MULTILINE)
     laptop.export(source)
     return commands
 
 
-def test_they_lead_to_a_running_server(laptop, checkout):
-    apply, wait, look, delete = printed(laptop, "make local")
-    assert re.search(r"shop-web +Active", laptop.run(f"{apply}\n{wait}\n{look}"))
+def test_the_printed_commands_lead_to_a_running_server(laptop, checkout):
+    apply, wait, get, delete = start_and_read_commands(laptop, "make local")
+    assert re.search(r"shop-web +Active", laptop.run(f"{apply}\n{wait}\n{get}"))
     laptop.run("kubectl wait --for=condition=Ready securityrules.arubacloud.com --all --timeout=90s")
     laptop.run(apply.replace("kubectl apply", "aruba-hooks plan"))
     laptop.run(delete)
     laptop.interrupt()
-    assert "CloudServer default/shop-web" in laptop.said
-    assert '"level"' not in laptop.said
+    assert "CloudServer default/shop-web" in laptop.output
+    assert '"level"' not in laptop.output
     log = [json.loads(line) for line in (checkout / ".local-state/aruba/log").read_text().splitlines()]
     assert "INFO" in {line["level"] for line in log}
 
 
 @pytest.mark.parametrize("operator", ["component", "both"])
-def test_they_work_with_components(laptop, operator):
-    *steps, delete = printed(laptop, f"make local OPERATOR={operator}")
+def test_the_printed_commands_work_with_components(laptop, operator):
+    *steps, delete = start_and_read_commands(laptop, f"make local OPERATOR={operator}")
     assert "Edited" not in laptop.run("\n".join([*steps, "aruba-hooks tree"]))
     laptop.run(delete)
     # The user's own python is not replaced, and the commands work without another folder that has them.
@@ -53,7 +58,7 @@ def test_they_work_with_components(laptop, operator):
     assert [name for name in added if not name.startswith("kubectl")] == ["aruba-hooks"]
     assert "No Components" in laptop.run('PATH="${PATH%%:*}:/usr/bin:/bin" kubectl component tree')
     laptop.interrupt()
-    assert "Traceback" not in laptop.said
+    assert "Traceback" not in laptop.output
 
 
 def test_an_error_at_the_start_is_on_the_terminal(laptop):
@@ -61,7 +66,7 @@ def test_an_error_at_the_start_is_on_the_terminal(laptop):
 
 
 def test_own_credentials_are_neither_written_nor_replaced():
-    assert "ARUBA_CLIENT_SECRET" in EARLIER
+    assert "ARUBA_CLIENT_SECRET" in OLD_EXPORTS
     assert "ARUBA_CLIENT_SECRET" not in shell_exports(
         f"http://127.0.0.1:2{ADMIN_PATH}", {"ARUBA_CLIENT_SECRET": "example"}
     )

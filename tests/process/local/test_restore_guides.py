@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-import json
-from urllib.request import ProxyHandler, build_opener
-
 import pytest
 
-from hooks.fakes.aruba_cloud import ADMIN_PATH
-from tests.process.local.conftest import Newcomer
+from tests.process.local.reader import GuideReader
 from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
 RESTORE = "docs/operate/restore-cloud.md"
-READY = "kubectl wait --for=condition=Ready aruba --all --timeout=2m"
+WAIT_UNTIL_READY = "kubectl wait --for=condition=Ready aruba --all --timeout=2m"
 DELETE = "kubectl delete projects.arubacloud.com shop"
-IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
+GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
 LOSE_THE_OBJECTS = """
 kubectl annotate aruba --all arubacloud.com/delete-policy=orphan
 kubectl delete aruba --all
@@ -27,17 +23,12 @@ for name in old new; do
     -o jsonpath='--cluster={.contexts[0].context.cluster} --user={.contexts[0].context.user}')
 done
 """
-"""Both lead to the same cluster. As in another one, the moved objects get new UIDs."""
+"""Both contexts lead to the same cluster. As in a second cluster, the moved objects get new UIDs."""
 
 
-def resources(reader: Newcomer) -> set[str]:
-    with build_opener(ProxyHandler({})).open(f"{reader.cloud}{ADMIN_PATH}/state") as response:
-        return {row["id"] for row in json.load(response)["resources"]}
-
-
-def test_a_server_survives_a_restore_and_a_move(reader: Newcomer) -> None:
-    reader.run(f"kubectl apply -f hooks/cli/demo/shop.yaml\n{READY}")
-    before = reader.run(IDS).split()
+def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
+    reader.run(f"kubectl apply -f hooks/cli/demo/shop.yaml\n{WAIT_UNTIL_READY}")
+    before = reader.run(GET_RESOURCE_IDS).split()
     openshift = [step for step in steps("docs/reference/installation.md") if step.section == "OpenShift"]
     assert "Active" in reader.follow(openshift[-1])
 
@@ -47,20 +38,20 @@ def test_a_server_survives_a_restore_and_a_move(reader: Newcomer) -> None:
     reader.run(TWO_CONTEXTS)
     reader.walk("docs/operate/move-project.md")
     reader.walk("docs/reference/restores.md")
-    assert reader.run(IDS).split() == before
+    assert reader.run(GET_RESOURCE_IDS).split() == before
 
-    assert set(before) <= resources(reader)
+    assert set(before) <= reader.resource_ids()
     reader.run(DELETE)
-    assert resources(reader).isdisjoint(before)
+    assert reader.resource_ids().isdisjoint(before)
 
 
-def test_a_project_is_restored_from_git(reader: Newcomer) -> None:
+def test_a_project_is_restored_from_git(reader: GuideReader) -> None:
     project = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {tenant: mine}}"
     reader.walk(RESTORE, "1.")
-    reader.run(f"printf -- '---\\n{project}' > backup.yaml\nkubectl create -f backup.yaml\n{READY}")
-    created = reader.run(IDS)
+    reader.run(f"printf -- '---\\n{project}' > backup.yaml\nkubectl create -f backup.yaml\n{WAIT_UNTIL_READY}")
+    created = reader.run(GET_RESOURCE_IDS)
     reader.run(LOSE_THE_OBJECTS)
     reader.walk(RESTORE, "3.", "4.", "5.")
-    assert reader.run(IDS) == created
+    assert reader.run(GET_RESOURCE_IDS) == created
     reader.run(DELETE)
-    assert created not in resources(reader)
+    assert created not in reader.resource_ids()

@@ -1,4 +1,4 @@
-"""The example shop in local mode. tests/e2e has its whole life."""
+"""Runs examples/shop in local mode. tests/e2e/test_shop.py follows the rest of its guide."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.cli.local.repository import read_repository
-from tests.process.local.conftest import Newcomer
+from tests.process.local.reader import GuideReader
 from tests.support.pages import TOP, steps
 
 pytestmark = pytest.mark.real_time
@@ -19,17 +19,17 @@ EXAMPLE = TOP / "examples/shop"
 
 
 @pytest.mark.sweep
-def test_it_becomes_ready_and_follows_its_files(newcomer: Newcomer) -> None:
+def test_the_shop_becomes_ready_and_follows_its_files(new_reader: GuideReader) -> None:
     start, apply = (step for step in steps(PAGE) if step.section.startswith("1."))
-    newcomer.start(start.text)
-    newcomer.follow(apply)
-    newcomer.export(apply.text.splitlines()[0])
-    newcomer.walk(PAGE, "Check")
-    newcomer.run("sed -i s/1.28/1.29/ shop/environments/prod.yaml")
-    newcomer.walk(PAGE, "Promote")
+    new_reader.start(start.text)
+    new_reader.follow(apply)
+    new_reader.export(apply.text.splitlines()[0])
+    new_reader.walk(PAGE, "Check")
+    new_reader.run("sed -i s/1.28/1.29/ shop/environments/prod.yaml")
+    new_reader.walk(PAGE, "Promote")
 
 
-def test_check_accepts_it_and_finds_misspelt_values(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_check_accepts_the_shop_and_finds_misspelt_values(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check", str(EXAMPLE)]) == 0
     copy = shutil.copytree(EXAMPLE, tmp_path / "shop")
     for name, line in (("dev", "    replica: 1\n"), ("prod", "")):

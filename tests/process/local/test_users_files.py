@@ -1,4 +1,4 @@
-"""Files with which a new user has had trouble, given to the commands with a running local cluster and cloud."""
+"""Gives the commands files with which new users had trouble, while a local cluster and a simulated cloud run."""
 
 from __future__ import annotations
 
@@ -10,7 +10,6 @@ import sys
 import pytest
 
 from hooks.__main__ import main
-from tests.process.local.command import Local
 from tests.support.offline import write_files
 from tests.support.pages import TOP
 
@@ -18,26 +17,20 @@ INPUTS = TOP / "tests/inputs/saved-files"
 PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {{name: {}}}\nspec: {{description: {}}}\n"
 
 
-@pytest.fixture(scope="module")
-def local(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("local")
-    running = Local(folder)
-    running.exports = dict(re.findall(r"(?m)^export (\w+)='?(.*?)'?$", (folder / "state" / "env").read_text()))
-    yield running
-    assert running.stop() == 0
-
-
 @pytest.fixture
 def run(local, monkeypatch, capsys):
+    """A function that runs a command in this process, checks its exit code, and returns its output as one line."""
     for name in ("HTTP_PROXY", "http_proxy", "ALL_PROXY", "all_proxy"):
         monkeypatch.delenv(name, raising=False)
-    for name, value in local.exports.items():
+    for name, value in re.findall(
+        r"(?m)^export (\w+)='?(.*?)'?$", local.ready.with_name("state").joinpath("env").read_text()
+    ):
         monkeypatch.setenv(name, value)
 
-    def command(words, code=0):
-        ended, said = main(words.split()), capsys.readouterr()
-        assert ended == code, said
-        return " ".join((said.out + said.err).split())
+    def command(arguments, code=0):
+        exit_code, output = main(arguments.split()), capsys.readouterr()
+        assert exit_code == code, output
+        return " ".join((output.out + output.err).split())
 
     return command
 
@@ -49,7 +42,7 @@ def inputs(monkeypatch):
 
 @pytest.mark.usefixtures("inputs")
 @pytest.mark.parametrize(
-    ("words", "code", "said"),
+    ("arguments", "code", "output"),
     [
         ("plan -f plan-utf16.yaml", 0, r"description: Web shop of the team .* 2 to add"),
         ("plan -f plan-tabs.json", 0, r"\+ Project default/jsonp"),
@@ -66,8 +59,8 @@ def inputs(monkeypatch):
         ("render -f lost-separator.yaml", 0, r"name: database .* name: logs"),
     ],
 )
-def test_each_file_gives_its_result_or_the_cause(run, words, code, said):
-    assert re.search(said, run(words, code))
+def test_each_file_gives_its_result_or_the_cause(run, arguments, code, output):
+    assert re.search(output, run(arguments, code))
 
 
 def test_a_lost_separator_is_named(run, tmp_path):
@@ -89,15 +82,15 @@ def test_a_refused_volume_fails_the_plan(run, local):
 
 def test_an_impossible_value_gets_a_warning(local):
     volume = (INPUTS / "plan-refused-image.yaml").read_text().replace(", image: ubuntu-24.04", "")
-    words = "create", "--dry-run=server", "--warnings-as-errors", "-f", "-"
-    assert "spec.image is needed" in local.kubectl(*words, text=volume.replace("boot}", "other}"), fails=True)
+    arguments = "create", "--dry-run=server", "--warnings-as-errors", "-f", "-"
+    assert "spec.image is needed" in local.kubectl(*arguments, text=volume.replace("boot}", "other}"), fails=True)
 
 
 def test_nothing_in_a_folder_is_left_out_in_silence(run, tmp_path, monkeypatch):
     files = {"one.yaml": "aaaa", "TWO.YAML": "bbbb", "inner/deep/three.yml": "cccc"}
     monkeypatch.chdir(write_files(tmp_path, {path: PROJECT.format(name, "12:30") for path, name in files.items()}))
-    said = run("plan -f .")
-    assert re.search(r"12:30 .*left out: inner. Pass them with -f, or add -R.*left out: TWO.YAML.* 1 to add", said)
+    output = run("plan -f .")
+    assert re.search(r"12:30 .*left out: inner. Pass them with -f, or add -R.*left out: TWO.YAML.* 1 to add", output)
     assert "2 to add" in run("plan -R -f .")
     assert "folders are left out: inner/deep" in run("plan -f inner", 1)
     assert "unable to find one of 'kustomization.yaml'" in run("plan -k inner", 1)
@@ -110,6 +103,6 @@ def test_nothing_in_a_folder_is_left_out_in_silence(run, tmp_path, monkeypatch):
 def test_accents_work_in_an_ascii_locale(tmp_path):
     write_files(tmp_path, {"città/a.yaml": PROJECT.format("accent", "caffè"), "città/però/a.yaml": ""})
     ascii_only = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0", "PYTHONIOENCODING": "ascii"}
-    words = [sys.executable, "-m", "hooks", "plan", "-f", str(tmp_path / "città")]
-    said = subprocess.run(words, env=os.environ | ascii_only, capture_output=True, check=True).stdout.decode()
-    assert re.search(r"(?s)description: caffè.*città/però", said)
+    arguments = [sys.executable, "-m", "hooks", "plan", "-f", str(tmp_path / "città")]
+    output = subprocess.run(arguments, env=os.environ | ascii_only, capture_output=True, check=True).stdout.decode()
+    assert re.search(r"(?s)description: caffè.*città/però", output)

@@ -8,11 +8,12 @@ import signal
 import ssl
 import subprocess
 import sys
-import time
 import urllib.error
 import urllib.request
 from pathlib import Path
 from typing import Any, NamedTuple
+
+from tests.support.waiting import REAL_TIMEOUT, until_blocking
 
 KUBECONFIG = """
 apiVersion: v1
@@ -22,7 +23,8 @@ contexts: [{name: none, context: {cluster: none, user: none}}]
 current-context: none
 users: [{name: none, user: {}}]
 """
-PAIR = {"client-id": "id-of-the-test", "client-secret": "secret-of-the-test"}
+"""Leads to a closed port on loopback, for tests that need no cluster."""
+API_KEY = {"client-id": "id-of-the-test", "client-secret": "secret-of-the-test"}
 CALL = json.dumps(
     {
         "parent": {
@@ -33,13 +35,14 @@ CALL = json.dumps(
         }
     }
 ).encode()
+"""The body of a webhook call for a VPC."""
 
 
-PATIENCE = 60.0
-"""Seconds to wait for a state. A busy machine often needs ten times longer than usual."""
+WEBHOOK_SERVER, METRICS_SERVER = "url", "watch"
+"""The fields of the log line `serving` that have the URLs of the two servers."""
 
 
-class Answer(NamedTuple):
+class Reply(NamedTuple):
     """`status` is 0 if there was no connection. `body` then has the error."""
 
     status: int
@@ -50,79 +53,73 @@ class Answer(NamedTuple):
         return json.loads(self.body)
 
 
-class Serve:
+class ServeProcess:
     """Starts `serve` with these arguments. `config` and `secret` are its mounted folders."""
 
     def __init__(
         self,
         folder: Path,
-        *words: str,
+        *arguments: str,
         config: dict[str, str] | None = None,
         secret: dict[str, str] | None = None,
         kubeconfig: Path | None = None,
+        python: str = sys.executable,
         **environ: str,
     ) -> None:
         self.config, self.secret, self.tls = (folder / name for name in ("config", "secret", "tls"))
         for place in (self.config, self.secret, self.tls):
             place.mkdir(parents=True, exist_ok=True)
-        for place, texts in ((self.config, config or {}), (self.secret, PAIR if secret is None else secret)):
+        for place, texts in ((self.config, config or {}), (self.secret, API_KEY if secret is None else secret)):
             for name, text in texts.items():
                 (place / name).write_text(text)
         (folder / "nowhere.kubeconfig").write_text(KUBECONFIG)
-        self._errors = folder / "serve.log"
-        command = [sys.executable, "-m", "hooks", "serve", "--port", "0", "--metrics-port", "0", *words]
+        self.log = folder / "serve.log"
+        command = [python, "-m", "hooks", "serve", "--port", "0", "--metrics-port", "0", *arguments]
         command += ["--config-dir", str(self.config), "--secret-dir", str(self.secret)]
         own = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
-        with self._errors.open("w") as errors:
+        with self.log.open("w") as errors:
             command += ["--kubeconfig", str(kubeconfig or folder / "nowhere.kubeconfig")]
             self.process = subprocess.Popen(command, stderr=errors, env={**own, **environ})
 
     @property
     def lines(self) -> list[str]:
-        return self._errors.read_text().splitlines()
+        return self.log.read_text().splitlines()
 
-    def until(self, what: Any, within: float = PATIENCE) -> Any:
-        """Waits until `what` returns something true and returns it. Fails with the log."""
-        end = time.monotonic() + within
-        while not (found := what()):
-            if time.monotonic() > end or self.process.poll() is not None:
-                raise AssertionError("\n".join(self.lines))
-            time.sleep(0.05)
-        return found
+    def until(self, condition: Any) -> Any:
+        """Waits until the condition is true, and returns its result. Fails with the log if the process ends first."""
+        until_blocking(lambda: condition() or self.process.poll() is not None, describe=self.log.read_text)
+        assert self.process.poll() is None, self.log.read_text()
+        return condition()
 
-    @property
-    def told(self) -> dict[str, Any]:
-        """The log line `serving` with the URLs of the webhooks and of the metrics server."""
-        found = [json.loads(line) for line in self.lines if line.startswith("{")]
-        return next((line for line in found if line["message"] == "serving"), {})
+    def wait_until_serving(self) -> dict[str, Any]:
+        """Returns the log line `serving`, which has the URLs of the servers."""
+        self.urls = json.loads(self.until(lambda: [line for line in self.lines if '"serving"' in line])[0])
+        return self.urls
 
-    def serving(self) -> dict[str, Any]:
-        return dict(self.until(lambda: self.told))
-
-    def ask(
-        self, path: str, at: str = "url", tls: ssl.SSLContext | None = None, token: str = "", body: bytes = CALL
-    ) -> Answer:
+    def request(
+        self, path: str, server=WEBHOOK_SERVER, tls: ssl.SSLContext | None = None, token: str = "", body: bytes = CALL
+    ) -> Reply:
         """Sends a GET, or a POST with a webhook call if the path belongs to a webhook."""
         headers = {"Authorization": f"Bearer {token}"} if token else {}
         data = body if path.startswith("/v2/") else None
-        request = urllib.request.Request(self.told[at] + path, data=data, headers=headers)
+        request = urllib.request.Request(self.urls[server] + path, data=data, headers=headers)
         try:
-            with urllib.request.urlopen(request, context=tls, timeout=30) as answer:
-                return Answer(answer.status, answer.read().decode())
+            with urllib.request.urlopen(request, context=tls, timeout=30) as response:
+                return Reply(response.status, response.read().decode())
         except urllib.error.HTTPError as refusal:
             with refusal:
-                return Answer(refusal.code, refusal.read().decode())
+                return Reply(refusal.code, refusal.read().decode())
         except OSError as lost:
-            return Answer(0, str(lost))
+            return Reply(0, str(lost))
 
-    def ready(self) -> Answer:
-        return self.ask("/readyz", "watch")
+    def readiness(self) -> Reply:
+        return self.request("/readyz", METRICS_SERVER)
 
     def stop(self) -> int:
         """Sends SIGTERM and returns the exit code."""
         self.process.send_signal(signal.SIGTERM)
         try:
-            return self.process.wait(PATIENCE)
+            return self.process.wait(REAL_TIMEOUT)
         finally:
             self.process.kill()
             self.process.wait()

@@ -6,9 +6,9 @@ from hooks.common.clock import SystemClock
 
 
 class AdjustableClock(SystemClock):
-    """`off` is in seconds."""
+    """Runs `offset` seconds ahead of the system's monotonic clock."""
 
-    off = 0.0
+    offset = 0.0
 
     def monotonic(self) -> float:
-        return super().monotonic() + self.off
+        return super().monotonic() + self.offset

@@ -7,45 +7,40 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.process.vault import bao as server
-from tests.process.vault.bao import Bao
-from tests.process.vault.place import Place
-from tests.process.vault.proxy import Proxy, running_proxy
+from tests.process.vault.bao import OpenBao, running_dev_server
+from tests.process.vault.mounts import VaultMounts
+from tests.process.vault.proxy import Proxy
 
 
 @pytest.fixture(scope="session")
-def bao(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bao]:
+def bao(tmp_path_factory: pytest.TempPathFactory) -> Iterator[OpenBao]:
     """A shared server, which no test may seal or stop."""
-    server.needed()
-    with server.dev(tmp_path_factory.mktemp("bao")) as made:
-        yield made
+    with running_dev_server(tmp_path_factory.mktemp("bao")) as server:
+        yield server
 
 
 @pytest.fixture(scope="session")
 def numbers() -> Iterator[int]:
+    """Numbers that make the names of mounts unique on the shared server."""
     return itertools.count(1)
 
 
 @pytest.fixture
-def place(bao: Bao, numbers: Iterator[int]) -> Place:
+def mounts(bao: OpenBao, numbers: Iterator[int]) -> VaultMounts:
     """Separate mounts with the credentials of two tenants."""
     number = next(numbers)
-    made = Place(bao, f"kv{number}", f"approle{number}").furnish()
-    made.put("t-100", "id-100", "secret-100")
-    made.put("t-200", "id-200", "secret-200")
-    return made
+    return VaultMounts(bao, f"kv{number}", f"approle{number}").create()
 
 
 @pytest.fixture
-def proxy(place: Place) -> Iterator[Proxy]:
+def proxy(mounts: VaultMounts) -> Iterator[Proxy]:
     """A proxy in front of the server."""
-    with running_proxy(place.bao.url) as made:
-        yield made
+    with Proxy(mounts.bao.url).running() as proxy_server:
+        yield proxy_server
 
 
 @pytest.fixture
-def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bao]:
+def private_bao(tmp_path_factory: pytest.TempPathFactory) -> Iterator[OpenBao]:
     """A private server, which the test may seal and stop."""
-    server.needed()
-    with server.dev(tmp_path_factory.mktemp("bao")) as made:
-        yield made
+    with running_dev_server(tmp_path_factory.mktemp("bao")) as server:
+        yield server

@@ -9,27 +9,25 @@ from typing import NamedTuple
 import pytest
 import trustme
 
-from hooks.aruba.credentials import vault
-from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup, VaultReader
-from tests.process.vault import bao as server
-from tests.process.vault.bao import Bao
+from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
+from tests.process.vault.bao import OpenBao, running_tls_server
 from tests.process.vault.clock import AdjustableClock
-from tests.process.vault.place import Place
+from tests.process.vault.mounts import CREDENTIAL, VaultMounts
 
-PAIR = Credential("id-100", "secret-100")
+UNTRUSTED = "certificate is not signed by a trusted CA (vault-ca-file, vault-address)"
 
 
-class Safe(NamedTuple):
-    bao: Bao
-    place: Place
+class TlsVault(NamedTuple):
+    """Mounts on a server with TLS, and the folder with its certificates."""
+
+    bao: OpenBao
+    mounts: VaultMounts
     folder: Path
 
 
 @pytest.fixture(scope="module")
-def safe(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Safe]:
+def tls_vault(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsVault]:
     """A server with a certificate of a private CA, initialised and unsealed."""
-    server.needed()
     folder = tmp_path_factory.mktemp("tls")
     ca = trustme.CA()
     certificate = ca.issue_cert("127.0.0.1")
@@ -38,61 +36,52 @@ def safe(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Safe]:
     (folder / "none.crt").write_text("no certificate")
     certificate.private_key_and_cert_chain_pem.write_to_path(str(folder / "tls.crt"))
     certificate.private_key_pem.write_to_path(str(folder / "tls.key"))
-    with server.with_tls(folder, folder / "tls.crt", folder / "tls.key", folder / "ca.crt") as bao:
-        place = Place(bao, "kv", "approle").furnish()
-        place.put("t-100", "id-100", "secret-100")
-        yield Safe(bao, place, folder)
+    with running_tls_server(folder, folder / "tls.crt", folder / "tls.key", folder / "ca.crt") as bao:
+        yield TlsVault(bao, VaultMounts(bao, "kv", "approle").create(), folder)
 
 
-def look(safe: Safe, ca: str, address: str = "") -> VaultLookup:
-    way = safe.place.access(address, ca_file=str(safe.folder / ca) if ca else "")
-    return VaultReader(vault, lambda: way, AdjustableClock()).look_up("t-100")
+def look_up(tls_vault: TlsVault, ca: str, address: str = "") -> VaultLookup:
+    """Reads a tenant's credentials with this file as `vault-ca-file`."""
+    return tls_vault.mounts.reader(address, ca_file=str(tls_vault.folder / ca) if ca else "").look_up("t-100")
 
 
-def test_the_configured_ca_is_accepted(safe: Safe) -> None:
-    assert look(safe, "ca.crt").credential == PAIR
+def test_the_configured_ca_is_accepted(tls_vault: TlsVault) -> None:
+    assert look_up(tls_vault, "ca.crt").credential == CREDENTIAL
 
 
-@pytest.mark.parametrize("ca", ["foreign.crt", ""])
-def test_another_ca_is_rejected(safe: Safe, ca: str) -> None:
-    found = look(safe, ca)
-    assert found.outcome is LookupOutcome.DOWN
-    assert "certificate is not signed by a trusted CA (vault-ca-file, vault-address)" in found.text
+@pytest.mark.parametrize(
+    ("ca", "message"),
+    [("foreign.crt", UNTRUSTED), ("", UNTRUSTED), ("absent.crt", "vault-ca-file"), ("none.crt", "vault-ca-file")],
+)
+def test_another_ca_or_an_unusable_file_is_reported(tls_vault: TlsVault, ca: str, message: str) -> None:
+    result = look_up(tls_vault, ca)
+    assert (result.outcome, message in result.text) == (LookupOutcome.DOWN, True), result
 
 
-def test_environment_variables_do_not_set_the_ca(safe: Safe, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_environment_variables_do_not_set_the_ca(tls_vault: TlsVault, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "VAULT_CACERT", "SSL_CERT_FILE"):
-        monkeypatch.setenv(name, str(safe.folder / "ca.crt"))
-    assert look(safe, "").outcome is LookupOutcome.DOWN
+        monkeypatch.setenv(name, str(tls_vault.folder / "ca.crt"))
+    assert look_up(tls_vault, "").outcome is LookupOutcome.DOWN
 
 
-@pytest.mark.parametrize("ca", ["absent.crt", "none.crt"])
-def test_an_unusable_ca_file_is_reported(safe: Safe, ca: str) -> None:
-    found = look(safe, ca)
-    assert found.outcome is LookupOutcome.DOWN
-    assert "vault-ca-file" in found.text
+def test_a_certificate_for_another_host_is_rejected(tls_vault: TlsVault) -> None:
+    result = look_up(tls_vault, "ca.crt", tls_vault.bao.url.replace("127.0.0.1", "localhost"))
+    assert result.outcome is LookupOutcome.DOWN
+    assert "vault-ca-file" in result.text
+    assert "localhost" in result.text
 
 
-def test_a_certificate_for_another_host_is_rejected(safe: Safe) -> None:
-    found = look(safe, "ca.crt", safe.bao.url.replace("127.0.0.1", "localhost"))
-    assert found.outcome is LookupOutcome.DOWN
-    assert "vault-ca-file" in found.text
-    assert "localhost" in found.text
+def test_http_instead_of_https_is_reported(tls_vault: TlsVault) -> None:
+    result = look_up(tls_vault, "ca.crt", tls_vault.bao.url.replace("https", "http"))
+    assert result.outcome is LookupOutcome.DOWN
+    assert "HTTP request to an HTTPS server" in result.text
 
 
-def test_http_instead_of_https_is_reported(safe: Safe) -> None:
-    found = look(safe, "ca.crt", safe.bao.url.replace("https", "http"))
-    assert found.outcome is LookupOutcome.DOWN
-    assert "HTTP request to an HTTPS server" in found.text
-
-
-def test_a_changed_ca_file_applies_to_the_next_call(safe: Safe, tmp_path: Path) -> None:
+def test_a_changed_ca_file_applies_to_the_next_call(tls_vault: TlsVault, tmp_path: Path) -> None:
     file = tmp_path / "ca.crt"
-    file.write_bytes((safe.folder / "foreign.crt").read_bytes())
-    way = safe.place.access(ca_file=str(file))
-    clock = AdjustableClock()
-    held = VaultReader(vault, lambda: way, clock)
-    assert held.look_up("t-100").outcome is LookupOutcome.DOWN
-    file.write_bytes(file.read_bytes() + (safe.folder / "ca.crt").read_bytes())
-    clock.off += 3
-    assert held.look_up("t-100").credential == PAIR
+    file.write_bytes((tls_vault.folder / "foreign.crt").read_bytes())
+    reader = tls_vault.mounts.reader(clock=(clock := AdjustableClock()), ca_file=str(file))
+    assert reader.look_up("t-100").outcome is LookupOutcome.DOWN
+    file.write_bytes(file.read_bytes() + (tls_vault.folder / "ca.crt").read_bytes())
+    clock.offset += 3
+    assert reader.look_up("t-100").credential == CREDENTIAL

@@ -2,70 +2,63 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Any
 
 import pytest
 
-from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCache, ThreadedRunner
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup, VaultReader
 from hooks.aruba.model.failure import Cause, Failure
 from tests.process.vault.clock import AdjustableClock
-from tests.process.vault.place import Place
+from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts
 from tests.process.vault.proxy import Proxy
+from tests.support.waiting import until
 
 
-def vaulted(place: Place, **other: Any) -> VaultReader:
-    way = replace(place.access(), **other)
-    return VaultReader(vault, lambda: way, AdjustableClock())
-
-
-def other_tenant_works(held: VaultReader) -> bool:
-    """Checks that the other tenant still has credentials."""
-    return held.look_up("t-200").credential == Credential("id-200", "secret-200")
+def other_tenant_works(reader: VaultReader) -> bool:
+    return reader.look_up("t-200").credential == OTHER_CREDENTIAL
 
 
 @pytest.mark.field_case(75)
-def test_no_permission_for_one_tenant(place: Place) -> None:
-    place.allow("t-200")
-    held = vaulted(place)
-    look = held.look_up("t-100")
-    assert look.outcome is LookupOutcome.DENIED
-    assert f"no permission to read {place.mount}/t-100" in look.text
-    assert "check the policy of the role, kv-mount and kv-prefix" in look.text
-    assert other_tenant_works(held)
+def test_a_missing_permission_is_reported(mounts: VaultMounts) -> None:
+    mounts.allow("t-200")
+    reader = mounts.reader()
+    lookup = reader.look_up("t-100")
+    assert lookup.outcome is LookupOutcome.DENIED
+    assert f"no permission to read {mounts.mount}/t-100" in lookup.text
+    assert "check the policy of the role, kv-mount and kv-prefix" in lookup.text
+    assert other_tenant_works(reader)
 
 
-def test_a_deleted_secret_is_reported_and_works_again_after_undelete(place: Place) -> None:
-    held = vaulted(place)
-    place.delete("t-100")
-    look = held.look_up("t-100")
-    assert look.outcome is LookupOutcome.MISSING
-    assert f"the latest version of {place.mount}/t-100 is deleted" in look.text
-    assert other_tenant_works(held)
-    place.undelete("t-100", 1)
-    assert held.look_up("t-100").outcome is LookupOutcome.OK
+def test_a_deleted_secret_is_reported_and_works_again_after_undelete(mounts: VaultMounts) -> None:
+    reader = mounts.reader()
+    mounts.delete("t-100")
+    lookup = reader.look_up("t-100")
+    assert lookup.outcome is LookupOutcome.MISSING
+    assert f"the latest version of {mounts.mount}/t-100 is deleted" in lookup.text
+    assert other_tenant_works(reader)
+    mounts.undelete("t-100", 1)
+    assert reader.look_up("t-100").outcome is LookupOutcome.OK
 
 
-def test_a_destroyed_version_does_not_restore_an_older_one(place: Place) -> None:
-    place.put("t-100", "id-101", "secret-101")
-    place.destroy("t-100", 2)
-    held = vaulted(place)
-    look = held.look_up("t-100")
-    assert (look.outcome, look.credential) == (LookupOutcome.MISSING, None)
-    assert f"{place.mount}/t-100" in look.text
-    assert "destroyed" in look.text
-    assert other_tenant_works(held)
+def test_a_destroyed_version_does_not_restore_an_older_one(mounts: VaultMounts) -> None:
+    mounts.put("t-100", "id-101", "secret-101")
+    mounts.destroy("t-100", 2)
+    reader = mounts.reader()
+    lookup = reader.look_up("t-100")
+    assert (lookup.outcome, lookup.credential) == (LookupOutcome.MISSING, None)
+    assert f"{mounts.mount}/t-100" in lookup.text
+    assert "destroyed" in lookup.text
+    assert other_tenant_works(reader)
 
 
-def test_a_missing_secret(place: Place) -> None:
-    held = vaulted(place)
-    look = held.look_up("t-300")
-    assert look.outcome is LookupOutcome.MISSING
-    assert f"there is no secret {place.mount}/t-300" in look.text
-    assert other_tenant_works(held)
+def test_a_missing_secret_is_reported(mounts: VaultMounts) -> None:
+    reader = mounts.reader()
+    lookup = reader.look_up("t-300")
+    assert lookup.outcome is LookupOutcome.MISSING
+    assert f"there is no secret {mounts.mount}/t-300" in lookup.text
+    assert other_tenant_works(reader)
 
 
 @pytest.mark.parametrize(
@@ -82,47 +75,47 @@ def test_a_missing_secret(place: Place) -> None:
     ],
 )
 @pytest.mark.field_case(80)
-def test_missing_and_empty_keys_are_named(place: Place, values: dict[str, Any], lacking: str) -> None:
-    place.write("t-100", values)
-    held = vaulted(place)
-    look = held.look_up("t-100")
-    assert look.outcome is LookupOutcome.MISSING
-    assert look.text == f"Vault at {place.bao.url}: the secret {place.mount}/t-100 lacks {lacking}"
-    assert "canary" not in repr(look)
-    assert other_tenant_works(held)
+def test_missing_and_empty_keys_are_named(mounts: VaultMounts, values: dict[str, Any], lacking: str) -> None:
+    mounts.write("t-100", values)
+    reader = mounts.reader()
+    lookup = reader.look_up("t-100")
+    assert lookup.outcome is LookupOutcome.MISSING
+    assert lookup.text == f"Vault at {mounts.bao.url}: the secret {mounts.mount}/t-100 lacks {lacking}"
+    assert "canary" not in repr(lookup)
+    assert other_tenant_works(reader)
 
 
-def test_spaces_and_newlines_around_a_value_are_removed(place: Place) -> None:
-    place.put("t-100", "id-100\n", " secret-100\n")
-    assert vaulted(place).look_up("t-100").credential == Credential("id-100", "secret-100")
+def test_spaces_and_newlines_around_a_value_are_removed(mounts: VaultMounts) -> None:
+    mounts.put("t-100", "id-100\n", " secret-100\n")
+    assert mounts.reader().look_up("t-100").credential == CREDENTIAL
 
 
-def test_a_missing_mount(place: Place) -> None:
+def test_a_missing_mount_is_reported(mounts: VaultMounts) -> None:
     """Vault says that nothing is mounted only if the role has rights there. Otherwise it reports missing rights."""
-    elsewhere = f"{place.mount}-elsewhere"
-    denied = vaulted(place, kv_mount=elsewhere).look_up("t-100")
+    elsewhere = f"{mounts.mount}-elsewhere"
+    denied = mounts.reader(kv_mount=elsewhere).look_up("t-100")
     assert denied.outcome is LookupOutcome.DENIED
     assert f"no permission to read {elsewhere}/t-100: check the policy of the role, kv-mount" in denied.text
-    place.call("PUT", f"sys/policies/acl/{place.policy}", {"policy": 'path "*" {capabilities = ["read"]}'})
-    missing = vaulted(place, kv_mount=elsewhere).look_up("t-100")
+    mounts.call("PUT", f"sys/policies/acl/{mounts.policy}", {"policy": 'path "*" {capabilities = ["read"]}'})
+    missing = mounts.reader(kv_mount=elsewhere).look_up("t-100")
     assert missing.outcome is LookupOutcome.MISSING
     assert f"kv-mount: no secrets engine is mounted at {elsewhere}" in missing.text
 
 
-def test_a_kv_engine_of_version_1(place: Place) -> None:
+def test_a_kv_engine_of_version_1_is_reported(mounts: VaultMounts) -> None:
     """Its paths have no `data/`, so the secret is not found. One at such a path is rejected."""
-    old = f"{place.mount}-old"
-    place.call("POST", f"sys/mounts/{old}", {"type": "kv", "options": {"version": "1"}})
-    place.call("PUT", f"sys/policies/acl/{place.policy}", {"policy": f'path "{old}/*" {{capabilities = ["read"]}}'})
-    place.call("POST", f"{old}/t-100", {"client-id": "id-100", "client-secret": "canary"})
-    look = vaulted(place, kv_mount=old).look_up("t-100")
-    assert look.outcome is LookupOutcome.MISSING
-    assert "version 2" in look.text
-    place.call("POST", f"{old}/data/t-100", {"client-id": "id-100", "client-secret": "canary"})
-    look = vaulted(place, kv_mount=old).look_up("t-100")
-    assert look.outcome is LookupOutcome.MISSING
-    assert "kv-mount is not a KV version 2 secrets engine" in look.text
-    assert "canary" not in repr(look)
+    old = f"{mounts.mount}-old"
+    mounts.call("POST", f"sys/mounts/{old}", {"type": "kv", "options": {"version": "1"}})
+    mounts.call("PUT", f"sys/policies/acl/{mounts.policy}", {"policy": f'path "{old}/*" {{capabilities = ["read"]}}'})
+    mounts.call("POST", f"{old}/t-100", {"client-id": "id-100", "client-secret": "canary"})
+    lookup = mounts.reader(kv_mount=old).look_up("t-100")
+    assert lookup.outcome is LookupOutcome.MISSING
+    assert "version 2" in lookup.text
+    mounts.call("POST", f"{old}/data/t-100", {"client-id": "id-100", "client-secret": "canary"})
+    lookup = mounts.reader(kv_mount=old).look_up("t-100")
+    assert lookup.outcome is LookupOutcome.MISSING
+    assert "kv-mount is not a KV version 2 secrets engine" in lookup.text
+    assert "canary" not in repr(lookup)
 
 
 @pytest.mark.parametrize(
@@ -147,46 +140,40 @@ def test_a_kv_engine_of_version_1(place: Place) -> None:
 )
 @pytest.mark.real_time
 @pytest.mark.field_case(3)
-async def test_an_invalid_tenant_is_not_sent_to_vault(place: Place, proxy: Proxy, tenant: str) -> None:
-    asked: list[str] = []
-    held = vaulted(place, address=proxy.url)
+async def test_an_invalid_tenant_is_not_sent_to_vault(mounts: VaultMounts, proxy: Proxy, tenant: str) -> None:
+    looked_up: list[str] = []
+    reader = mounts.reader(address=proxy.url)
 
-    def look(name: str) -> VaultLookup:
-        asked.append(name)
-        return held.look_up(name)
+    def look_up(name: str) -> VaultLookup:
+        looked_up.append(name)
+        return reader.look_up(name)
 
-    tenants = TenantCredentialCache(look, CacheAges, AdjustableClock(), ThreadedRunner())
+    tenants = TenantCredentialCache(look_up, CacheAges, AdjustableClock(), ThreadedRunner())
     failure = await tenants.get_credential(tenant)
     assert isinstance(failure, Failure)
     assert (failure.cause, failure.sent) == (Cause.CREDENTIALS, False)
     assert "is not a valid tenant name" in failure.text or "no tenant is set" in failure.text
     assert "\n" not in failure.text
-    assert (asked, proxy.arrived) == ([], [])
+    assert (looked_up, proxy.arrived) == ([], [])
 
 
 @pytest.mark.real_time
 @pytest.mark.field_case(75)
-async def test_cached_credentials_of_a_deleted_secret_are_dropped(place: Place) -> None:
+async def test_cached_credentials_of_a_deleted_secret_are_dropped(mounts: VaultMounts) -> None:
     """This differs from an outage: Vault itself says that the secret is gone."""
     clock = AdjustableClock()
-    way = place.access()
     tenants = TenantCredentialCache(
-        VaultReader(vault, lambda: way, clock).look_up, lambda: CacheAges(10, 1000), clock, ThreadedRunner()
+        mounts.reader(clock=clock).look_up, lambda: CacheAges(10, 1000), clock, ThreadedRunner()
     )
     assert isinstance(await tenants.get_credential("t-100"), Credential)
-    place.delete("t-100")
-    clock.off += 11
+    mounts.delete("t-100")
+    clock.offset += 11
     await tenants.get_credential("t-100")
-    failure = await until_failure(tenants, clock)
+
+    async def find_failure() -> Failure | None:
+        result = await tenants.get_credential("t-100")
+        return result if isinstance(result, Failure) else None
+
+    failure = await until(find_failure)  # a read in the background replaces the cached credentials
     assert "is deleted" in failure.text
     assert isinstance(await tenants.get_credential("t-200"), Credential)
-
-
-async def until_failure(tenants: TenantCredentialCache, clock: AdjustableClock) -> Failure:
-    """Waits until a background read has replaced the cached credentials."""
-    for _ in range(1000):
-        found = await tenants.get_credential("t-100")
-        if isinstance(found, Failure):
-            return found
-        await clock.sleep(0.02)
-    raise AssertionError("the pair goes on")

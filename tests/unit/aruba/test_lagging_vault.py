@@ -34,7 +34,7 @@ def test_a_token_that_is_not_known_yet_is_an_outage_and_is_used_again() -> None:
     reader = VaultReader(vault, lambda: VaultConfig("https://vault.example"), clock)
     for logins in (1, 2):
         assert [reader.look_up("a").outcome for _ in range(2)] == [LookupOutcome.DOWN] * 2
-        clock.off += 3
+        clock.offset += 3
         assert (reader.look_up("a").outcome, len(vault.logins)) == (LookupOutcome.OK, logins)
         vault.revoked = logins
 
@@ -44,14 +44,14 @@ def test_a_revoked_token_is_no_outage_if_another_thread_has_replaced_it_meanwhil
     vault = Lagging(clock)
     reader = VaultReader(vault, lambda: VaultConfig("https://vault.example"), clock)
     reader.look_up("a")
-    clock.off += 3
+    clock.offset += 3
     assert reader.look_up("a").outcome is LookupOutcome.OK
     vault.revoked, read = 1, vault.read_api_key
 
     def overtaken(access: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
         vault.read_api_key = read
         reader.look_up("b")
-        clock.off += 3
+        clock.offset += 3
         assert reader.look_up("b").outcome is LookupOutcome.OK
         return read(access, token, tenant)
 

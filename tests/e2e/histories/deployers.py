@@ -1,11 +1,9 @@
-"""Takes the steps of a story: with Helm in one Namespace, and with a Component in another."""
+"""Takes the steps of a history: with Helm in one Namespace, and with a Component in another."""
 
 from __future__ import annotations
 
-import asyncio
 import gzip
 import json
-import os
 import re
 from base64 import b64decode
 from pathlib import Path
@@ -16,22 +14,25 @@ from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION, RECONCILE_AT
 from hooks.component.model.status import Reason, State
 from hooks.kube.transport import MERGE_PATCH
-from tests.e2e.controlplane.cluster import Cluster, apply
+from tests.e2e.controlplane.cluster import ControlPlane, apply
+from tests.e2e.controlplane.processes import run_helm
 from tests.e2e.histories import differences
 from tests.e2e.histories.chart import files_of
+from tests.e2e.histories.generator import History, Step
 from tests.e2e.histories.journal import PATHS, Journal, stable_name
-from tests.e2e.histories.story import Step, Story
-from tests.e2e.programs import binary
 from tests.support.component.user import blueprint, component
+from tests.support.offline import write_files
 from tests.support.types import Object
 
 NAME = "app"
 DONE, FAILED = "succeeded", "failed"
 
 
-class Side:
-    def __init__(self, story: Story, namespace: str, kube: AsyncClient, journal: Journal) -> None:
-        self.story = story
+class Deployer:
+    """Deploys the steps of a history in one Namespace."""
+
+    def __init__(self, history: History, namespace: str, kube: AsyncClient, journal: Journal) -> None:
+        self.history = history
         self.namespace = namespace
         self._kube = kube
         self._journal = journal
@@ -40,72 +41,61 @@ class Side:
     def _advance(self, step: Step) -> tuple[dict[str, str], Object]:
         """Returns the files and the values."""
         self._numbers[step.through] = step.number
-        return files_of(self.story, self.namespace, self._numbers["files"]), {"values": self._numbers["values"]}
+        return files_of(self.history, self.namespace, self._numbers["files"]), {"values": self._numbers["values"]}
 
 
-class WithHelm(Side):
+class HelmDeployer(Deployer):
     """Each method returns when Helm has ended. Then `outcome` and `message` are its result."""
 
-    def __init__(self, story: Story, namespace: str, kube: AsyncClient, journal: Journal) -> None:
-        super().__init__(differences.for_helm(story), namespace, kube, journal)
+    def __init__(self, history: History, namespace: str, kube: AsyncClient, journal: Journal) -> None:
+        super().__init__(differences.for_helm(history), namespace, kube, journal)
         self.outcome = self.message = ""
         self.forgotten: dict[int, list[str]] = {}
         """The objects that Helm had lost track of, by the number of the write of a hook that has seen them."""
         self._installed = False
 
-    async def take(self, step: Step, cluster: Cluster, folder: Path) -> None:
+    async def deploy(self, step: Step, cluster: ControlPlane, folder: Path) -> None:
         files, values = self._advance(step)
-        chart = folder / self.namespace
-        for name, text in files.items():
-            (chart / name).parent.mkdir(parents=True, exist_ok=True)
-            (chart / name).write_text(text)
+        chart = write_files(folder / self.namespace, files)
         verb = ("upgrade",) if self._installed else ("install", "--replace")
         flags = f"--set=values={values['values']}", "--wait-for-jobs", "--disable-openapi-validation"
-        await self._helm(cluster, folder, *verb, NAME, str(chart), *flags)
+        await self._helm(cluster, *verb, NAME, str(chart), *flags)
         self._installed |= self.outcome == DONE
         if self.outcome == DONE or re.search("post-(install|upgrade)", self.message):
             await self._remove_forgotten(await self._released())
 
-    async def delete(self, cluster: Cluster, folder: Path, *, hooks: bool) -> None:
-        await self._helm(cluster, folder, "uninstall", NAME, "--ignore-not-found", *(() if hooks else ("--no-hooks",)))
+    async def delete(self, cluster: ControlPlane, *, hooks: bool) -> None:
+        await self._helm(cluster, "uninstall", NAME, "--ignore-not-found", *(() if hooks else ("--no-hooks",)))
         if not await self._releases():
             await self._remove_forgotten(set())
 
-    async def _helm(self, cluster: Cluster, folder: Path, *words: str) -> None:
-        own = {"HOME": str(folder), "KUBECONFIG": str(cluster.admin), "PATH": os.environ["PATH"], "GOGC": "400"}
-        common = f"--namespace={self.namespace}", "--wait", "--timeout=120s"
-        process = await asyncio.create_subprocess_exec(
-            binary("helm"), *words, *common, env=own, stdout=asyncio.subprocess.DEVNULL, stderr=asyncio.subprocess.PIPE
-        )
-        try:
-            self.message = (await process.communicate())[1].decode().strip()
-        finally:
-            if process.returncode is None:
-                process.kill()
-        self.outcome = FAILED if process.returncode else DONE
+    async def _helm(self, cluster: ControlPlane, *arguments: str) -> None:
+        result = await run_helm(cluster.admin, *arguments, f"--namespace={self.namespace}", "--wait", "--timeout=120s")
+        self.message, self.outcome = result.stderr.strip(), FAILED if result.returncode else DONE
 
     async def _releases(self) -> list[Object]:
         path = f"/api/v1/namespaces/{self.namespace}/secrets"
         return list((await self._kube.get(path, params={"labelSelector": "owner=helm"})).json()["items"])
 
     async def _released(self) -> set[str]:
-        last = max(await self._releases(), key=lambda one: int(one["metadata"]["labels"]["version"]))
+        last = max(await self._releases(), key=lambda entry: int(entry["metadata"]["labels"]["version"]))
         text = json.loads(gzip.decompress(b64decode(b64decode(last["data"]["release"]))))["manifest"]
         items = filter(None, yaml.safe_load_all(text))
         return {f"{item['kind']}/{stable_name(item['metadata']['name'], item)}" for item in items}
 
     async def _remove_forgotten(self, released: set[str]) -> None:
-        past = self._journal.past(self.namespace)
-        keys = differences.forgotten(past.objects, released)
-        self.forgotten = dict.fromkeys(range(len(past.hooks)), keys) | self.forgotten
+        """Deletes the objects that Helm has lost track of, as a Component does."""
+        timeline = self._journal.timeline(self.namespace)
+        keys = differences.forgotten(timeline.objects, released)
+        self.forgotten = dict.fromkeys(range(len(timeline.hooks)), keys) | self.forgotten
         for key in keys:
-            kind, name = past.objects[key]["kind"], past.objects[key]["metadata"]["name"]
+            kind, name = timeline.objects[key]["kind"], timeline.objects[key]["metadata"]["name"]
             group, _, plural = PATHS[kind].rpartition("/")
             path = f"{group}/namespaces/{self.namespace}/{plural}/{name}"
             await self._kube.delete(path, params={"propagationPolicy": "Background"})
 
 
-class WithComponent(Side):
+class ComponentDeployer(Deployer):
     """Each method only makes the change. `outcome` is empty until the status shows the result of that change."""
 
     _generation = 0
@@ -113,7 +103,7 @@ class WithComponent(Side):
     _deleted = False
     _request: str | None = None
 
-    async def take(self, step: Step) -> None:
+    async def deploy(self, step: Step) -> None:
         files, values = self._advance(step)
         source = await apply(self._kube, self._path("blueprints"), blueprint(NAME) | {"spec": {"files": files}})
         made = await apply(self._kube, self._path("components"), component(NAME, values=values))
@@ -129,11 +119,11 @@ class WithComponent(Side):
     async def delete(self, *, hooks: bool) -> None:
         path, self._deleted = f"{self._path('components')}/{NAME}", True
         if hooks:
-            answer = await self._kube.delete(path)
+            response = await self._kube.delete(path)
         else:
             change = {"spec": {"skipHooks": True}}
-            answer = await self._kube.patch(path, json=change, headers={"Content-Type": MERGE_PATCH})
-        self._generation = answer.json().get("metadata", {}).get("generation", 0)
+            response = await self._kube.patch(path, json=change, headers={"Content-Type": MERGE_PATCH})
+        self._generation = response.json().get("metadata", {}).get("generation", 0)
 
     @property
     def status(self) -> Object:

@@ -8,24 +8,26 @@ import os
 import signal
 import subprocess
 import sys
-from collections.abc import Callable
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, Response
+from tests.support.waiting import REAL_TIMEOUT
 
 KUBECTL = Path(sys.executable).parent / "kubectl"
-PATIENCE = 90.0
-"""Seconds to wait for a state. A busy machine often needs ten times longer than usual."""
 
 
-class Local:
-    """`settings` are ARUBA_* variables."""
+class LocalModeProcess:
+    """One process of `hooks local`. `settings` are ARUBA_* variables.
 
-    def __init__(self, folder: Path, *words: str, **settings: str) -> None:
+    `welcome` is its first line of output, and `endpoints` has the URLs of its servers and the path of its kubeconfig.
+    """
+
+    def __init__(self, folder: Path, *arguments: str, **settings: str) -> None:
         self.ready = folder / "ready.json"
-        command = [sys.executable, "-m", "hooks", "local", "--state-dir", str(folder / "state"), *words]
+        command = [sys.executable, "-m", "hooks", "local", "--state-dir", str(folder / "state"), *arguments]
         self._errors = folder / "errors.log"
         with self._errors.open("w") as errors:  # a full pipe would block the process
             self.process = subprocess.Popen(
@@ -39,10 +41,10 @@ class Local:
         self.welcome = self.process.stdout.readline()
         self.endpoints = json.loads(self.ready.read_text()) if self.ready.exists() else {}
 
-    def kubectl(self, *words: str, text: str = "", fails: bool = False) -> str:
+    def kubectl(self, *arguments: str, text: str = "", fails: bool = False) -> str:
         """Runs kubectl. Returns its output, or its error message if it should fail."""
-        done = subprocess.run(
-            [KUBECTL, *words],
+        result = subprocess.run(
+            [KUBECTL, *arguments],
             input=text,
             capture_output=True,
             text=True,
@@ -50,25 +52,16 @@ class Local:
             env={**os.environ, "KUBECONFIG": self.endpoints["kubeconfig"]},
             check=False,
         )
-        assert (done.returncode != 0) == fails, done.stdout + done.stderr
-        return done.stderr if fails else done.stdout
-
-    def until(self, what: Callable[[], Any]) -> Any:
-        """Waits until `what` returns something true and returns it. Fails with the log."""
-        clock = SystemClock()
-        end = clock.monotonic() + PATIENCE
-        while not (found := what()):
-            assert clock.monotonic() < end, self.errors
-            asyncio.run(clock.sleep(0.1))
-        return found
+        assert (result.returncode != 0) == fails, result.stdout + result.stderr
+        return result.stderr if fails else result.stdout
 
     def stop(self) -> int:
         self.process.send_signal(signal.SIGTERM)
-        return self.ended()
+        return self.wait_for_exit()
 
-    def ended(self, within: float = PATIENCE) -> int:
+    def wait_for_exit(self) -> int:
         """Waits for the end of the process and returns its exit code."""
-        self.process.communicate(timeout=within)
+        self.process.communicate(timeout=REAL_TIMEOUT)
         return self.process.returncode
 
     @property
@@ -78,12 +71,22 @@ class Local:
 
     def get(self, endpoint: str, path: str = "", **query: str) -> Response:
         """Sends a GET to one of the endpoints."""
-        return asyncio.run(_ask("GET", self.endpoints[endpoint] + path, params=query))
+        return asyncio.run(_request("GET", self.endpoints[endpoint] + path, params=query))
 
     def post(self, endpoint: str, path: str, content: bytes) -> Response:
-        return asyncio.run(_ask("POST", self.endpoints[endpoint] + path, content=content))
+        return asyncio.run(_request("POST", self.endpoints[endpoint] + path, content=content))
 
 
-async def _ask(method: str, url: str, **more: Any) -> Response:
+async def _request(method: str, url: str, **more: Any) -> Response:
     async with AsyncClient(timeout=30) as client:
         return await client.request(method, url, **more)
+
+
+@contextmanager
+def running_local_mode(folder: Path, *arguments: str, **settings: str) -> Iterator[LocalModeProcess]:
+    """Runs local mode during the block. It must then end with exit code 0."""
+    local = LocalModeProcess(folder, *arguments, **settings)
+    try:
+        yield local
+    finally:
+        assert local.stop() == 0, local.errors

@@ -6,9 +6,8 @@ import json
 from copy import deepcopy
 from typing import NamedTuple
 
-from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.behaviour.go_operator.test_takeover import ACTIVE, MADE, Left, status_of, theirs
-from tests.e2e.site import Site
+from tests.e2e.install_environment import InstallEnvironment
 from tests.support import kinds
 from tests.support.adoption import Key, kind_and_name
 from tests.support.stacks import stack_of
@@ -20,58 +19,60 @@ OWNERS = {"Subnet": "vpcReference", "SecurityGroup": "vpcReference", "SecurityRu
 TARGETS = {"vpcReference": "VPC", "securityGroupReference": "SecurityGroup", "projectReference": "Project"}
 
 
-class One(NamedTuple):
+class GoObject(NamedTuple):
     """An object, the state it was left in, and whether it is being deleted."""
 
     item: Object
     left: Left
-    going: bool = False
+    is_deleting: bool = False
 
 
-def tree() -> list[One]:
+def sample_objects() -> list[GoObject]:
     """Returns a complete idle Project, with other objects in it that are incomplete, failed or being deleted."""
     pending = (("Pending", "Synchronized"),)
     creating = (*pending, ("Creating", "Synchronizing"))
     return [
-        *(One(item, ACTIVE) for item in stack_of("full")),
-        One(named("VPC", "half-way"), Left(creating)),
-        One(named("ElasticIP", "half-way"), Left(creating, known=False)),
-        One(named("BlockStorage", "late"), Left((*pending, ("Creating", "Failed"), ("Failed", "Failed")), known=False)),
-        One(named("VPC", "failed"), Left((*MADE, ("Active", "Synchronized"), ("Failed", "Synchronized")))),
-        One(named("KeyPair", "strict"), Left((*MADE, ("Failed", "PostValidationFailed")))),
-        One(named("ElasticIP", "waiting"), Left(pending, known=False, there=False)),
-        One(
+        *(GoObject(item, ACTIVE) for item in stack_of("full")),
+        GoObject(named("VPC", "half-way"), Left(creating)),
+        GoObject(named("ElasticIP", "half-way"), Left(creating, known=False)),
+        GoObject(
+            named("BlockStorage", "late"), Left((*pending, ("Creating", "Failed"), ("Failed", "Failed")), known=False)
+        ),
+        GoObject(named("VPC", "failed"), Left((*MADE, ("Active", "Synchronized"), ("Failed", "Synchronized")))),
+        GoObject(named("KeyPair", "strict"), Left((*MADE, ("Failed", "PostValidationFailed")))),
+        GoObject(named("ElasticIP", "waiting"), Left(pending, known=False, there=False)),
+        GoObject(
             named("ElasticIP", "going"), Left((*MADE, ("Active", "Synchronized"), ("Deleting", "Synchronizing"))), True
         ),
     ]
 
 
 def named(kind: str, name: str) -> Object:
-    """Returns another object of a kind, with the same parents as the set's own."""
+    """Returns another object of a kind, with the same parents as those of the stack."""
     item = deepcopy(kinds.subject(kind))
     item["metadata"]["name"] = name
     return item
 
 
-async def make_resources(here: Site, ones: list[One]) -> dict[Key, str]:
+async def make_resources(env: InstallEnvironment, go_objects: list[GoObject]) -> dict[Key, str]:
     """Creates the resources in the cloud and returns their IDs. Some objects have no resource."""
     uris: dict[Key, str] = {}
     ids: dict[Key, str] = {}
-    for one in ones:
-        if not one.left.there:
+    for entry in go_objects:
+        if not entry.left.there:
             continue
-        owner = owner_of(one.item)
-        made = {
-            "kind": one.item["kind"],
-            "name": one.item["metadata"]["name"],
-            "tags": one.item["spec"].get("tags", []),
-            "properties": _properties(one.item, uris),
-            **({"projectId": ids["Project", one.item["spec"]["projectReference"]["name"]]} if owner else {}),
+        owner = owner_of(entry.item)
+        resource = {
+            "kind": entry.item["kind"],
+            "name": entry.item["metadata"]["name"],
+            "tags": entry.item["spec"].get("tags", []),
+            "properties": _properties(entry.item, uris),
+            **({"projectId": ids["Project", entry.item["spec"]["projectReference"]["name"]]} if owner else {}),
             **({"parentId": ids[owner]} if owner and owner[0] != "Project" else {}),
         }
-        row = (await here.books.post(f"{ADMIN_PATH}/resources", json=made)).json()
+        row = (await env.simulator_client.post("resources", json=resource)).json()
         assert "id" in row, row
-        ids[kind_and_name(one.item)], uris[kind_and_name(one.item)] = row["id"], row["uri"]
+        ids[kind_and_name(entry.item)], uris[kind_and_name(entry.item)] = row["id"], row["uri"]
     return ids
 
 
@@ -83,7 +84,7 @@ def owner_of(item: Object) -> Key | None:
 
 
 def _properties(item: Object, uris: dict[Key, str]) -> Object:
-    """Returns the properties of the request body as the Go operator sent them (go §1.4)."""
+    """Returns the properties of the request body as the Go operator sent them."""
     spec, kind = item["spec"], item["kind"]
     if kind == "CloudServer":
         return _server(spec, uris)
@@ -107,49 +108,49 @@ def _properties(item: Object, uris: dict[Key, str]) -> Object:
 
 
 def _server(spec: Object, uris: dict[Key, str]) -> Object:
-    """Returns the properties without data volumes, which the Go operator never attached (W12)."""
+    """Returns the properties without data volumes, which the Go operator never attached."""
 
-    def at(kind: str, ref: Object) -> Object:
+    def uri_of(kind: str, ref: Object) -> Object:
         return {"uri": uris[kind, ref["name"]]}
 
     return {
         "dataCenter": spec["zone"],
         "flavorName": spec["flavorName"],
-        "vpc": at("VPC", spec["vpcReference"]),
-        "bootVolume": at("BlockStorage", spec["bootVolumeReference"]),
-        "keyPair": at("KeyPair", spec["keyPairReference"]),
-        "elasticIp": at("ElasticIP", spec["elasticIPReference"]),
-        "subnets": [at("Subnet", ref) for ref in spec["subnetReferences"]],
-        "securityGroups": [at("SecurityGroup", ref) for ref in spec["securityGroupReferences"]],
+        "vpc": uri_of("VPC", spec["vpcReference"]),
+        "bootVolume": uri_of("BlockStorage", spec["bootVolumeReference"]),
+        "keyPair": uri_of("KeyPair", spec["keyPairReference"]),
+        "elasticIp": uri_of("ElasticIP", spec["elasticIPReference"]),
+        "subnets": [uri_of("Subnet", ref) for ref in spec["subnetReferences"]],
+        "securityGroups": [uri_of("SecurityGroup", ref) for ref in spec["securityGroupReferences"]],
     }
 
 
-async def leave(here: Site, ones: list[One], ids: dict[Key, str]) -> None:
+async def create_objects(env: InstallEnvironment, go_objects: list[GoObject], ids: dict[Key, str]) -> None:
     """Creates the objects with finalizer, owner metadata and status, and deletes those that should be in deletion."""
     uids: dict[Key, str] = {}
-    for one in ones:
-        item = deepcopy(one.item)
+    for entry in go_objects:
+        item = deepcopy(entry.item)
         item["metadata"]["finalizers"] = [theirs(item["kind"])]
-        _own(item, uids)
+        _add_owner_metadata(item, uids)
         url = f"{API}/namespaces/{item['metadata']['namespace']}/{PLURALS[item['kind']]}"
-        live = await here.until(lambda url=url, item=item: _made(here, url, item))
+        live = await env.until(lambda url=url, item=item: _try_to_create(env, url, item))
         uids[kind_and_name(item)] = live["metadata"]["uid"]
         url = f"{url}/{item['metadata']['name']}"
-        answer = await here.kube.put(f"{url}/status", json={**live, "status": status_of(one.left, item, ids)})
-        assert answer.status_code == 200, answer.text
-        if one.going:
-            await here.kube.delete(url)
+        response = await env.kube.put(f"{url}/status", json={**live, "status": status_of(entry.left, item, ids)})
+        assert response.status_code == 200, response.text
+        if entry.is_deleting:
+            await env.kube.delete(url)
 
 
-async def _made(here: Site, url: str, item: Object) -> Object | None:
+async def _try_to_create(env: InstallEnvironment, url: str, item: Object) -> Object | None:
     """Creates the object. A new CRD answers 404 for a short time, and a changed one 429."""
-    answer = await here.kube.post(url, json=item)
-    assert answer.status_code in (201, 404, 429), answer.text
-    return dict(answer.json()) if answer.status_code == 201 else None
+    response = await env.kube.post(url, json=item)
+    assert response.status_code in (201, 404, 429), response.text
+    return dict(response.json()) if response.status_code == 201 else None
 
 
-def _own(item: Object, uids: dict[Key, str]) -> None:
-    """Adds the Go operator's owner annotation and label (go §2.5)."""
+def _add_owner_metadata(item: Object, uids: dict[Key, str]) -> None:
+    """Adds the Go operator's owner annotation and label."""
     owner = owner_of(item)
     if owner is None:
         return

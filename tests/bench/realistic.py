@@ -1,4 +1,4 @@
-"""Creates and deletes the set full at realistic timings: the time it needs, and all calls."""
+"""Creates and deletes a server with all that it needs, at realistic timings. Measures the time and counts the calls."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ DELAY = Settings().deletion_delay.total_seconds()
 LIMITS = {"apply_to_active_ratio": 1.1, "delete_to_gone_ratio": 1.1, "cloud_calls": 120, "cloud_calls_refused": 0}
 
 
-async def whole_life() -> list[Figure]:
-    items, chance = stack_of("full"), seeded_random(SEED)
+async def realistic_stack() -> list[Figure]:
+    items, rng = stack_of("full"), seeded_random(SEED)
     async with running_system(timings=REALISTIC, seed=SEED) as system:
-        created = await apply_all(system, items, chance)
+        created = await apply_all(system, items, rng)
         before = len(await system.admin("GET", "calls"))
-        gone = await delete_all(system, chance)
+        gone = await delete_all(system, rng)
         calls = await system.admin("GET", "calls")
         figures = [
             Figure("apply_to_active", created, "seconds"),

@@ -10,35 +10,35 @@ from contextlib import asynccontextmanager, nullcontext
 import yaml
 
 from tests.bench.figures import Figure
+from tests.bench.rivals.cluster import BenchCluster
 from tests.bench.rivals.loads import FIRST, SECOND, Chart, Load, warm_up
 from tests.bench.rivals.sides import Helm, Side, Start
-from tests.bench.rivals.stage import Stage
 from tests.e2e.installing import expected
-from tests.e2e.waiting import until
 from tests.support.types import Object
+from tests.support.waiting import until
 
 
-class Life:
-    """`objects` has the manifests of each version."""
+class Measurement:
+    """Measures the phases of one load. `objects` has the manifests of each version."""
 
-    def __init__(self, stage: Stage, load: Load, objects: dict[str, list[Object]]) -> None:
-        self._stage, self._load, self._objects = stage, load, objects
+    def __init__(self, bench: BenchCluster, load: Load, objects: dict[str, list[Object]]) -> None:
+        self._bench, self._load, self._objects = bench, load, objects
 
     @asynccontextmanager
     async def started(self, start: Start) -> AsyncIterator[Side]:
         """Starts new processes, so that no run gains from the caches of an earlier one."""
         tiny = warm_up(self._load)
-        async with start(self._stage) as side:
-            async with self._stage.publishing(tiny, FIRST) as revision:
+        async with start(self._bench) as side:
+            async with self._bench.publishing(tiny, FIRST) as revision:
                 await side.roll_out(tiny, FIRST, revision)
             await side.delete(tiny)
             yield side
 
-    async def whole(self, side: Side) -> list[Figure]:
+    async def all_phases(self, side: Side) -> list[Figure]:
         return [*await self.apply(side), *await self.change(side), *await self.delete(side)]
 
     async def apply(self, side: Side) -> list[Figure]:
-        async with self._stage.publishing(self._load, FIRST) as revision:
+        async with self._bench.publishing(self._load, FIRST) as revision:
             pass
         async with self._cost(side, "apply") as figures:
             began = time.monotonic()
@@ -48,8 +48,8 @@ class Life:
         return figures
 
     async def change(self, side: Side) -> list[Figure]:
-        stays = nullcontext(self._stage.flux.revision(self._load.source, FIRST))
-        source = stays if isinstance(self._load, Chart) else self._stage.publishing(self._load, SECOND)
+        stays = nullcontext(self._bench.flux.revision(self._load.source, FIRST))
+        source = stays if isinstance(self._load, Chart) else self._bench.publishing(self._load, SECOND)
         async with self._cost(side, "change") as figures, source as revision:
             began = time.monotonic()
             await side.roll_out(self._load, SECOND, revision)
@@ -62,22 +62,22 @@ class Life:
             began = time.monotonic()
             await side.delete(self._load)
             figures.append(Figure("delete", time.monotonic() - began, "seconds"))
-        left = [item for item, live in await self._pairs(SECOND) if live]
-        forgotten = [expected.key(item) for item in left if not _may_stay(item)]
-        assert not forgotten, f"the deletion leaves {forgotten[:10]}"
-        for item in left:
-            await self._stage.admin.remove(item)
-        await until(self._nothing_left)
+        remaining = [item for item, live in await self._pairs(SECOND) if live]
+        unexpected = [expected.key(item) for item in remaining if not _may_stay(item)]
+        assert not unexpected, f"the deletion leaves {unexpected[:10]}"
+        for item in remaining:
+            await self._bench.admin.remove(item)
+        await until(self._is_all_deleted)
         return [*figures, *(Figure(f"memory_{name}", peak, "MB") for name, peak in side.memory().items())]
 
     @asynccontextmanager
     async def _cost(self, side: Side, phase: str) -> AsyncIterator[list[Figure]]:
         """Yields a list, and adds the cost of the block to it. That includes the Events that come after its end."""
-        await self._stage.requests()
-        figures, before = [], side.cpu() | {"plane": self._stage.cpu()}
+        await self._bench.requests()
+        figures, before = [], side.cpu() | {"plane": self._bench.cpu()}
         yield figures
-        requests = await self._stage.requests()
-        after, verbs = side.cpu() | {"plane": self._stage.cpu()}, Counter()
+        requests = await self._bench.requests()
+        after, verbs = side.cpu() | {"plane": self._bench.cpu()}, Counter()
         for (_, verb, _), count in requests.items():
             verbs["reads" if verb in ("get", "list", "watch") else "writes"] += count
         figures += [Figure(f"{phase}_cpu_{name}", after[name] - before[name], "cpu-seconds") for name in after]
@@ -93,28 +93,28 @@ class Life:
                 known = not isinstance(self._load, Chart) or item["metadata"]["name"].endswith("-bench")
                 assert not known or _contains(live, item), f"{expected.key(item)} is not at {version}: {live}"
 
-    async def _nothing_left(self) -> bool:
+    async def _is_all_deleted(self) -> bool:
         return not any(live for _, live in await self._pairs(SECOND))
 
     async def _pairs(self, version: str) -> list[tuple[Object, Object | None]]:
         """Returns each manifest with its live object."""
         live = {}
         for kind in {item["kind"] for item in self._objects[version]}:
-            live |= {(kind, item["metadata"]["name"]): item for item in await self._stage.admin.every(kind)}
+            live |= {(kind, item["metadata"]["name"]): item for item in await self._bench.admin.every(kind)}
         return [(item, live.get((item["kind"], item["metadata"]["name"]))) for item in self._objects[version]]
 
 
-async def prepared(stage: Stage, load: Load) -> Life:
+async def prepare_measurement(bench: BenchCluster, load: Load) -> Measurement:
     for entry in (load, warm_up(load)):
-        await stage.release(entry)
+        await bench.release(entry)
     if not isinstance(load, Chart):
-        return Life(stage, load, {version: load.objects(version) for version in (FIRST, SECOND)})
-    helm, objects = Helm(stage.folder, stage.cluster.admin), {}
-    flags = "--include-crds", "--skip-tests", *await expected.capabilities(stage.admin.client)
+        return Measurement(bench, load, {version: load.objects(version) for version in (FIRST, SECOND)})
+    helm, objects = Helm(bench.folder, bench.cluster.admin), {}
+    flags = "--include-crds", "--skip-tests", *await expected.capabilities(bench.admin.client)
     for version in (FIRST, SECOND):
         printed = await helm.with_chart("template", load, version, *flags)
         objects[version] = [item for item in yaml.load_all(printed, expected.Loader) if item]
-    return Life(stage, load, objects)
+    return Measurement(bench, load, objects)
 
 
 def _may_stay(item: Object) -> bool:

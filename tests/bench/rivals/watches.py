@@ -9,14 +9,14 @@ from typing import Any
 
 from hooks.common.http import AsyncClient
 from tests.e2e.controlplane.watching import changes
-from tests.e2e.waiting import PATIENCE
 from tests.support.types import Object
+from tests.support.waiting import REAL_TIMEOUT
 
 Wanted = Callable[[Object | None], bool]
 """Gets None for an object that does not exist."""
 
 
-class Watched:
+class WatchedCollection:
     """The objects of one collection, by name."""
 
     def __init__(self) -> None:
@@ -36,21 +36,21 @@ class Watched:
             while not wanted(self.objects.get(name)):
                 self._changed.clear()
                 with suppress(TimeoutError):
-                    await asyncio.wait_for(self._changed.wait(), PATIENCE)
+                    await asyncio.wait_for(self._changed.wait(), REAL_TIMEOUT)
                 assert self._changed.is_set(), (
                     f"{name} is stuck: {str(self.objects.get(name, {}).get('status'))[:2000]}"
                 )
 
 
 @asynccontextmanager
-async def watching(kube: AsyncClient, path: str) -> AsyncIterator[Watched]:
-    watched = Watched()
-    async with meanwhile(watched.follow(kube, path)):
+async def watching(kube: AsyncClient, path: str) -> AsyncIterator[WatchedCollection]:
+    watched = WatchedCollection()
+    async with background_tasks(watched.follow(kube, path)):
         yield watched
 
 
 @asynccontextmanager
-async def meanwhile(*jobs: Coroutine[Any, Any, None]) -> AsyncIterator[None]:
+async def background_tasks(*jobs: Coroutine[Any, Any, None]) -> AsyncIterator[None]:
     """Runs the jobs during the block. If one fails, the block ends."""
     async with asyncio.TaskGroup() as group:
         tasks = [group.create_task(job) for job in jobs]

@@ -1,41 +1,47 @@
-"""Takes one chart through its life, and checks the hook runs and the objects of each operation."""
+"""Installs, upgrades and deletes one chart, and checks the hook runs and the objects of each operation."""
 
 from __future__ import annotations
 
-import asyncio
 import re
+import time
 from pathlib import Path
 
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.e2e.installing import expected
-from tests.e2e.installing.absent import standing_in
-from tests.e2e.waiting import PATIENCE
+from tests.e2e.installing.stand_ins import running_stand_ins
 from tests.support.artifacts import ArtifactServer, digest_of, pack, serving_artifacts
 from tests.support.component.user import User, component
 from tests.support.types import Object
+from tests.support.waiting import until
 
 LASTING_ERROR = 30.0
 """Seconds after which the state Error counts as final."""
 
 
-async def live_through(cluster: Cluster, chart: Path) -> dict[str, list[str]]:
+async def check_chart(cluster: ControlPlane, chart: Path) -> dict[str, list[str]]:
     """Returns the hook runs of each operation. Raises AssertionError if something is not as the chart calls for."""
     async with (
         serving_artifacts() as artifacts,
         real_components(cluster, cluster.folder, processes=True) as user,
         kubelet(cluster) as node,
-        standing_in(cluster),
+        running_stand_ins(cluster),
     ):
-        life = Life(cluster, user, node, artifacts, chart)
-        return {"install": await life.install(), "upgrade": await life.upgrade(), "delete": await life.delete()}
+        checker = ChartChecker(cluster, user, node, artifacts, chart)
+        return {
+            "install": await checker.install(),
+            "upgrade": await checker.upgrade(),
+            "delete": await checker.delete(),
+        }
 
 
-class Life:
+class ChartChecker:
     """Each operation returns its hook runs. Component and Namespace have the name of the chart's folder."""
 
-    def __init__(self, cluster: Cluster, user: User, node: Kubelet, artifacts: ArtifactServer, chart: Path) -> None:
+    def __init__(
+        self, cluster: ControlPlane, user: User, node: Kubelet, artifacts: ArtifactServer, chart: Path
+    ) -> None:
         self._cluster = cluster
         self._user = user
         self._node = node
@@ -44,7 +50,7 @@ class Life:
         found = (file for file in chart.rglob("*") if file.is_file())
         self._files = {f"chart/{file.relative_to(chart)}": file.read_bytes() for file in found}
         self._objects: list[Object] = []
-        self._made: dict[str, Object] = {}
+        self._created: dict[str, Object] = {}
         self._counted = 0
 
     async def install(self) -> list[str]:
@@ -55,11 +61,11 @@ class Life:
     async def upgrade(self) -> list[str]:
         """The chart gets its next version."""
 
-        def following(found: re.Match[bytes]) -> bytes:
+        def next_version(found: re.Match[bytes]) -> bytes:
             return b"%s%d" % (found[1], int(found[2]) + 1)
 
         text = self._files["chart/Chart.yaml"]
-        self._files["chart/Chart.yaml"] = re.sub(rb"(?m)^(version:\D*(?:\d+\.)*)(\d+)", following, text)
+        self._files["chart/Chart.yaml"] = re.sub(rb"(?m)^(version:\D*(?:\d+\.)*)(\d+)", next_version, text)
         await self._roll_out("upgrade", "--is-upgrade", "--dry-run=server", "--disable-openapi-validation")
         return self._runs("upgrade")
 
@@ -67,7 +73,7 @@ class Life:
         await self._user.delete("Component", self._name, self._name)
         await self._until("delete", "")
         # By UID, because Kubernetes can create an aggregated ClusterRole again while its parts are deleted.
-        remaining = [one for uid, one in (await self._existing()).items() if uid in self._made]
+        remaining = [item for uid, item in (await self._existing()).items() if uid in self._created]
         left = [expected.key(item) for item in remaining if not expected.kept(item)]
         assert not left, f"delete: leaves {', '.join(left)}"
         return self._runs("delete")
@@ -78,24 +84,31 @@ class Life:
         self._objects = await expected.rendered(self._cluster, files, self._name, *flags)
         data = pack(self._files)
         url = self._artifacts.put(f"/{operation}.tgz", data, ETag=digest_of(data))
-        made = component(self._name, sourceRef={"httpRepository": {"url": url}}, path="chart")
-        await self._user.apply(made | {"metadata": {"name": self._name, "namespace": self._name}})
+        manifest = component(self._name, sourceRef={"httpRepository": {"url": url}}, path="chart")
+        await self._user.apply(manifest | {"metadata": {"name": self._name, "namespace": self._name}})
         await self._until(operation, "Ready")
-        self._made = await self._existing()
-        missing = [expected.key(item) for item in self._ordinary if item not in self._made.values()]
+        self._created = await self._existing()
+        missing = [expected.key(item) for item in self._ordinary if item not in self._created.values()]
         assert not missing, f"{operation}: lacks {', '.join(missing)}"
 
     async def _until(self, operation: str, state: str) -> None:
-        """A Component that is gone has no state."""
-        began = healthy = self._user.clock.monotonic()
-        while live := await self._user.get("Component", self._name, self._name):
-            status, now = live.get("status", {}), self._user.clock.monotonic()
-            if (status.get("state"), status.get("observedGeneration")) == (state, live["metadata"]["generation"]):
-                return
-            healthy = healthy if status.get("state") == "Error" else now
-            told = " ".join(condition["message"] for condition in status.get("conditions", ()))
-            assert now < min(began + PATIENCE, healthy + LASTING_ERROR), f"{operation}: {status.get('state')}: {told}"
-            await asyncio.sleep(0.5)
+        """Waits until the Component has this state or is deleted."""
+        status, last_healthy = {}, time.monotonic()
+
+        def describe() -> str:
+            messages = " ".join(condition["message"] for condition in status.get("conditions", ()))
+            return f"{operation}: {status.get('state')}: {messages}"
+
+        async def has_state() -> bool:
+            nonlocal status, last_healthy
+            if not (live := await self._user.get("Component", self._name, self._name)):
+                return True
+            status = live.get("status", {})
+            last_healthy = last_healthy if status.get("state") == "Error" else time.monotonic()
+            assert time.monotonic() < last_healthy + LASTING_ERROR, describe()
+            return (status.get("state"), status.get("observedGeneration")) == (state, live["metadata"]["generation"])
+
+        await until(has_state, every=0.5, describe=describe)
 
     @property
     def _ordinary(self) -> list[Object]:
@@ -104,24 +117,26 @@ class Life:
 
     async def _existing(self) -> dict[str, Object]:
         """Returns the manifests of the ordinary objects that exist, by their UID."""
-        kube, found, places = self._user.client, {}, {}
+        kube, found, paths = self._user.client, {}, {}
         for version in {item["apiVersion"] for item in self._ordinary}:
             root = f"/apis/{version}" if "/" in version else f"/api/{version}"
-            answer = await kube.get(root)
-            for entry in answer.json()["resources"] if answer.status_code != 404 else ():
-                place = f"{root}/namespaces/{{}}/{entry['name']}" if entry["namespaced"] else f"{root}/{entry['name']}"
-                places.setdefault((version, entry["kind"]), place)
+            response = await kube.get(root)
+            for entry in response.json()["resources"] if response.status_code != 404 else ():
+                template = (
+                    f"{root}/namespaces/{{}}/{entry['name']}" if entry["namespaced"] else f"{root}/{entry['name']}"
+                )
+                paths.setdefault((version, entry["kind"]), template)
         for item in self._ordinary:
-            meta, place = item["metadata"], places.get((item["apiVersion"], item["kind"]))
-            path = place and f"{place.format(meta.get('namespace') or self._name)}/{meta['name']}"
-            if path and (answer := await kube.get(path)).is_success:
-                found[answer.json()["metadata"]["uid"]] = item
+            meta, template = item["metadata"], paths.get((item["apiVersion"], item["kind"]))
+            path = template and f"{template.format(meta.get('namespace') or self._name)}/{meta['name']}"
+            if path and (response := await kube.get(path)).is_success:
+                found[response.json()["metadata"]["uid"]] = item
         return found
 
     def _runs(self, operation: str) -> list[str]:
         new, self._counted = self._node.runs[self._counted :], len(self._node.runs)
         plain = {expected.key(item) for item in self._objects if not expected.events(item)}
-        ran = [run.owner + " (killed)" * run.killed for run in new if run.ends and run.owner not in plain]
+        ran = [run.owner + " (killed)" * run.killed for run in new if run.is_finite and run.owner not in plain]
         wanted = expected.runs(self._objects, operation)
         assert ran == wanted, f"{operation}: runs {ran}, but the chart calls for {wanted}"
         return ran

@@ -13,11 +13,11 @@ from statistics import median
 
 from tests.bench.figures import Figure
 from tests.bench.rivals import loads
+from tests.bench.rivals.cluster import BenchCluster, bench_cluster
 from tests.bench.rivals.flux import REQUEUE_OF_CHAIN, REQUEUE_OF_WAVES, flux_for
-from tests.bench.rivals.life import Life, prepared
+from tests.bench.rivals.measurement import Measurement, prepare_measurement
 from tests.bench.rivals.ours import ours
 from tests.bench.rivals.sides import Start, helm, plain
-from tests.bench.rivals.stage import Stage, staged
 from tests.support.types import Object
 
 RUNS = int(os.environ.get("RUNS") or 3)
@@ -46,17 +46,19 @@ class Run(dict[str, Figure]):
     def note(self, name: str, value: float, unit: str, limit: float | None = None) -> None:
         self[name] = Figure(name, value, unit, limit)
 
-    def ratio(self, name: str, above: list[str], below: list[str], limit: float | None = None) -> None:
-        self.note(name, self.total(*above) / self.total(*below), "times", limit)
+    def ratio(self, name: str, numerators: list[str], denominators: list[str], limit: float | None = None) -> None:
+        self.note(name, self.total(*numerators) / self.total(*denominators), "times", limit)
 
 
 async def chart() -> list[Figure]:
     load = _given_chart()
-    async with staged() as stage:
-        life = await prepared(stage, load)
+    async with bench_cluster() as bench:
+        measurement = await prepare_measurement(bench, load)
 
         async def once() -> Run:
-            run = await _race(life, {"ours": ours, "helm": helm, **flux_for(load)}, FLUX_LIMITS | DELETE_LIMIT)
+            run = await _compare_sides(
+                measurement, {"ours": ours, "helm": helm, **flux_for(load)}, FLUX_LIMITS | DELETE_LIMIT
+            )
             run.ratio("apply_to_helm", ["ours_apply"], ["helm_apply"], 1)
             run.ratio("change_to_helm", ["ours_change"], ["helm_change"])
             return run
@@ -67,9 +69,9 @@ async def chart() -> list[Figure]:
 async def slow_chart() -> list[Figure]:
     """The change restarts no workload, so only the installation takes longer."""
     load = _given_chart()
-    async with staged(START_TIME) as stage:
+    async with bench_cluster(START_TIME) as bench:
         sides = {"ours": ours, **flux_for(load)}
-        return await medians(partial(_race, await prepared(stage, load), sides, SLOW_LIMITS))
+        return await medians(partial(_compare_sides, await prepare_measurement(bench, load), sides, SLOW_LIMITS))
 
 
 def _given_chart() -> loads.Chart:
@@ -78,16 +80,18 @@ def _given_chart() -> loads.Chart:
 
 async def waves(count: int) -> list[Figure]:
     load = loads.waves(count)
-    async with staged() as stage:
+    async with bench_cluster() as bench:
         sides = {"ours": ours, "plain": plain, **flux_for(load, REQUEUE_OF_WAVES)}
-        return await medians(partial(_race, await prepared(stage, load), sides))
+        return await medians(partial(_compare_sides, await prepare_measurement(bench, load), sides))
 
 
 async def chain(count: int, flux_flags: tuple[str, ...] = (REQUEUE_OF_CHAIN,)) -> list[Figure]:
     load = loads.chain(count)
-    async with staged() as stage:
-        life = await prepared(stage, load)
-        return await medians(partial(_race, life, {"ours": ours, "plain": plain, **flux_for(load, *flux_flags)}))
+    async with bench_cluster() as bench:
+        measurement = await prepare_measurement(bench, load)
+        return await medians(
+            partial(_compare_sides, measurement, {"ours": ours, "plain": plain, **flux_for(load, *flux_flags)})
+        )
 
 
 async def default_chain(count: int) -> list[Figure]:
@@ -97,11 +101,13 @@ async def default_chain(count: int) -> list[Figure]:
 
 async def small(count: int) -> list[Figure]:
     load = loads.small(count)
-    async with staged() as stage:
-        life = await prepared(stage, load)
+    async with bench_cluster() as bench:
+        measurement = await prepare_measurement(bench, load)
 
         async def once() -> Run:
-            run = await _race(life, {"ours": ours, "plain": plain, **flux_for(load)}, FLUX_LIMITS | DELETE_LIMIT)
+            run = await _compare_sides(
+                measurement, {"ours": ours, "plain": plain, **flux_for(load)}, FLUX_LIMITS | DELETE_LIMIT
+            )
             run.note("requests_until_ready", run.total("ours_apply_requests") / count, "per-component")
             cpu = [[f"{side}_{phase}_cpu_plane" for phase in ("apply", "delete")] for side in ("ours", "plain")]
             run.ratio("plane_cpu_to_plain", *cpu)
@@ -117,9 +123,9 @@ async def small(count: int) -> list[Figure]:
 async def slow(count: int) -> list[Figure]:
     """A worker of Flux waits until its Kustomization is ready, so Flux gets more workers."""
     load = loads.small(count)
-    async with staged(START_TIME) as stage:
+    async with bench_cluster(START_TIME) as bench:
         sides = {"ours": ours, **flux_for(load, f"--concurrent={SLOW_WORKERS}")}
-        return await medians(partial(_race, await prepared(stage, load), sides, SLOW_LIMITS))
+        return await medians(partial(_compare_sides, await prepare_measurement(bench, load), sides, SLOW_LIMITS))
 
 
 async def growth(count: int) -> list[Figure]:
@@ -129,8 +135,8 @@ async def growth(count: int) -> list[Figure]:
     async def once() -> Run:
         run = Run()
         for name, size in sizes.items():
-            async with staged() as stage:
-                await _race(await prepared(stage, loads.connected(size)), {name: ours}, run=run)
+            async with bench_cluster() as bench:
+                await _compare_sides(await prepare_measurement(bench, loads.connected(size)), {name: ours}, run=run)
 
         def each(name: str, part: str) -> float:
             return run.total(*(f"{name}_{phase}_cpu_{part}" for phase in PHASES)) / sizes[name]
@@ -147,10 +153,10 @@ async def one_change(count: int) -> list[Figure]:
     run = Run()
     for name, size in {"few": FEW, "many": count}.items():
         load, seconds = loads.connected(size), []
-        async with staged() as stage:
-            life = await prepared(stage, load)
-            async with life.started(ours) as side:
-                run.add(name, await life.apply(side))
+        async with bench_cluster() as bench:
+            measurement = await prepare_measurement(bench, load)
+            async with measurement.started(ours) as side:
+                run.add(name, await measurement.apply(side))
                 for folder in [folder for folder in load.folders if folder.own_source][:SINGLE_CHANGES]:
                     began = time.monotonic()
                     await side.roll_out(load._replace(folders=[folder]), loads.SECOND, "")
@@ -164,16 +170,16 @@ async def one_change(count: int) -> list[Figure]:
 
 async def replicas(count: int) -> list[Figure]:
     """Runs the small Components with one replica of the webhooks, and with two behind one address."""
-    async with staged() as stage:
-        life = await prepared(stage, loads.small(count))
+    async with bench_cluster() as bench:
+        measurement = await prepare_measurement(bench, loads.small(count))
 
         async def once() -> Run:
             run, results = Run(), []
             for name, number in (("one", 1), ("two", 2)):
-                async with life.started(partial(ours, replicas=number)) as side:
-                    run.add(name, [*await life.apply(side), *await life.change(side)])
-                    results.append(await _results(stage))
-                    run.add(name, await life.delete(side))
+                async with measurement.started(partial(ours, replicas=number)) as side:
+                    run.add(name, [*await measurement.apply(side), *await measurement.change(side)])
+                    results.append(await _results(bench))
+                    run.add(name, await measurement.delete(side))
                     calls = await side.calls()
             run.note("calls_of_busier_replica", 100 * max(calls) / sum(calls), "percent", 75)
             differing = sum(one != two for one, two in zip(*results, strict=True))
@@ -186,7 +192,7 @@ async def replicas(count: int) -> list[Figure]:
         return await medians(once)
 
 
-async def _results(stage: Stage) -> list[Object]:
+async def _results(bench: BenchCluster) -> list[Object]:
     """Returns what each Component says of itself and of its dependents, without times and digests."""
 
     def result(status: Object) -> Object:
@@ -195,17 +201,17 @@ async def _results(stage: Stage) -> list[Object]:
         kept = {key: status[key] for key in ("state", "revision", "lastAppliedRevision")}
         return {"inventory": records, "conditions": conditions, **kept}
 
-    return [result(item["status"]) for item in await stage.admin.every("Component")]
+    return [result(item["status"]) for item in await bench.admin.every("Component")]
 
 
-async def _race(
-    life: Life, sides: dict[str, Start], limits: dict[str, float] = FLUX_LIMITS, run: Run | None = None
+async def _compare_sides(
+    measurement: Measurement, sides: dict[str, Start], limits: dict[str, float] = FLUX_LIMITS, run: Run | None = None
 ) -> Run:
     """Lets the sides take turns. Only the programs of one side run at a time."""
     run = Run() if run is None else run
     for name, start in sides.items():
-        async with life.started(start) as side:
-            run.add(name, await life.whole(side))
+        async with measurement.started(start) as side:
+            run.add(name, await measurement.all_phases(side))
     if "flux" in sides:
         for phase in PHASES:
             run.ratio(f"{phase}_to_flux", [f"ours_{phase}"], [f"flux_{phase}"], limits.get(phase))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import time
 from collections.abc import AsyncIterator, Callable, Collection
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import NamedTuple
@@ -13,19 +14,20 @@ from hooks.common.http import AsyncClient
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.kube.transport import MERGE_PATCH
 from tests.bench.process import running
+from tests.bench.rivals.cluster import Admin, definitions
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
-from tests.bench.rivals.stage import Admin, definitions
-from tests.bench.rivals.watched import meanwhile
+from tests.bench.rivals.watches import background_tasks
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.e2e.flux import controller
 from tests.e2e.flux.definitions import flux_definitions
-from tests.e2e.installing.absent import standing_in
-from tests.e2e.switching.sources import PlayedSources
-from tests.e2e.waiting import PATIENCE
+from tests.e2e.installing.stand_ins import running_stand_ins
+from tests.e2e.switching.sources import SimulatedSources
 from tests.support.artifacts import KINDS, FakeSourceController, serving_artifacts
+from tests.support.checks import condition
 from tests.support.types import Object
+from tests.support.waiting import REAL_TIMEOUT, until
 
 FLAGS = ("--metrics-addr=0", "--health-addr=0", "--max-retry-delay=5s", "--requeue-dependency=1s")
 """With these addresses, a controller listens on no socket."""
@@ -36,7 +38,7 @@ EVERYTHING = "*"
 """A case that reserves this runs alone."""
 
 
-class Failed(Exception):
+class StepFailed(Exception):
     """A step of a case has not succeeded."""
 
 
@@ -66,8 +68,10 @@ class Reservations:
                 self._changed.notify_all()
 
 
-class Stage(NamedTuple):
-    cluster: Cluster
+class TakeoverEnvironment(NamedTuple):
+    """What all cases share: the cluster, Flux's sources, the kubelet, and the reservations of names."""
+
+    cluster: ControlPlane
     kube: AsyncClient
     admin: Admin
     flux: FakeSourceController
@@ -76,29 +80,36 @@ class Stage(NamedTuple):
 
     async def patch(self, path: str, change: Object, manager: str = "kubectl-patch") -> Object:
         headers, params = {"Content-Type": MERGE_PATCH}, {"fieldManager": manager}
-        answer = await self.kube.patch(path, json=change, headers=headers, params=params)
-        if not answer.is_success:
-            raise Failed(answer.text)
-        return dict(answer.json())
+        response = await self.kube.patch(path, json=change, headers=headers, params=params)
+        if not response.is_success:
+            raise StepFailed(response.text)
+        return dict(response.json())
 
     async def until(self, path: str, done: Callable[[Object], object], *, strict: bool = False) -> Object:
-        """Waits for a state of an object, which is empty if the object does not exist. Raises Failed.
+        """Waits for a state of an object, which is empty if the object does not exist. Raises StepFailed.
 
         With `strict`, a lasting error of a Component or of one of Flux's objects ends the wait.
         """
-        clock = asyncio.get_running_loop().time
-        start = healthy = clock()
-        while True:
-            answer = await self.kube.get(path)
-            live = answer.json() if answer.is_success else {}
-            if (answer.is_success or answer.status_code == 404) and done(live):
-                return live
-            ready = ready_condition(live)
-            is_failing = live.get("status", {}).get("state") == "Error" or ready.get("reason", "").endswith("Failed")
-            healthy = healthy if strict and is_failing else clock()
-            if clock() > min(start + PATIENCE / 2, healthy + LASTING_ERROR):
-                raise Failed(f"gave up on {path}: {ready.get('reason')}: {ready.get('message', '')[:800]}")
-            await asyncio.sleep(0.5)
+        live, last_healthy = {}, time.monotonic()
+
+        async def is_done() -> bool:
+            nonlocal live, last_healthy
+            response = await self.kube.get(path)
+            live = response.json() if response.is_success else {}
+            if (response.is_success or response.status_code == 404) and done(live):
+                return True
+            reason = condition(live, "Ready").get("reason", "")
+            is_failing = live.get("status", {}).get("state") == "Error" or reason.endswith("Failed")
+            last_healthy = last_healthy if strict and is_failing else time.monotonic()
+            assert time.monotonic() < last_healthy + LASTING_ERROR
+            return False
+
+        try:
+            await until(is_done, REAL_TIMEOUT / 2, 0.5)
+        except AssertionError:
+            ready = condition(live, "Ready")
+            raise StepFailed(f"gave up on {path}: {ready.get('reason')}: {ready.get('message', '')[:800]}") from None
+        return live
 
     async def delete(self, path: str) -> None:
         await self.kube.delete(path)
@@ -127,12 +138,8 @@ def path_of(obj: Object) -> str:
     return f"/apis/{obj['apiVersion']}/namespaces/{meta['namespace']}/{obj['kind'].lower()}s/{meta['name']}"
 
 
-def ready_condition(live: Object) -> Object:
-    return next((item for item in live.get("status", {}).get("conditions", ()) if item["type"] == "Ready"), {})
-
-
 @asynccontextmanager
-async def _sources(admin: Admin, cluster: Cluster) -> AsyncIterator[FakeSourceController]:
+async def _sources(admin: Admin, cluster: ControlPlane) -> AsyncIterator[FakeSourceController]:
     crds = definitions("SOURCE_CONTROLLER_CRDS") or flux_definitions(*KINDS, "HelmRepository", "ExternalArtifact")
     async with serving_artifacts() as artifacts:
         if controller.BINARY:
@@ -140,18 +147,18 @@ async def _sources(admin: Admin, cluster: Cluster) -> AsyncIterator[FakeSourceCo
                 real.interval = "5s"
                 yield await real.install()
         else:
-            played = PlayedSources(admin, artifacts, crds)
-            await played.install()
-            async with meanwhile(played.follow_charts()):
-                yield played
+            simulated = SimulatedSources(admin, artifacts, crds)
+            await simulated.install()
+            async with background_tasks(simulated.follow_charts()):
+                yield simulated
 
 
 @asynccontextmanager
-async def staged(cluster: Cluster) -> AsyncIterator[Stage]:
+async def takeover_environment(cluster: ControlPlane) -> AsyncIterator[TakeoverEnvironment]:
     """Starts those of Flux's controllers that the environment names."""
     async with AsyncExitStack() as opened:
         kube = await opened.enter_async_context(cluster.client())
-        kube.timeout = PATIENCE
+        kube.timeout = REAL_TIMEOUT
         admin = Admin(kube)
         flux = await opened.enter_async_context(_sources(admin, cluster))
         environ = {"KUBECONFIG": str(cluster.admin), "HOME": str(cluster.folder), "TMPDIR": str(cluster.folder)}
@@ -162,6 +169,6 @@ async def staged(cluster: Cluster) -> AsyncIterator[Stage]:
                 log = cluster.folder / f"{side.KIND.lower()}.log"
                 await opened.enter_async_context(running([program, *FLAGS, *flags], log, environ=environ))
         node = await opened.enter_async_context(kubelet(cluster))
-        await opened.enter_async_context(standing_in(cluster))
+        await opened.enter_async_context(running_stand_ins(cluster))
         await opened.enter_async_context(real_components(cluster, cluster.folder, processes=True))
-        yield Stage(cluster, kube, admin, flux, node, Reservations())
+        yield TakeoverEnvironment(cluster, kube, admin, flux, node, Reservations())

@@ -1,19 +1,26 @@
-"""Separate mounts, a role and secrets on a real server, for one test."""
+"""Separate mounts, a role and the tenants' secrets on a real OpenBao server, for one test."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
+from hooks.aruba.credentials import vault
+from hooks.aruba.credentials.credential import Credential
+from hooks.aruba.credentials.vault_reader import VaultReader
 from hooks.aruba.credentials.vault_types import VaultConfig
-from tests.process.vault.bao import Bao
+from tests.process.vault.bao import OpenBao
+from tests.process.vault.clock import AdjustableClock
+
+CREDENTIAL, OTHER_CREDENTIAL = Credential("id-100", "secret-100"), Credential("id-200", "secret-200")
+"""The credentials of the tenants t-100 and t-200."""
 
 
 @dataclass
-class Place:
+class VaultMounts:
     """`mount`, `prefix`, `path` and `namespace` are the settings kv-mount, kv-prefix, role-path and role-namespace."""
 
-    bao: Bao
+    bao: OpenBao
     mount: str
     path: str
     prefix: str = ""
@@ -23,22 +30,24 @@ class Place:
     def call(self, method: str, path: str, body: Any = None) -> Any:
         return self.bao.call(method, path, body, self.namespace)
 
-    def furnish(self, **role: Any) -> Place:
-        """Creates the KV engine, the policy and the role. `role` adds settings to the role."""
+    def create(self) -> VaultMounts:
+        """Creates the KV engine, the policy, the role, and the secrets of the tenants t-100 and t-200."""
         if self.namespace:
             self.bao.call("POST", f"sys/namespaces/{self.namespace}")
         self.call("POST", f"sys/mounts/{self.mount}", {"type": "kv", "options": {"version": "2"}})
         self.allow("*")
         self.call("POST", f"sys/auth/{self.path}", {"type": "approle"})
-        self.role(**role)
+        self.configure_role()
         self.role_id = self.call("GET", f"auth/{self.path}/role/operator/role-id")["data"]["role_id"]
+        self.put("t-100", "id-100", "secret-100")
+        self.put("t-200", "id-200", "secret-200")
         return self
 
     @property
     def policy(self) -> str:
         return f"tenants-{self.mount.replace('/', '-')}"
 
-    def role(self, **settings: Any) -> None:
+    def configure_role(self, **settings: Any) -> None:
         self.call("POST", f"auth/{self.path}/role/operator", {"token_policies": [self.policy], **settings})
 
     def allow(self, *tenants: str) -> None:
@@ -47,9 +56,9 @@ class Place:
         rules = "".join(f'path "{below}{tenant}" {{ capabilities = ["read"] }}\n' for tenant in tenants)
         self.call("PUT", f"sys/policies/acl/{self.policy}", {"policy": rules})
 
-    def secret_id(self, **settings: Any) -> str:
-        made = self.call("POST", f"auth/{self.path}/role/operator/secret-id", settings or None)
-        return str(made["data"]["secret_id"])
+    def new_secret_id(self, **settings: Any) -> str:
+        created = self.call("POST", f"auth/{self.path}/role/operator/secret-id", settings or None)
+        return str(created["data"]["secret_id"])
 
     def revoke(self, secret_id: str) -> None:
         self.call("POST", f"auth/{self.path}/role/operator/secret-id/destroy", {"secret_id": secret_id})
@@ -58,23 +67,23 @@ class Place:
         self.write(tenant, {"client-id": client_id, "client-secret": client_secret})
 
     def write(self, tenant: str, values: dict[str, Any]) -> None:
-        self.call("POST", f"{self.mount}/data/{self.at(tenant)}", {"data": values})
+        self.call("POST", f"{self.mount}/data/{self._secret_path(tenant)}", {"data": values})
 
     def delete(self, tenant: str) -> None:
         """Deletes the latest version, like `kv delete`."""
-        self.call("DELETE", f"{self.mount}/data/{self.at(tenant)}")
+        self.call("DELETE", f"{self.mount}/data/{self._secret_path(tenant)}")
 
     def destroy(self, tenant: str, *versions: int) -> None:
-        self.call("PUT", f"{self.mount}/destroy/{self.at(tenant)}", {"versions": list(versions)})
+        self.call("PUT", f"{self.mount}/destroy/{self._secret_path(tenant)}", {"versions": list(versions)})
 
     def undelete(self, tenant: str, *versions: int) -> None:
-        self.call("POST", f"{self.mount}/undelete/{self.at(tenant)}", {"versions": list(versions)})
+        self.call("POST", f"{self.mount}/undelete/{self._secret_path(tenant)}", {"versions": list(versions)})
 
-    def at(self, tenant: str) -> str:
+    def _secret_path(self, tenant: str) -> str:
         return f"{self.prefix}/{tenant}" if self.prefix else tenant
 
-    def access(self, address: str = "", secret_id: str | None = None, **other: Any) -> VaultConfig:
-        """Returns the operator's access, with a new secret_id unless one is given."""
+    def config(self, address: str = "", secret_id: str | None = None, **other: Any) -> VaultConfig:
+        """Returns the operator's configuration for these mounts, with a new secret_id unless one is given."""
         return VaultConfig(
             address or self.bao.url,
             kv_mount=self.mount,
@@ -82,12 +91,16 @@ class Place:
             namespace=self.namespace,
             auth_path=self.path,
             role_id=self.role_id,
-            role_secret=self.secret_id() if secret_id is None else secret_id,
+            role_secret=self.new_secret_id() if secret_id is None else secret_id,
             **other,
         )
 
+    def reader(self, address: str = "", clock: AdjustableClock | None = None, **changes: Any) -> VaultReader:
+        """Returns the operator's reader for these mounts. `changes` replace fields of its configuration."""
+        return reader_for(replace(self.config(address), **changes), clock)
+
     def environ(self, address: str = "", secret_id: str | None = None, **other: str) -> dict[str, str]:
-        """Returns the same access as settings, without direct credentials."""
+        """Returns the same configuration as environment variables, without direct credentials."""
         settings = {
             "VAULT_ENABLED": "true",
             "VAULT_ADDRESS": address or self.bao.url,
@@ -96,8 +109,12 @@ class Place:
             "ROLE_NAMESPACE": self.namespace,
             "ROLE_PATH": self.path,
             "ROLE_ID": self.role_id,
-            "ROLE_SECRET": self.secret_id() if secret_id is None else secret_id,
+            "ROLE_SECRET": self.new_secret_id() if secret_id is None else secret_id,
             "CLIENT_ID": "",
             "CLIENT_SECRET": "",
         }
         return {f"ARUBA_{key}": text for key, text in {**settings, **other}.items()}
+
+
+def reader_for(config: VaultConfig, clock: AdjustableClock | None = None) -> VaultReader:
+    return VaultReader(vault, lambda: config, clock or AdjustableClock())

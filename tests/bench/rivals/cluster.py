@@ -5,10 +5,9 @@ from __future__ import annotations
 import asyncio
 import json
 import os
-import time
 from collections import Counter
 from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -21,17 +20,17 @@ from hooks.component.names import ACCOUNT
 from hooks.component.names import NAMESPACE as OPERATOR_NAMESPACE
 from tests.bench.process import cpu_seconds
 from tests.bench.rivals.loads import NAMESPACE, Load
-from tests.bench.rivals.watched import meanwhile, watching
+from tests.bench.rivals.watches import background_tasks, watching
 from tests.bench.rivals.workloads import GROUPS, report_ready
 from tests.bench.shipped import workers
 from tests.e2e.components import install_components
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.flux import controller
-from tests.e2e.installing.absent import WITHOUT_WEBHOOKS
-from tests.e2e.waiting import PATIENCE
+from tests.e2e.installing.stand_ins import WITHOUT_WEBHOOKS
 from tests.support.artifacts import GROUP, KINDS, FakeSourceController, serving_artifacts
 from tests.support.component.app import AppUser
 from tests.support.types import Object
+from tests.support.waiting import REAL_TIMEOUT, until
 
 CHART = "component-operator"
 WORKERS = workers(CHART)
@@ -51,6 +50,8 @@ LONGEST_WAIT = 60
 
 
 class Admin(AppUser):
+    """The cluster's administrator, who sends as few requests as possible."""
+
     def __init__(self, client: AsyncClient) -> None:
         super().__init__(client, SystemClock(), str, None)
         self._known: dict[str, ApiResource] = {}
@@ -58,7 +59,7 @@ class Admin(AppUser):
     async def _find(self, kind: str) -> ApiResource | None:
         """Remembers all kinds for good. A new discovery would add to the cost of a phase."""
         if kind not in self._known:
-            found = await self._objects.resources(self._soon(), True)
+            found = await self._objects.resources(self._deadline(), True)
             assert isinstance(found, ApiResources), found
             self._known = {item.kind: item for item in reversed(list(found))}
         return self._known.get(kind)
@@ -66,7 +67,7 @@ class Admin(AppUser):
     async def every(self, kind: str) -> list[Object]:
         """Returns the objects of a kind in all Namespaces."""
         resource = await self._find(kind)
-        found = await self._objects.list(resource, self._soon()) if resource else []
+        found = await self._objects.list(resource, self._deadline()) if resource else []
         assert isinstance(found, list), found
         return found
 
@@ -75,18 +76,20 @@ class Admin(AppUser):
         resource, meta = await self._resource(item["kind"]), item["metadata"]
         place = f"namespaces/{meta.get('namespace', NAMESPACE)}/" if resource.namespaced else ""
         root = "apis" if "/" in item["apiVersion"] else "api"
-        answer = await self.client.delete(f"/{root}/{item['apiVersion']}/{place}{resource.plural}/{meta['name']}")
-        assert answer.is_success, answer.text
+        response = await self.client.delete(f"/{root}/{item['apiVersion']}/{place}{resource.plural}/{meta['name']}")
+        assert response.is_success, response.text
 
 
-class Stage:
-    def __init__(self, cluster: Cluster, admin: Admin, flux: FakeSourceController) -> None:
+class BenchCluster:
+    """The control plane and Flux's sources for one scenario."""
+
+    def __init__(self, cluster: ControlPlane, admin: Admin, flux: FakeSourceController) -> None:
         self.cluster, self.admin, self.flux = cluster, admin, flux
         self.folder = cluster.folder
         self._audit = cluster.folder / "audit.log"
         self._read = 0
 
-    async def account(self, name: str) -> Path:
+    async def account_kubeconfig(self, name: str) -> Path:
         """Returns a kubeconfig with all rights. The audit log shows its requests under this name."""
         account = {"kind": "ServiceAccount", "name": name, "namespace": "default"}
         binding = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding"}
@@ -95,7 +98,7 @@ class Stage:
             {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name}},
             binding | {"metadata": {"name": f"bench-{name}"}},
         )
-        return await self.cluster.account("default", name)
+        return await self.cluster.account_kubeconfig("default", name)
 
     async def release(self, load: Load) -> None:
         """Puts the versions of a load on the server of its source."""
@@ -107,7 +110,7 @@ class Stage:
         """Yields the revision as soon as the source shows it. So the source controller's time counts for no side."""
         source = load.source
 
-        def shown(item: Object | None) -> bool:
+        def has_revision(item: Object | None) -> bool:
             artifact = (item or {}).get("status", {}).get("artifact")
             return bool(artifact) and artifact["revision"] == self.flux.revision(source, version)
 
@@ -115,7 +118,7 @@ class Stage:
         async with watching(self.admin.client, path) as sources, asyncio.TaskGroup() as group:
             group.create_task(self.flux.select(source, version))
             await asyncio.sleep(0)  # the revision depends on the tag that the task selects
-            await sources.until([source.name], shown)
+            await sources.until([source.name], has_revision)
             yield self.flux.revision(source, version)
 
     def cpu(self) -> float:
@@ -123,10 +126,9 @@ class Stage:
 
     async def requests(self) -> Counter[tuple[str, str, str]]:
         """Waits until the sides are quiet. Returns their requests since the last call, by user, verb and resource."""
-        before, until = -1, time.monotonic() + LONGEST_WAIT
-        while before < (size := self._audit.stat().st_size) and time.monotonic() < until:
-            before = size
-            await asyncio.sleep(QUIET)
+        sizes = [-1]
+        with suppress(AssertionError):
+            await until(lambda: sizes.append(self._audit.stat().st_size) or sizes[-1] == sizes[-2], LONGEST_WAIT, QUIET)
         with self._audit.open("rb") as log:
             log.seek(self._read)
             text = log.read().rpartition(b"\n")[0]
@@ -148,24 +150,28 @@ def definitions(variable: str) -> list[str]:
 
 
 @asynccontextmanager
-async def staged(start_time: float = 0) -> AsyncIterator[Stage]:
+async def bench_cluster(start_time: float = 0) -> AsyncIterator[BenchCluster]:
     """`start_time` are the seconds that each workload needs to become ready."""
     async with AsyncExitStack() as opened:
         folder = Path(opened.enter_context(TemporaryDirectory(prefix="bench-")))
         (folder / "everybody.yaml").write_text(AUDIT)
         audit = f"--audit-policy-file={folder / 'everybody.yaml'}", "--audit-log-maxsize=100000"
-        cluster = Cluster(folder, *audit, WITHOUT_WEBHOOKS, controllers=CONTROLLERS)
-        opened.callback(cluster.stop)
-        await asyncio.to_thread(cluster.start)
+        cluster = opened.enter_context(ControlPlane(folder, *audit, WITHOUT_WEBHOOKS, controllers=CONTROLLERS))
         kube = await opened.enter_async_context(cluster.client())
-        kube.timeout = PATIENCE  # the sides keep the API server busy
+        kube.timeout = REAL_TIMEOUT  # the sides keep the API server busy
         await install_components(kube)
         admin = Admin(kube)
         await admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
-        await opened.enter_async_context(meanwhile(*(report_ready(kube, plural, start_time) for plural in GROUPS)))
-        played = admin, await opened.enter_async_context(serving_artifacts()), definitions("SOURCE_CONTROLLER_CRDS")
-        real = controller.real_flux(*played, cluster, folder)
-        flux = await opened.enter_async_context(real) if controller.BINARY else FakeSourceController(*played)
+        await opened.enter_async_context(
+            background_tasks(*(report_ready(kube, plural, start_time) for plural in GROUPS))
+        )
+        flux_arguments = (
+            admin,
+            await opened.enter_async_context(serving_artifacts()),
+            definitions("SOURCE_CONTROLLER_CRDS"),
+        )
+        real = controller.real_flux(*flux_arguments, cluster, folder)
+        flux = await opened.enter_async_context(real) if controller.BINARY else FakeSourceController(*flux_arguments)
         flux.interval = "1h"  # a poll would disturb the measurement
         await flux.install()
-        yield Stage(cluster, admin, flux)
+        yield BenchCluster(cluster, admin, flux)

@@ -19,7 +19,7 @@ import trustme
 
 from hooks.common.http import AsyncClient
 from hooks.kube.transport import MERGE_PATCH
-from tests.e2e.controlplane.cluster import Cluster
+from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.watching import changes
 
 WITHOUT_WEBHOOKS = "--disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook"
@@ -29,11 +29,11 @@ MERGE = {"Content-Type": MERGE_PATCH}
 
 
 @asynccontextmanager
-async def standing_in(cluster: Cluster) -> AsyncIterator[None]:
+async def running_stand_ins(cluster: ControlPlane) -> AsyncIterator[None]:
     server = EmptyApi()
     async with cluster.client() as kube:
         with closing(await asyncio.start_unix_server(server.serve, cluster.egress)):
-            tasks = asyncio.gather(_bind_claims(kube), server.introduce(kube))
+            tasks = asyncio.gather(_bind_claims(kube), server.inject_ca(kube))
             try:
                 yield
             finally:
@@ -48,7 +48,7 @@ class EmptyApi:
     def __init__(self) -> None:
         self._ca = trustme.CA()
 
-    async def introduce(self, kube: AsyncClient) -> None:
+    async def inject_ca(self, kube: AsyncClient) -> None:
         """Adds its CA to each APIService that leaves this to a container of the chart."""
         bundle = {"spec": {"caBundle": b64encode(self._ca.cert_pem.bytes()).decode()}}
         async for _, item in changes(kube, API_SERVICES):
@@ -60,7 +60,7 @@ class EmptyApi:
             await reader.readuntil(b"\r\n\r\n")  # CONNECT
             writer.write(b"HTTP/1.1 200 OK\r\n\r\n")
             context = self._context("service.test")
-            context.sni_callback = self._present
+            context.sni_callback = self._select_certificate
             await writer.start_tls(context)
             path = (await reader.readuntil(b"\r\n\r\n")).split()[1].decode().partition("?")[0]
             found = path.startswith("/apis/") and path.count("/") == 3
@@ -69,7 +69,7 @@ class EmptyApi:
             writer.write((head + json.dumps(kinds if found else {})).encode())
             await writer.drain()
 
-    def _present(self, connection: Any, name: str | None, _context: ssl.SSLContext) -> None:
+    def _select_certificate(self, connection: Any, name: str | None, _context: ssl.SSLContext) -> None:
         if name:
             connection.context = self._context(name)
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import time
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
@@ -21,15 +20,15 @@ from tests.bench.caller import TOKEN, probing_customize
 from tests.bench.figures import Figure
 from tests.bench.objects import Objects
 from tests.bench.planes import RealPlane, SmallPlane
-from tests.bench.process import Process, running
-from tests.bench.shipped import PYTHON
-from tests.e2e.controlplane.cluster import free_ports
+from tests.bench.process import Process, port_of, start_webhooks
+from tests.support.offline import write_files
+from tests.support.waiting import until
 
 CALLS = "aruba_hook_duration_seconds_count"
 KUBERNETES = "aruba_kubernetes_request_duration_seconds_count"
 
 
-class Cloud:
+class CountingCloud:
     """The simulator at fast timings. It counts calls, and answers 429 to those beyond `limit`."""
 
     def __init__(self) -> None:
@@ -66,9 +65,11 @@ class Work(NamedTuple):
 
 
 class Hooks(NamedTuple):
+    """The running webhooks of the Aruba operator."""
+
     process: Process
     port: int
-    cloud: Cloud
+    cloud: CountingCloud
 
     async def work(self) -> Work:
         cpu, metrics = self.process.cpu(), await self.process.metrics()
@@ -79,12 +80,14 @@ class Hooks(NamedTuple):
 
     async def _finished_work(self) -> Work:
         """Waits for the queued Events. A busy API server gets them long after their passes."""
-        work = await self.work()
-        while True:
-            await asyncio.sleep(1)
-            if (later := await self.work()).writes == work.writes:
-                return work
-            work = later
+        samples = []
+
+        async def has_stopped_writing() -> bool:
+            samples.append(await self.work())
+            return len(samples) > 1 and samples[-1].writes == samples[-2].writes
+
+        await until(has_stopped_writing, every=1)
+        return samples[-2]
 
     @asynccontextmanager
     async def measured(self, objects: int) -> AsyncIterator[list[Figure]]:
@@ -107,22 +110,21 @@ class Hooks(NamedTuple):
         ]
 
 
-class Rig(NamedTuple):
+class BenchEnvironment(NamedTuple):
+    """The simulated cloud and a control plane, for which `hooks` starts the webhooks."""
+
     folder: Path
-    cloud: Cloud
+    cloud: CountingCloud
     plane: SmallPlane | RealPlane
     objects: Objects
 
     @asynccontextmanager
     async def hooks(self) -> AsyncIterator[Hooks]:
         """Starts `serve` as the chart does for one replica."""
-        port, metrics = free_ports(2)
-        command = [PYTHON, "-m", "hooks", "serve", f"--port={port}", f"--metrics-port={metrics}"]
-        command += [f"--{name}-dir={self.folder / name}" for name in ("config", "secret")]
-        command += [f"--kubeconfig={self.plane.kubeconfig}"]
-        async with running(command, self.folder / "hooks.log", metrics) as process:
-            await process.ready("serving")
-            yield Hooks(process, port, self.cloud)
+        secret = {"client-id": "aruba-local", "client-secret": "aruba-local-secret", "hook-token": TOKEN}
+        async with AsyncExitStack() as opened:
+            process, url = await start_webhooks(opened, self.folder, secret=secret, kubeconfig=self.plane.kubeconfig)
+            yield Hooks(process, port_of(url), self.cloud)
 
     def resources(self) -> int:
         """Returns the number of resources that exist in the cloud."""
@@ -132,23 +134,11 @@ class Rig(NamedTuple):
 
 
 @asynccontextmanager
-async def running_rig(real: bool = False) -> AsyncIterator[Rig]:
+async def bench_environment(real: bool = False) -> AsyncIterator[BenchEnvironment]:
     """Starts an empty cloud and an empty control plane."""
     async with AsyncExitStack() as opened:
-        folder, cloud = Path(opened.enter_context(TemporaryDirectory(prefix="bench-"))), Cloud()
-        _mount(folder, await serve_app(opened, cloud))
+        folder, cloud = Path(opened.enter_context(TemporaryDirectory(prefix="bench-"))), CountingCloud()
+        url = await serve_app(opened, cloud)
+        write_files(folder / "config", {"api-gateway": url, "keycloak-url": f"{url}/auth"})
         plane = await (RealPlane if real else SmallPlane).start(opened, folder)
-        yield Rig(folder, cloud, plane, Objects(plane.kube))
-
-
-def _mount(folder: Path, cloud: str) -> None:
-    files = {
-        "config/api-gateway": cloud,
-        "config/keycloak-url": f"{cloud}/auth",
-        "secret/client-id": "aruba-local",
-        "secret/client-secret": "aruba-local-secret",
-        "secret/hook-token": TOKEN,
-    }
-    for name, text in files.items():
-        (folder / name).parent.mkdir(exist_ok=True)
-        (folder / name).write_text(text)
+        yield BenchEnvironment(folder, cloud, plane, Objects(plane.kube))

@@ -1,0 +1,82 @@
+"""Installs the Aruba operator with Helm as its guide says, and has the steps that several such tests share."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from tests.e2e.install_environment import InstallEnvironment, replace_metacontroller_chart
+from tests.e2e.pages import skip_command, walk
+
+HELM_GUIDE = "docs/operate/install-with-helm.md"
+GUIDE = "docs/operate/install.md"
+REFERENCE = "docs/reference/installation.md"
+UPGRADE = "docs/operate/upgrade.md"
+UNINSTALL = "docs/operate/uninstall.md"
+INSTALL_SECTION = ["1. Install the Aruba operator"]
+BUNDLED_METACONTROLLER = "metacontroller:\n  enabled: true\n"
+TREE = """
+apiVersion: arubacloud.com/v1alpha1
+kind: Project
+metadata: {name: shop, namespace: default}
+spec: {tenant: ARU-000001}
+---
+apiVersion: arubacloud.com/v1alpha1
+kind: VPC
+metadata: {name: shop, namespace: default}
+spec: {tenant: ARU-000001, region: ITBG-Bergamo, projectReference: {name: shop, namespace: default}}
+---
+apiVersion: arubacloud.com/v1alpha1
+kind: ElasticIP
+metadata: {name: shop, namespace: default}
+spec: {tenant: ARU-000001, region: ITBG-Bergamo, projectReference: {name: shop, namespace: default}}
+"""
+TREE_KINDS = "projects,vpcs,elasticips"
+
+
+async def install_with_helm(env: InstallEnvironment, *without: str) -> str:
+    """Installs the Aruba operator and a separate Metacontroller, and returns the output of the guide's commands.
+
+    Commands that contain one of the texts in `without` are left out.
+    """
+    await walk(env, REFERENCE, ["Use your own Metacontroller"], {"oci://": partial(replace_metacontroller_chart, env)})
+    instead, sections = dict.fromkeys(without, skip_command), [*INSTALL_SECTION, "Check the result"]
+    return await walk(
+        env,
+        HELM_GUIDE,
+        sections,
+        instead,
+        lambda _name, text: env.with_simulator_url(text.replace(BUNDLED_METACONTROLLER, "")),
+    )
+
+
+async def upgrade_with_helm(env: InstallEnvironment, skipped: str = "component-operator") -> None:
+    """Follows the upgrade guide for one operator. `skipped` is the release of the other."""
+    await walk(env, UPGRADE, ["Upgrade with Helm instead"], {f"helm upgrade {skipped} ": skip_command})
+
+
+async def create_objects_and_wait(env: InstallEnvironment) -> None:
+    """Creates a Project with a VPC and an ElasticIP from the file tree.yaml, and waits until they are Ready."""
+    env.write("tree.yaml", TREE)
+    await env.sh("kubectl apply -f tree.yaml && kubectl wait --for=condition=Ready -f tree.yaml --timeout=90s")
+
+
+async def read_uids(env: InstallEnvironment) -> str:
+    """Returns the UIDs of all CRDs and of the objects in tree.yaml."""
+    return await env.sh(f"kubectl get crd,{TREE_KINDS} -o jsonpath='{{.items[*].metadata.uid}}'")
+
+
+async def edit_vpc_and_wait(env: InstallEnvironment, tag: str) -> None:
+    """Changes the VPC's tags. `kubectl wait` compares observedGeneration, so the old Ready does not count."""
+    await env.sh(f'kubectl patch vpc shop --type=merge -p \'{{"spec":{{"tags":["{tag}"]}}}}\'')
+    await env.sh("kubectl wait --for=condition=Ready vpc/shop --timeout=60s")
+
+
+async def is_token_refused(env: InstallEnvironment, token: str) -> bool:
+    """Says whether the webhooks respond with 401 to this token. Shortly after a rollout, an old Pod may respond."""
+    url = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/sync"
+    curl = f"curl -s -o /dev/null -w '%{{http_code}}' -x {env.node.proxy} -X POST -H 'Authorization: Bearer {token}'"
+    return await env.sh(f"{curl} {url}") == "401"
+
+
+async def read_hook_token(env: InstallEnvironment) -> str:
+    return await env.secret_value("aruba-system", "aruba-hook-token", "token")
