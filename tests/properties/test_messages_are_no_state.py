@@ -6,15 +6,16 @@ More seeds: `python -m tests.properties.campaign --operator data --nonsense --se
 import pytest
 
 from hooks.aruba.engine.read import remembered
-from tests.properties.campaign.run import run_with_nonsense
+from tests.properties.driver.run import run_with_nonsense
 
 SEEDS = {"aruba": range(1, 9), "data": range(1, 9), "schedules": range(1, 2)}
 SEEDS["component"] = (1, 2, 7, 21)  # the inventory, kept data, rollbacks, and transitions
 
 
-@pytest.mark.parametrize(("operator", "seed"), [(name, seed) for name, seeds in SEEDS.items() for seed in seeds])
-def test_the_writes_do_not_depend_on_messages(operator, seed):
-    assert run_with_nonsense(operator, seed).problems == []
+@pytest.mark.sample(6)
+@pytest.mark.parametrize(("variant", "seed"), [(name, seed) for name, seeds in SEEDS.items() for seed in seeds])
+def test_the_writes_do_not_depend_on_messages(variant, seed):
+    assert run_with_nonsense(variant, seed).problems == []
 
 
 def test_a_decision_from_a_message_is_noticed(monkeypatch):

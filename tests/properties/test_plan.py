@@ -110,9 +110,9 @@ def _plain(body: Any) -> Any:
     return body
 
 
-async def beginning(system: System, chance: Random, items: list[Object]) -> list[Object]:
+async def beginning(system: System, rng: Random, items: list[Object]) -> list[Object]:
     """Creates a random initial state. Returns the manifests to apply then."""
-    way = chance.choice(["empty", "all", "all", "part", "left by somebody"])
+    way = rng.choice(["empty", "all", "all", "part", "left by somebody"])
     if way == "left by somebody":
         ids = await create_orphaned_resources(system, *deepcopy(items))
         return [with_resource_id(item, ids[kind_and_name(item)]) for item in items]
@@ -131,25 +131,25 @@ def noted_down(item: Object) -> Object:
     return item
 
 
-def edited(chance: Random, items: list[Object]) -> list[Object]:
+def edited(rng: Random, items: list[Object]) -> list[Object]:
     """Returns some of the manifests in random order and with random changes. The project is always included."""
-    chosen = [item for item in items if item["kind"] == "Project" or chance.random() < 0.8]
+    chosen = [item for item in items if item["kind"] == "Project" or rng.random() < 0.8]
     for item in chosen:
-        if chance.random() < 0.5:
-            change = chance.choice(EDITS[item["kind"]])
+        if rng.random() < 0.5:
+            change = rng.choice(EDITS[item["kind"]])
             item["spec"] = {name: value for name, value in {**item["spec"], **change}.items() if value is not None}
-    chance.shuffle(chosen)
+    rng.shuffle(chosen)
     return chosen
 
 
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> None:
-    chance = seeded_random(seed)
-    items = stack_of(chance.choice(["full", "server", "network", "no-server"]))
+    rng = seeded_random(seed)
+    items = stack_of(rng.choice(["full", "server", "network", "no-server"]))
     async with running_system(seed=seed) as system:
-        if chance.random() < 0.3:
+        if rng.random() < 0.3:
             spread_over_namespaces(items, ["default", "team-b"])
-        manifests = edited(chance, await beginning(system, chance, items))
+        manifests = edited(rng, await beginning(system, rng, items))
         for item in manifests:
             await system.ensure_namespace(item["metadata"]["namespace"])
         since = int(next(iter((await system.calls())[-1:]), {"n": 0})["n"])

@@ -50,19 +50,19 @@ async def test_an_invalid_record_counts_as_missing(key: str) -> None:
         assert await system.resources() == []
 
 
-async def scribble(system: System, chance: Random, keys: list[str]) -> None:
+async def scribble(system: System, rng: Random, keys: list[str]) -> None:
     """Writes a text into these annotations of all objects and their Namespace, and into a label of each object."""
 
     def text(uid: str) -> str:
-        noise = "".join(chr(chance.randrange(0x3000)) for _ in range(8))
-        return chance.choice([*TEXTS, noise]) + chance.choice(["", f" {uid}", f" {uid}", f" {uid}"])
+        noise = "".join(chr(rng.randrange(0x3000)) for _ in range(8))
+        return rng.choice([*TEXTS, noise]) + rng.choice(["", f" {uid}", f" {uid}", f" {uid}"])
 
     uids = [item["metadata"]["uid"] for item in await system.objects()]
     for item in await system.objects():
         meta = item["metadata"]
-        label = chance.choice([f"{annotations.OWNER_LABEL}vpc", annotations.user_label(chance.choice(uids))])
-        written = {annotations.RECONCILE_AT: str(chance.random())} | {key: text(meta["uid"]) for key in keys}
-        patch = {"annotations": written, "labels": {label: chance.choice(["", "true", *uids])}}
+        label = rng.choice([f"{annotations.OWNER_LABEL}vpc", annotations.user_label(rng.choice(uids))])
+        written = {annotations.RECONCILE_AT: str(rng.random())} | {key: text(meta["uid"]) for key in keys}
+        patch = {"annotations": written, "labels": {label: rng.choice(["", "true", *uids])}}
         await system.kube.patch(
             f"{system.path(item)}/{meta['name']}", json={"metadata": patch}, headers=MERGE_PATCH_HEADERS
         )
@@ -74,7 +74,7 @@ async def scribble(system: System, chance: Random, keys: list[str]) -> None:
 @pytest.mark.parametrize("seed", range(12))
 async def test_no_text_raises_an_exception(seed: int) -> None:
     """Six seeds cover all annotations. Those that pause an object come last, because they hide the others."""
-    chance = seeded_random(seed)
+    rng = seeded_random(seed)
     keys = seeded_random(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
     async with running_system(environ=LOCKS if seed >= 6 else {}) as system:
@@ -84,7 +84,7 @@ async def test_no_text_raises_an_exception(seed: int) -> None:
         for turn in range(6):
             if turn == 4:
                 await system.delete("Project", "shop")
-            await scribble(system, chance, [key for key in keys if turn == 5 or key not in pausing])
+            await scribble(system, rng, [key for key in keys if turn == 5 or key not in pausing])
             assert all(
                 len(json.dumps(item.get("status"), ensure_ascii=False)) < 16_000 for item in await system.objects()
             )

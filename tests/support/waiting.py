@@ -15,14 +15,14 @@ REAL_TIMEOUT = 300.0
 async def until(
     condition: Callable[[], Any],
     within: float = REAL_TIMEOUT,
-    every: float | None = None,
+    every: float | Callable[[float], float] | None = None,
     describe: Callable[[], Any] = str,
 ) -> Any:
     """Calls `condition` until it returns something true, and returns that.
 
     After `within` seconds on the event loop's clock, the test fails with the text that `describe` returns. Both
     functions may be asynchronous. Without `every`, the pauses grow with the time waited, so that a long wait needs few
-    calls.
+    calls. A function as `every` gets the time waited, and returns the next pause.
     """
     now = asyncio.get_running_loop().time
     began = now()
@@ -30,7 +30,7 @@ async def until(
         waited = now() - began
         if waited > within:
             raise AssertionError(f"not within {within} s:\n{await _call(describe)}")
-        await asyncio.sleep(every or _pause(waited))
+        await asyncio.sleep(every(waited) if callable(every) else every or _pause(waited))
     return result
 
 

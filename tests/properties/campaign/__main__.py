@@ -1,66 +1,74 @@
-"""Runs long fault schedules: `make campaign SEEDS=100 FIRST=5000`.
+"""Runs seeds of any campaign: `make campaign SEEDS=100 FIRST=5000 OPERATOR=component`.
 
-To run one: `python -m tests.properties.campaign --seed 17`.
-`OPERATOR=component` or `--operator component` runs them for the Component operator.
-Prints each failing seed with the command that repeats it, the progress and a summary. Exits with 1 if a seed failed.
+It prints each failing seed with the command that repeats it, the progress and a summary. It exits with 1 if a seed
+failed. `python -m tests.properties.campaign --seed 17` runs one seed and prints its timeline.
 """
 
 from __future__ import annotations
 
 import argparse
+import gc
+import logging
 import os
+import shlex
 import sys
 import time
 from concurrent.futures import ProcessPoolExecutor
+from contextlib import nullcontext
 from functools import partial
 from hashlib import sha256
 from multiprocessing import get_context
 
-from tests.properties.campaign.run import TRIALS, prepare, run, run_with_nonsense
+from tests.properties.driver.planted import plant
+from tests.properties.driver.result import Result
+from tests.properties.driver.run import VARIANTS, command, run, run_with_nonsense
 
 
-def alone(operator: str, seed: int, nonsense: bool) -> int:
-    """Runs one seed and prints everything that happened."""
-    prepare()
-    result = (run_with_nonsense if nonsense else run)(operator, seed)
-    print("\n".join([*result.story, *result.problems, str(result)]))
-    return int(bool(result.problems))
+def run_one(args: argparse.Namespace, seed: int) -> Result:
+    logging.getLogger("hooks.fakes").setLevel(logging.ERROR)  # Metacontroller reports each lost watch
+    gc.set_threshold(50_000)
+    fault = args.plant and VARIANTS[args.operator].planted_faults()[args.plant]
+    with plant(fault.target, fault.replace) if fault else nullcontext():
+        return (run_with_nonsense if args.nonsense else run)(args.operator, seed)
 
 
-def many(operator: str, first: int, count: int, jobs: int, nonsense: bool) -> int:
-    """Runs seeds in parallel. The digest of the summary covers the traces of all of them."""
-    options = f"--operator {operator}{' --nonsense' * nonsense}"
-    again = f"{os.path.relpath(sys.executable)} -m tests.properties.campaign {options} --seed"
-    run_seed = partial(run_with_nonsense if nonsense else run, operator)
-    failed, traces, began = 0, sha256(), time.monotonic()
+def run_many(args: argparse.Namespace) -> int:
+    """Runs seeds in parallel, and returns how many failed. The digest of the summary covers all their requests."""
+    flags = ["--nonsense"] * args.nonsense + (["--plant", shlex.quote(args.plant)] if args.plant else [])
+    count, failed, traces, began = args.seeds, 0, sha256(), time.monotonic()
     # Helm's library, which reads the YAML, hangs in forked processes.
-    with ProcessPoolExecutor(jobs, mp_context=get_context("spawn"), initializer=prepare) as pool:
-        for done, result in enumerate(pool.map(run_seed, range(first, first + count)), 1):
+    with ProcessPoolExecutor(args.jobs, mp_context=get_context("spawn")) as pool:
+        for done, result in enumerate(pool.map(partial(run_one, args), range(args.first, args.first + count)), 1):
             traces.update(result.digest.encode())
             if result.problems:
                 failed += 1
-                print(f"{result}\n  again: {again} {result.seed}", flush=True)
+                print(f"{result}\n  again: {command(args.operator, *flags)} --seed {result.seed}", flush=True)
             if done % max(100, count // 20) == 0 and done < count:
                 print(f"{done} of {count} seeds, {failed} failed, {time.monotonic() - began:.0f} s", flush=True)
     print(
-        f"campaign: {count} seeds of the {operator} operator from {first}, {failed} failed, "
+        f"campaign: {count} seeds of the {args.operator} operator from {args.first}, {failed} failed, "
         f"{time.monotonic() - began:.0f} s, {sum(os.times()[:4]):.0f} s of CPU, trace {traces.hexdigest()[:12]}"
     )
-    return int(bool(failed))
+    return failed
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.properties.campaign", description="Seeded fault schedules.")
-    parser.add_argument("--operator", choices=TRIALS, default="aruba", help="whose hooks to run")
+    parser.add_argument("--operator", choices=VARIANTS, default="aruba", help="the variant of the campaign")
     parser.add_argument("--seeds", type=int, default=20, help="how many seeds to run")
-    parser.add_argument("--first", type=int, default=1, help="the first of them")
-    parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many side by side")
-    parser.add_argument("--seed", type=int, help="run this one alone and tell its whole story")
+    parser.add_argument("--first", type=int, default=1, help="the first seed")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many seeds to run in parallel")
+    parser.add_argument("--seed", type=int, help="run only this seed, and print its timeline")
     parser.add_argument("--nonsense", action="store_true", help="compare with a run without real stored messages")
-    given = parser.parse_args()
-    if given.seed is not None:
-        return alone(given.operator, given.seed, given.nonsense)
-    return many(given.operator, given.first, given.seeds, given.jobs, given.nonsense)
+    parser.add_argument("--plant", metavar="NAME", help="plant this fault of the variant, to find seeds that notice it")
+    args = parser.parse_args()
+    if args.plant and args.plant not in VARIANTS[args.operator].planted_faults():
+        parser.error(f"{args.operator} has these planted faults: {list(VARIANTS[args.operator].planted_faults())}")
+    if args.seed is None:
+        return int(bool(run_many(args)))
+    result = run_one(args, args.seed)
+    print(result.report())
+    return int(bool(result.problems))
 
 
 if __name__ == "__main__":

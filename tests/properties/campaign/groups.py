@@ -1,8 +1,8 @@
-"""One seed with one or two of the kinds that the other trials lack. `make campaign OPERATOR=groups` runs only these.
+"""The variant `groups`: one or two of the kinds that the other variants lack are created and deleted during faults.
 
-The faults are those of `trial`. Nothing that holds data may be created again unasked, no mirror may be taken and no key
-shown. A volume or a database is overwritten only with its consent, and at most once, also by a copied manifest or a
-restored cluster.
+Nothing that holds data may be created again without a request, and no key may appear anywhere. No object may take a
+mirror, the resource that the cloud adds on the other side of a peering. A volume or a database is overwritten only with
+its consent, and at most once, also by a copied manifest or a restored cluster.
 """
 
 from __future__ import annotations
@@ -11,27 +11,25 @@ import asyncio
 import re
 from collections import Counter
 from copy import deepcopy
-from typing import Any
 
 from hooks.aruba.model.annotations import ALLOW_RESTORE, DELETE_POLICY, ON_EXTERNAL_DELETE
 from hooks.aruba.model.catalog import refers
 from hooks.common.clock import seeded_random
-from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
-from tests.properties.campaign.chaos import Chaos, Lagging
-from tests.properties.campaign.managed import WEIGHTS, Person, Scene, shown
-from tests.properties.campaign.plan import Plan, shape_of
-from tests.properties.campaign.replicas import Replicas
-from tests.properties.campaign.result import Result
-from tests.properties.campaign.traffic import MOMENTS, Traffic
-from tests.properties.campaign.trial import ENVIRON, judge_writes, played, restored_elsewhere, together, within
+from hooks.fakes.aruba_cloud import ADMIN_PATH
+from tests.properties.campaign import managed
+from tests.properties.campaign.chaos import Chaos
+from tests.properties.campaign.harness import ArubaHarness, run_plan
+from tests.properties.campaign.plan import Plan, draw_extras, draw_faults
 from tests.properties.campaign.user import User
+from tests.properties.driver.result import Result, run_concurrently
+from tests.properties.driver.traffic import MOMENTS
 from tests.support import kinds
 from tests.support.adoption import kind_and_name, properties_of
 from tests.support.checks import condition, find_duplicates
 from tests.support.databases import allow_any_adoption, set_password, valid_password
 from tests.support.manifests import name_of
-from tests.support.second_cluster import apply_backup, second_cluster
-from tests.support.system import CLOUD, DEFAULT_KINDS, System
+from tests.support.second_cluster import apply_backup
+from tests.support.system import DEFAULT_KINDS, System
 from tests.support.types import Object
 
 JOB = "ScheduledJob"
@@ -52,68 +50,63 @@ SUBJECTS = {
     "Snapshot": 1,
     "Backup": 1,
 }
-"""The kinds of this trial, with their weights."""
-FAULTS = WEIGHTS | {"removed_in_console": 4}
-EXTRAS = {"lag": 0.5, "replace": 0.5, "delete": 0.4, "cold": 0.1, "theirs": 0.4, "edit": 0.5, "rotate": 0.5}
+"""The kinds of this variant, with their weights."""
+FAULTS = managed.FAULTS | {"removed_in_console": 4}
+EXTRAS = {"lag": 0.5, "replace": 0.5, "delete": 0.4, "cold_start": 0.1, "foreign": 0.4, "edit": 0.5, "rotate": 0.5}
 EXTRAS |= {"copied": 0.5, "restored": 0.15, "second_cluster": 0.05, "no_consent": 0.2}
-"""With `cold`, all that the subjects need is created during the faults too. With `no_consent`, a restore is allowed
-only after the faults."""
-SHAPES: dict[str, tuple[object, ...]] = {
+"""With `cold_start`, the prerequisites are created during the faults. With `no_consent`, the consent comes later."""
+LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
     "cloudSubnet": ("text", "resource", "flat"),
     "deletedJob": ("Deleted", "Deleting"),
     "databaseLag": (20.0,),
     **dict.fromkeys(("mirrorsHaveTags", "databaseBackupDropsTags", "kmipDeleteErrs"), (True,)),
     "silentDatabaseRestore": (True,),
 }
-THEIRS = ("Backup", "DBaaSBackup", "KMS", JOB)
-"""Kinds of which a person can have a resource that holds nothing but the project."""
-REFUSED = (401, 403, 429)
+FOREIGN_KINDS = ("Backup", "DBaaSBackup", "KMS", JOB)
+"""Kinds of which a person can create a resource that needs nothing but the project."""
+REFUSAL_STATUSES = (401, 403, 429)
 """These responses say that the request was not carried out. Only a record in the cloud confirms it."""
 
 
-def plan_of(seed: int) -> Plan:
-    chance = seeded_random(seed + 2**35)
-    faults = chance.choices(list(FAULTS), list(FAULTS.values()), k=chance.choice((1, 2, 2, 3, 3, 4, 6, 100)))
-    extras = tuple(name for name, share in EXTRAS.items() if chance.random() < share)
-    subjects = chance.choices(list(SUBJECTS), list(SUBJECTS.values()), k=chance.choice((1, 1, 1, 2)))
-    return Plan("+".join(dict.fromkeys(subjects)), tuple(faults), extras)
+def draw_plan(seed: int) -> Plan:
+    rng = seeded_random(seed + 2**35)
+    faults, extras = draw_faults(rng, FAULTS), draw_extras(rng, EXTRAS)
+    subjects = rng.choices(list(SUBJECTS), list(SUBJECTS.values()), k=rng.choice((1, 1, 1, 2)))
+    return Plan("+".join(dict.fromkeys(subjects)), faults, extras)
 
 
-class Console(Chaos):
-    """`renewable` has the removed resources whose object still had the consent to an earlier replacement."""
+class RecordedRemovalChaos(Chaos):
+    """`may_be_recreated` has the removed resources whose object still had the consent to a re-creation."""
 
-    renewable: frozenset[tuple[str, str]] = frozenset()
+    may_be_recreated: frozenset[tuple[str, str]] = frozenset()
 
     async def _removed_in_console(self) -> None:
-        """Removes only what an object has recorded. Of any other resource, the operator cannot know that it was."""
-        known = [item for item in await self._system.objects() if item["kind"] in self._prey]
+        """Removes only what an object has recorded. The operator cannot know that any other resource has existed."""
+        known = [item for item in await self._system.objects() if item["kind"] in self._removable_kinds]
         ids = {item.get("status", {}).get("resourceID"): item for item in known}
         if rows := [row for row in await self._system.resources() if row["id"] in ids]:
-            row = self._chance.choice(rows)
+            row = self._rng.choice(rows)
             if ON_EXTERNAL_DELETE in ids[row["id"]]["metadata"].get("annotations", ()):
-                self.renewable |= {(row["kind"], row["id"])}
-            self._note(f"{row['kind']} {row['id']} removed in the console")
+                self.may_be_recreated |= {(row["kind"], row["id"])}
+            self._log(f"{row['kind']} {row['id']} removed in the console")
             await self._system.admin("DELETE", f"resources/{row['id']}")
 
 
-class Keeper(User):
+class ConsentingUser(User):
     """Agrees to one restore only. `allowed` has the UID of each object, and each consent to replace a lost resource."""
 
-    def __init__(self, *given: Any) -> None:
-        super().__init__(*given)
-        self.allowed: set[tuple[str, str]] = set()
+    allowed: frozenset[tuple[str, str]] = frozenset()
 
-    async def answer(self) -> None:
-        await super().answer()
+    async def follow_advice(self) -> None:
+        await super().follow_advice()
         for item in await self._system.objects():
             reason, status = condition(item, "Ready").get("reason"), item.get("status", {})
             if reason == "ExternallyDeleted":
-                self.allowed.add((item["kind"], status["resourceID"]))
+                self.allowed |= {(item["kind"], status["resourceID"])}
                 await self._annotate(item, {ON_EXTERNAL_DELETE: "recreate"})
-            elif reason == "ConsentMissing" and not await restores(self._system, item["kind"]):
-                consent = {
-                    "annotations": {ALLOW_RESTORE: status["details"]["advice"][-1]["command"][-1].partition("=")[2]}
-                }
+            elif reason == "ConsentMissing" and not await restore_requests(self._system, item["kind"]):
+                advised = status["details"]["advice"][-1]["command"][-1].partition("=")[2]
+                consent = {"annotations": {ALLOW_RESTORE: advised}}
                 target = kinds.KINDS[item["kind"]].overwrites
                 await self._system.patch(target.to.kind, item["spec"][target.name]["name"], {"metadata": consent})
             elif reason in ("ConsentMissing", "MayHaveRun") and "deletionTimestamp" not in item["metadata"]:
@@ -124,78 +117,65 @@ class Keeper(User):
         await super()._create(item)
         self.allowed |= {(obj["kind"], obj["metadata"]["uid"]) for obj in await self._system.objects()}
 
-    async def _decide(self, item: Object) -> None:
+    async def _resolve_ambiguity(self, item: Object) -> None:
         if re.search(r"\b[0-9a-f]{24}\b", item["status"]["message"]):
-            await super()._decide(item)
+            await super()._resolve_ambiguity(item)
         else:  # keys and databases have other IDs
-            [resource, *_] = re.findall(
-                r"\b(?:[0-9a-f]{8}-[-0-9a-f]{27}|\w+~[0-9a-f]{12})\b", item["status"]["message"]
-            )
-            await self._adopt(item, resource)
+            other_id = r"\b(?:[0-9a-f]{8}-[-0-9a-f]{27}|\w+~[0-9a-f]{12})\b"
+            await self._adopt(item, re.findall(other_id, item["status"]["message"])[0])
 
-    async def edit(self, seconds: float, traffic: Traffic) -> None:
+    async def edit(self, seconds: float) -> None:
         """Gives jobs another time, which replaces them, and other objects new tags."""
         for item in [entry for entry in self.wanted if entry["kind"] in kinds.TAGGED and entry["kind"] in SUBJECTS]:
-            await traffic.next(self._chance.choice(MOMENTS), self._chance.uniform(0.0, seconds / 2))
+            await self._harness.pause_until_write(seconds / 2)
             field, value = ("cron", "1 20 29 2 *") if item["kind"] == JOB else ("tags", ["edited"])
             item["spec"][field] = value
-            self._note(f"{item['kind']} gets {value} for {field}")
-            await self._send(item, field)
+            self._log(f"{item['kind']} gets {value} for {field}")
+            await self._patch_field(item, field)
 
 
-async def trial(seed: int, plan: Plan | None = None) -> Result:
-    plan = plan or plan_of(seed)
+async def run_seed(seed: int, plan: Plan | None = None) -> Result:
+    plan = plan or draw_plan(seed)
     DEFAULT_KINDS.set(plan.objects.split("+"))  # also for a second cluster
-    environ = ENVIRON | {"ARUBA_LOG_LEVEL": "debug" if seed % 4 == 0 else "info"}
-    return await played(seed, plan, _live, environ=environ)
+    return await run_plan(seed, plan, _scenario, ARUBA_LOG_LEVEL=managed.log_level(seed))
 
 
-async def _live(
-    system: System, replicas: Replicas, delivery: Lagging, traffic: Traffic, plan: Plan, result: Result
-) -> None:
-    def note(text: str) -> None:
-        result.story.append(f"{system.clock.monotonic():8.2f} {text}")
-
-    chance, subjects = seeded_random(result.seed), plan.objects.split("+")
-    quirks = shape_of(result.seed) | {name: chance.choice(SHAPES[name]) for name in SHAPES if chance.random() < 0.3}
-    note(f"lasting quirks {quirks}")
-    await system.set_quirks(**quirks)
+async def _scenario(harness: ArubaHarness) -> None:
+    system, plan, problems = harness.system, harness.plan, harness.problems
+    await harness.set_lasting_quirks(LASTING_QUIRKS, share=0.3)
     await allow_any_adoption(system)
     await set_password(system, valid_password())
-    items = _manifests(subjects, "no_consent" not in plan.extras)
-    cold = "cold" in plan.extras and "DBaaS" not in plan.objects  # `managed` disturbs the creation of databases
-    ready = [] if cold else [item for item in items if item["kind"] not in SUBJECTS]
+    subjects = plan.objects.split("+")
+    items = _manifests(subjects, with_consent="no_consent" not in plan.extras)
+    is_cold = "cold_start" in plan.extras and "DBaaS" not in plan.objects  # `managed` creates databases during faults
+    ready = [] if is_cold else [item for item in items if item["kind"] not in SUBJECTS]
     if ready:
         await system.apply(*ready)
         await system.until(system.all_active, within=600, every=2.0)
     leaves = frozenset(kind for kind in subjects if not any(refers(kinds.KINDS[item["kind"]], kind) for item in items))
-    chaos = Console(system, replicas, delivery, chance, plan=plan, traffic=traffic, prey=leaves, note=note)
-    disturbed = [
-        item for item in items if item not in ready or ALLOW_RESTORE in item["metadata"].get("annotations", ())
-    ]
-    keeper, person = Keeper(system, disturbed, leaves, chaos.copies, chance, note), Person(system, chance, note)
-    scene = Scene(system, chaos, keeper, traffic, chance, plan.extras, note)
-    await _up(scene, person, [kind for kind in subjects if kind in THEIRS and "theirs" in plan.extras and not cold])
-    copies = set(chaos.copies)
+    edited = [item for item in items if item not in ready or ALLOW_RESTORE in item["metadata"].get("annotations", ())]
+    chaos = harness.chaos = RecordedRemovalChaos(harness, leaves)
+    user = harness.user = ConsentingUser(harness, edited, leaves)
+    person, has_foreign = managed.ConsoleUser(harness), "foreign" in plan.extras and not is_cold
+    await _create_all(harness, person, [kind for kind in subjects if kind in FOREIGN_KINDS and has_foreign])
+    foreign = set(chaos.foreign)
     if "no_consent" in plan.extras:
-        result.problems += [f"a {kind} was sent without consent" for kind in RESTORES if await restores(system, kind)]
-    await within(system, lambda: _whole(system, keeper, chaos.copies), result, "not all Active")
-    if not result.problems:
-        result.problems += await _mirrors_taken(system)
-        await _from_elsewhere(scene, items, result)
-        keeper.wanted[:] = items
-        if result.seed % 3 == 0:
+        problems += [f"a {kind} was sent without consent" for kind in RESTORES if await restore_requests(system, kind)]
+    await harness.expect(lambda: _all_match_cloud(system, user, chaos.foreign), "not all Active")
+    if not problems:
+        problems += await _mirrors_taken(system)
+        await _apply_from_backups(harness, items)
+        user.wanted[:] = items
+        if system.seed % 3 == 0:
             await asyncio.sleep(10)  # a real KMS takes minutes, so the lag of reads is over before its deletion
-            note("a KMS needs two DELETEs")
+            harness.log("a KMS needs two DELETEs")
             await system.set_quirks(kmsIgnoresDeletes=1)
-        await scene.down()
-        result.problems += [f"a resource of the person was deleted: {copy}" for copy in await chaos.missing_copies()]
-        await within(system, keeper.all_gone, result, "not all gone")
-        result.problems += [f"left over {row['kind']} {row['id']}" for row in await system.resources()]
-    mirrors = {row["id"] for row in await system.resources(everything=True) if row["kind"].endswith("Mirror")}
-    judge_writes(result, await system.writes(), copies | mirrors)
-    keeper.allowed |= chaos.renewable
-    result.problems += await _made_again(system, keeper, copies | mirrors) + await shown(system, person)
+        await harness.delete_under_faults()
+        await harness.check_all_deleted()
+    foreign |= {row["id"] for row in await system.resources(everything=True) if row["kind"].endswith("Mirror")}
+    await harness.check_writes(foreign)
+    user.allowed |= chaos.may_be_recreated
+    problems += await _created_twice(system, user, foreign) + await managed.find_leaked_secrets(system, person)
 
 
 def _manifests(subjects: list[str], with_consent: bool) -> list[Object]:
@@ -216,35 +196,36 @@ def _subject(kind: str) -> Object:
     return kinds.subject(kind, **({"connectionSecret": {"name": "out"}} if kind == "KMIP" else {}))
 
 
-async def _up(scene: Scene, person: Person, theirs: list[str]) -> None:
-    system, keeper, traffic = scene.system, scene.owner, scene.traffic
-    bodies = {kind: await properties_of(system, kind) for kind in theirs}
+async def _create_all(harness: ArubaHarness, person: managed.ConsoleUser, foreign_kinds: list[str]) -> None:
+    """Meanwhile, the person creates resources of these kinds and rotates the password, and the user edits objects."""
+    system, extras = harness.system, harness.plan.extras
+    bodies = {kind: await properties_of(system, kind) for kind in foreign_kinds}
 
-    async def make(seconds: float) -> None:
+    async def create_foreign(seconds: float) -> None:
         for kind, properties in bodies.items():
-            await traffic.next(scene.chance.choice(MOMENTS), seconds / 2)
+            await harness.traffic.wait_for(harness.rng.choice(MOMENTS), seconds / 2)
             [project] = await system.resources("Project")
             new = {"kind": kind, "name": "theirs", "projectId": project["id"], "properties": properties}
-            if (made := await system.cloud.post(f"{ADMIN_PATH}/resources", json=new)).is_success:
-                scene.note(f"the person makes {kind} {made.json()['id']}")
-                scene.chaos.copies.add(made.json()["id"])
+            if (response := await system.cloud.post(f"{ADMIN_PATH}/resources", json=new)).is_success:
+                harness.log(f"the person creates {kind} {response.json()['id']}")
+                harness.chaos.foreign.add(response.json()["id"])
 
-    async def beside(seconds: float) -> None:
-        work = [make(seconds), person.act(seconds, traffic, tuple({"rotate"} & {*scene.extras}))]
-        await together(*work, *([keeper.edit(seconds, traffic)] if "edit" in scene.extras else []))
+    async def meanwhile(seconds: float) -> None:
+        work = [create_foreign(seconds), person.act(seconds, tuple({"rotate"} & {*extras}))]
+        await run_concurrently(*work, *([harness.user.edit(seconds)] if "edit" in extras else []))
 
-    await scene.up(beside)
+    await harness.create_under_faults(meanwhile)
 
 
-async def _whole(system: System, keeper: Keeper, theirs: set[str]) -> bool:
+async def _all_match_cloud(system: System, user: ConsentingUser, foreign: set[str]) -> bool:
     """Checks that objects and resources match. Only a restore stays Ready without its record."""
-    if not await keeper.complete():
+    if not await user.all_active():
         return False
     rows = {row["id"] for row in await system.resources() if row["kind"] in SUBJECTS.keys() - RESTORES}
     items = [obj for obj in await system.objects() if obj["kind"] in SUBJECTS.keys() - RESTORES]
-    crons = {system.simulator.world.store.find(item).properties.get("cron") for item in rows - theirs}
-    same = crons - {None} == {item["spec"]["cron"] for item in keeper.wanted if item["kind"] == JOB}
-    return same and rows - theirs == {item["status"].get("resourceID") for item in items}
+    crons = {system.simulator.world.store.find(item).properties.get("cron") for item in rows - foreign}
+    same = crons - {None} == {item["spec"]["cron"] for item in user.wanted if item["kind"] == JOB}
+    return same and rows - foreign == {item["status"].get("resourceID") for item in items}
 
 
 async def _mirrors_taken(system: System) -> list[str]:
@@ -253,62 +234,53 @@ async def _mirrors_taken(system: System) -> list[str]:
     return [f"an object has the mirror {item}" for item in sorted(mirrors & ids)]
 
 
-async def _from_elsewhere(scene: Scene, manifests: list[Object], result: Result) -> None:
-    """Brings the objects back in other ways. None may create anything."""
-    system, saved = scene.system, deepcopy(await scene.system.objects())
+async def _apply_from_backups(harness: ArubaHarness, manifests: list[Object]) -> None:
+    """Applies the objects again, in a second cluster or as a copy. That may not create anything."""
+    system, extras, saved = harness.system, harness.plan.extras, deepcopy(await harness.system.objects())
     restore = next(
         (item for item in saved if item["kind"] in RESTORES and "resourceID" in item.get("status", ())), None
     )
-    if "second_cluster" in scene.extras:
-        await restored_elsewhere(system, result, scene.note)
-    if "restored" in scene.extras or (restore and scene.chance.random() < 0.3):
-        from_git = restore and "+" not in result.name and scene.chance.random() < 0.5
-        scene.note(f"a second cluster gets the objects from {'Git' if from_git else 'a backup'}")
-        await _in_second_cluster(system, manifests if from_git else saved, result)
-    if restore and "copied" in scene.extras:
-        scene.note("the restore is copied, and then deleted and applied again")
+    if "second_cluster" in extras:
+        await harness.check_restored_cluster()
+    if "restored" in extras or (restore and harness.rng.random() < 0.3):
+        from_git = restore and "+" not in harness.plan.objects and harness.rng.random() < 0.5
+        harness.log(f"a second cluster gets the objects from {'Git' if from_git else 'a backup'}")
+        items = [item for item in (manifests if from_git else saved) if "deletionTimestamp" not in item["metadata"]]
+        async with harness.second_cluster(("POST", "DELETE"), ARUBA_ADOPTION_POLICY="always") as second:
+            await allow_any_adoption(second)
+            await apply_backup(items, second)
+            await asyncio.sleep(80)
+    if restore and "copied" in extras:
+        harness.log("the restore is copied, and then deleted and applied again")
         kind = restore["kind"]
         await apply_backup([restore | {"metadata": restore["metadata"] | {"name": "again"}}], system)
         await system.delete(kind, name_of(restore))
-        await within(system, lambda: kinds.is_subject_gone(system, kind), result, "not all gone")
-        if result.problems:
+        await harness.expect(lambda: kinds.is_subject_gone(system, kind), "not all gone")
+        if harness.problems:
             return
         await system.apply(kinds.subject(kind))
-        await scene.chaos.storm(20.0, 2)
-        await scene.chaos.calm()
+        await harness.chaos.inject_faults(seconds=20.0, count=2)
+        await harness.chaos.end_faults()
         await system.patch(kind, "again", {"metadata": {"annotations": {DELETE_POLICY: "delete"}}})
         await system.delete(kind, "again")
 
 
-async def _in_second_cluster(system: System, items: list[Object], result: Result) -> None:
-    async def cloud(scope: Any, receive: Any, send: Any) -> None:
-        if scope["method"] in ("POST", "DELETE") and scope["path"] != token_path():
-            result.problems.append(f"a second cluster sent {scope['method']} {scope['path']}")
-        await system.simulator.app(scope, receive, send)
-
-    async with second_cluster(system, ARUBA_ADOPTION_POLICY="always") as second:
-        second.net.hosts[CLOUD] = cloud
-        await allow_any_adoption(second)
-        await apply_backup([item for item in items if "deletionTimestamp" not in item["metadata"]], second)
-        await asyncio.sleep(80)
-
-
-async def restores(system: System, kind: str) -> list[Object]:
+async def restore_requests(system: System, kind: str) -> list[Object]:
     """Returns the requests of this kind that have overwritten data, or may have."""
     posts = [call for call in await system.calls(method="POST") if call["path"].endswith(RESTORES[kind])]
-    return [call for call in posts if kind == "DBaaSRestore" or call["status"] not in REFUSED]
+    return [call for call in posts if kind == "DBaaSRestore" or call["status"] not in REFUSAL_STATUSES]
 
 
-async def _made_again(system: System, keeper: Keeper, others: set[str]) -> list[str]:
+async def _created_twice(system: System, user: ConsentingUser, others: set[str]) -> list[str]:
     ever = [row for row in await system.resources(everything=True) if row["id"] not in others]
-    made, allowed = Counter(row["kind"] for row in ever), Counter(kind for kind, _ in keeper.allowed)
+    created, allowed = Counter(row["kind"] for row in ever), Counter(kind for kind, _ in user.allowed)
     limits = {kind: allowed[kind] for kind in SUBJECTS if not kinds.KINDS[kind].recreate} | dict.fromkeys(RESTORES, 1)
-    problems = [f"{kind} was made {made[kind]} times" for kind, limit in limits.items() if made[kind] > limit]
+    problems = [f"{kind} was created {created[kind]} times" for kind, limit in limits.items() if created[kind] > limit]
     for kind in RESTORES:
-        if len(sent := await restores(system, kind)) > 1:
+        if len(sent := await restore_requests(system, kind)) > 1:
             problems.append(f"a {kind} was sent {len(sent)} times: {[call['status'] for call in sent]}")
     cron = {row["id"]: system.simulator.world.store.find(row["id"]).properties.get("cron") for row in ever}
-    doubled = [
+    duplicates = [
         (a, b) for a, b in find_duplicates(ever) if cron[a["id"]] == cron[b["id"]]
-    ]  # an edited job replaces its twin
-    return problems + [f"twins {a['kind']} {a['id']} {b['id']}" for a, b in doubled]
+    ]  # an edited job replaces its predecessor
+    return problems + [f"duplicates {a['kind']} {a['id']} {b['id']}" for a, b in duplicates]

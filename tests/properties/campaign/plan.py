@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from hooks.common.clock import seeded_random
+from hooks.common.clock import Random, seeded_random
 
-SETS = {
-    "groups": 90,  # "groups", "managed" and "resize" run a seed of the trial with that name
+STACKS = {
+    "groups": 90,  # "groups", "managed" and "resize" run a seed of the variant with that name
     "managed": 15,
     "resize": 15,
     "project": 220,  # a Project
@@ -30,7 +30,7 @@ SETS = {
 FAULTS = {
     "slow_post": 4,
     "lost_call": 4,
-    "bad_answer": 3,
+    "error_response": 3,
     "done_but_refused": 4,
     "throttled": 2,
     "revoked": 2,
@@ -46,19 +46,19 @@ FAULTS = {
     "wrong_key": 2,
     "lists_fail": 2,
 }
-"""The disturbances of `Chaos`, with their weights."""
+"""The faults, each a method of `Chaos`, with their weights."""
 EXTRAS = {
     "lag": 0.5,
     "replace": 0.5,
     "delete": 0.5,
     "second_cluster": 0.06,
     "deleted_in_use": 0.5,
-    "regret": 0.05,
+    "late_protection": 0.05,
     "edit_rule": 0.8,
     "edit_server": 0.8,
 }
 """What else a seed may contain, with its probability: a cloud that shows changes late, and actions of the user."""
-SHAPES: dict[str, tuple[object, ...]] = {
+LASTING_QUIRKS: dict[str, tuple[object, ...]] = {
     "serverInterfaces": ("withSubnet", "empty", "noSubnet"),
     "serverLinks": ("noGroups", "noVolumes", "noAddress", "empty", "null"),
     "backLinks": ("empty", "null"),
@@ -72,21 +72,31 @@ SHAPES: dict[str, tuple[object, ...]] = {
 """Quirks that the cloud of a seed may have from start to end. `Chaos` sets those that come and go."""
 
 
-def shape_of(seed: int) -> dict[str, object]:
+def draw_lasting_quirks(seed: int) -> dict[str, object]:
     """Returns the lasting quirks. Each of the first three is on in two of three seeds, each other in one of four."""
-    chance = seeded_random(seed + 2**33)
-    shares = {name: 2 / 3 if number < 3 else 1 / 4 for number, name in enumerate(SHAPES)}
-    return {name: chance.choice(values) for name, values in SHAPES.items() if chance.random() < shares[name]}
+    rng = seeded_random(seed + 2**33)
+    shares = {name: 2 / 3 if number < 3 else 1 / 4 for number, name in enumerate(LASTING_QUIRKS)}
+    return {name: rng.choice(values) for name, values in LASTING_QUIRKS.items() if rng.random() < shares[name]}
 
 
 class Plan(NamedTuple):
+    """The name of a seed's set of objects, its kinds of faults, and what else happens in it."""
+
     objects: str
     faults: tuple[str, ...]
     extras: tuple[str, ...]
 
 
-def plan_of(seed: int) -> Plan:
-    chance = seeded_random(seed + 2**32)
-    [objects] = chance.choices(list(SETS), list(SETS.values()))
-    faults = chance.choices(list(FAULTS), list(FAULTS.values()), k=chance.choice((1, 2, 2, 3, 3, 4, 6, 100)))
-    return Plan(objects, tuple(faults), tuple(name for name, share in EXTRAS.items() if chance.random() < share))
+def draw_faults(rng: Random, weights: dict[str, int]) -> tuple[str, ...]:
+    """Returns a few kinds of faults, or with 100 draws nearly all."""
+    return tuple(rng.choices(list(weights), list(weights.values()), k=rng.choice((1, 2, 2, 3, 3, 4, 6, 100))))
+
+
+def draw_extras(rng: Random, shares: dict[str, float]) -> tuple[str, ...]:
+    return tuple(name for name, share in shares.items() if rng.random() < share)
+
+
+def draw_plan(seed: int) -> Plan:
+    rng = seeded_random(seed + 2**32)  # each offset gives a seed another independent sequence of numbers
+    [objects] = rng.choices(list(STACKS), list(STACKS.values()))
+    return Plan(objects, draw_faults(rng, FAULTS), draw_extras(rng, EXTRAS))

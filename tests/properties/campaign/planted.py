@@ -1,143 +1,80 @@
-"""Faults that the campaign must find. Each takes one guard out of the operator, by replacing a function."""
+"""Faults that the default variant must notice. Each takes one guard out of the Aruba operator."""
 
 from __future__ import annotations
 
-import inspect
-import sys
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
 from datetime import timedelta
-from pkgutil import resolve_name
-from typing import Any, NamedTuple
-from unittest.mock import patch
 
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.ownership import Ownership
 from hooks.aruba.model.annotations import CreateMark
-from tests.properties.campaign.plan import SETS, plan_of
+from tests.properties.driver.planted import PlantedFault, always, wrong_result
 from tests.support.time import EPOCH
 
-
-class Planted(NamedTuple):
-    function: str
-    """`module:name`, below the package of its operator unless it begins with `hooks.`."""
-    returns: Callable[..., Any]
-    """Receives the true result and the positional arguments, and returns the wrong result."""
-    finding: str
-    """A pattern for what the campaign must report. A mere crash is no finding."""
-    likely: str
-    """Words of the plans that are tried first. They only save time."""
-
-
-SEARCHED = range(1, 1001)
-"""More seeds than the CI's campaign has. The test runs the one that notices a fault also without that fault."""
-HARM = "twins|left over|not all gone"
-"""A resource exists twice, or has lost its object. In a project, it then also keeps the project from going."""
-PLANTED = {
-    "the fence records no attempt": Planted("model.annotations:mark_attempt", lambda *_: {}, HARM, "slow_post restart"),
-    "a create is repeated within its window": Planted(
-        "model.annotations:CreateAttempt.mark",
-        lambda mark, *_: CreateMark.EXPIRED if mark is CreateMark.RECENT else mark,
+HARM = "^(duplicates|left over|not all gone)"
+"""A resource exists twice, or has lost its object. In a project, it then also blocks the project's deletion."""
+_NOT_SENT = wrong_result(lambda failure, *_: failure._replace(sent=False))
+FAULTS = {
+    "the fence records no attempt": PlantedFault("aruba.model.annotations:mark_attempt", always({}), 272, HARM),
+    "a create is repeated within its window": PlantedFault(
+        "aruba.model.annotations:CreateAttempt.mark",
+        wrong_result(lambda mark, *_: CreateMark.EXPIRED if mark is CreateMark.RECENT else mark),
+        18,
         HARM,
-        "lost_call lag",
     ),
-    "a lost mark is not restored": Planted(
-        "engine.decide.step:_is_mark_lost", lambda *_: False, "not all", "replace bad_answer"
+    "a lost mark is not restored": PlantedFault(
+        "aruba.engine.decide.step:_is_mark_lost", always(False), 517, "^not all"
     ),
-    "a refusal counts before listings can disagree": Planted(
-        "model.annotations:listing_delay", lambda *_: timedelta(0), HARM, "done_but_refused lag"
+    "a refusal counts before listings can disagree": PlantedFault(
+        "aruba.model.annotations:listing_delay", always(timedelta(0)), 507, HARM
     ),
-    "a request without a response counts as not sent": Planted(
-        "cloud.errors:connection_failure", lambda failure, *_: failure._replace(sent=False), HARM, "lost_call lag"
+    "a lost response counts as not sent": PlantedFault("aruba.cloud.errors:connection_failure", _NOT_SENT, 109, HARM),
+    "a gateway's error counts as a refusal": PlantedFault("aruba.cloud.errors:classify_response", _NOT_SENT, 507, HARM),
+    "any failed write is repeated": PlantedFault("aruba.cloud.errors:is_connect_error", always(True), 262, HARM),
+    "a rejected token is kept": PlantedFault("aruba.cloud.errors:is_unauthorized", always(False), 284, "^not all"),
+    "the owner tag is ignored": PlantedFault("aruba.engine.observe.resource:_match_by_tag", always(None), 262, HARM),
+    "an old listing proves absence": PlantedFault(
+        "aruba.engine.observe.freshness:fresh_since_by_tag",
+        wrong_result(lambda since, *_: since and EPOCH),
+        239,
+        f"{HARM}|^not all Active",
     ),
-    "the error of a gateway counts as a refusal": Planted(
-        "cloud.errors:classify_response", lambda failure, *_: failure._replace(sent=False), HARM, "done_but_refused lag"
+    "a new resource that is not shown yet counts as gone": PlantedFault(
+        "aruba.engine.decide.step:_is_absence_trusted", always(True), 16, HARM
     ),
-    "the client repeats any failed write": Planted(
-        "cloud.errors:is_connect_error", lambda *_: True, HARM, "done_but_refused"
+    "every 404 is believed": PlantedFault("aruba.engine.observe.not_found:confirm_not_found", always(None), 90, HARM),
+    "the account is forgotten": PlantedFault("aruba.engine.observe.not_found:_recorded_account", always(""), 96, HARM),
+    "the owner tag alone proves ownership": PlantedFault(
+        "aruba.engine.observe.ownership:ownership_of",
+        wrong_result(lambda ownership, ctx, live: Ownership.OURS if ctx.owner_tag in live.tags else ownership),
+        803,
+        "^a foreign resource|^not all Active",
     ),
-    "a rejected token is kept": Planted("cloud.errors:is_unauthorized", lambda *_: False, "not all", "revoked"),
-    "nobody looks for the owner tag": Planted(
-        "engine.observe.resource:_match_by_tag", lambda *_: None, HARM, "done_but_refused"
+    "a resource without tags is given up": PlantedFault(
+        "aruba.engine.observe.ownership:_ownership_of_recorded",
+        wrong_result(lambda ownership, _, live: ownership if live.tags else Ownership.OTHERS),
+        124,
+        "^not all|^left over",
     ),
-    "an old listing proves absence": Planted(
-        "engine.observe.freshness:fresh_since_by_tag",
-        lambda since, *_: since and EPOCH,
-        f"{HARM}|not all Active",
-        "lost_call lag project",
+    "a restored cluster acts": PlantedFault(
+        "aruba.engine.decide.step:restrict_step", wrong_result(lambda _, step, *__: step), 80, "^a second cluster"
     ),
-    "a new resource that is not shown yet counts as gone": Planted(
-        "engine.decide.step:_is_absence_trusted", lambda *_: True, HARM, "lag delete"
-    ),
-    "every 404 is believed": Planted("engine.observe.not_found:confirm_not_found", lambda *_: None, HARM, "wrong_key"),
-    "the account of a resource is forgotten": Planted(
-        "engine.observe.not_found:_recorded_account", lambda *_: "", HARM, "wrong_key project"
-    ),
-    "the owner tag alone proves ownership": Planted(
-        "engine.observe.ownership:ownership_of",
-        lambda whose, ctx, live: Ownership.OURS if ctx.owner_tag in live.tags else whose,
-        "a copy|not all Active",
-        "copied_in_console address",
-    ),
-    "a resource without tags is given up": Planted(
-        "engine.observe.ownership:_ownership_of_recorded",
-        lambda whose, _, live: whose if live.tags else Ownership.OTHERS,
-        "not all|left over",
-        "tags_removed",
-    ),
-    "a restored cluster acts": Planted(
-        "engine.decide.step:restrict_step", lambda _, step, *__: step, "a restored copy", "second_cluster"
-    ),
-    "a deletion does not wait for a create in flight": Planted(
-        "engine.decide.step:_decide_delete",
-        lambda step, s: Step.DONE if s.resource.name == "NOT_FOUND" else step,
+    "a deletion does not wait for a create in flight": PlantedFault(
+        "aruba.engine.decide.step:_decide_delete",
+        wrong_result(lambda step, situation: Step.DONE if situation.resource.name == "NOT_FOUND" else step),
+        22,
         HARM,
-        "delete lag project",
     ),
-    "a write trusts the hook call": Planted(
-        "engine.act.stale_calls:check_before_write", lambda *_: None, "deleted although protected", "regret project"
+    "a write trusts the hook call": PlantedFault(
+        "aruba.engine.act.stale_calls:check_before_write", always(None), 76, "^deleted although protected"
     ),
-    "children are not deleted": Planted(
-        "engine.observe.dependents:list_dependents", lambda *_: Dependents(), "not all gone", "key"
+    "children are not deleted": PlantedFault(
+        "aruba.engine.observe.dependents:list_dependents", always(Dependents()), 25, "^not all gone"
     ),
-    "users do not hold a deletion": Planted(
-        "engine.observe.dependents:_sort_dependents",
-        lambda found, *_: found._replace(users=(), outside_users=()),
-        "taken from its server",
-        "deleted_in_use server",
+    "users do not block a deletion": PlantedFault(
+        "aruba.engine.observe.dependents:_sort_dependents",
+        wrong_result(lambda found, *_: found._replace(users=(), outside_users=())),
+        406,
+        "^taken from its server",
     ),
 }
-
-
-def seeds_for(fault: Planted) -> list[int]:
-    """Returns the seeds to try: first those with the likely words, few other faults and few objects."""
-
-    def rank(seed: int) -> tuple[int, bool, int]:
-        plan = plan_of(seed)
-        missing = set(fault.likely.split()) - {plan.objects, *plan.faults, *plan.extras}
-        return len(missing), SETS[plan.objects] < 50, len(set(plan.faults))
-
-    return sorted((seed for seed in SEARCHED if plan_of(seed).objects not in ("groups", "managed", "resize")), key=rank)
-
-
-@contextmanager
-def planted(fault: Planted, operator: str = "aruba") -> Iterator[None]:
-    """Replaces the function in all modules that have imported it. Raises an error if it no longer exists."""
-    resolve_name(f"hooks.{operator}.operator")  # a module that is imported later would keep the replacement
-    real = resolve_name(fault.function if fault.function.startswith("hooks.") else f"hooks.{operator}.{fault.function}")
-
-    def wrong(*given: Any, **named: Any) -> Any:
-        return fault.returns(real(*given, **named), *given)
-
-    async def wrong_later(*given: Any, **named: Any) -> Any:
-        return fault.returns(await real(*given, **named), *given)
-
-    places = [module for name, module in sys.modules.items() if name.startswith("hooks.")]
-    places.append(resolve_name(f"{real.__module__}:{real.__qualname__.rpartition('.')[0]}"))  # the class of a method
-    replacement = wrong_later if inspect.iscoroutinefunction(real) else wrong
-    with ExitStack() as stack:
-        for place in places:
-            if vars(place).get(real.__name__) is real:
-                stack.enter_context(patch.object(place, real.__name__, replacement))
-        yield

@@ -1,5 +1,4 @@
-"""Fault schedules for the Component operator: `make campaign OPERATOR=component SEEDS=200`."""
+"""The campaign of the Component operator: `make campaign OPERATOR=component SEEDS=200`.
 
-from tests.properties.component_campaign.trial import trial
-
-__all__ = ["trial"]
+`seeds` runs one seed with one of the three users and with `chaos`. The three observers check each write.
+"""

@@ -1,4 +1,4 @@
-"""Random manifests for the Components of a trial. Each set is valid, and only `shared` can be in two of them."""
+"""Random manifests for the Components of a seed. Each set is valid, and only `shared` can be in two of them."""
 
 from __future__ import annotations
 
@@ -13,37 +13,37 @@ from tests.support.types import Object
 
 SHARED = "shared"
 """Name of the ConfigMap that all Components can ask for."""
-PASSWORD = "-password"
+PASSWORD_SUFFIX = "-password"
 """Ends the name of each Secret with a generated value."""
-UPDATE = ("ssa-override", "ssa-merge", "replace", "recreate")
+UPDATE_POLICIES = ("ssa-override", "ssa-merge", "replace", "recreate")
 
 
-def draw(owner: str, chance: Random, containers: float = 0.4) -> list[Object]:
-    """Returns a set with random contents, waves and policies. `containers` is the share with a Namespace."""
-    found = [_object("v1", "ConfigMap", f"{owner}-{index}", chance, data=_data(chance)) for index in range(3)]
-    found.append(_object("v1", "Secret", owner, chance, stringData=_data(chance)))
-    found.append(_object("apps/v1", "Deployment", owner, chance, spec=_workload(owner)))
-    found.append(_object("v1", "ConfigMap", SHARED, chance, data={"of": owner}))
-    always = chance.choice(found[:3])  # an empty source is refused
-    found = [item for item in found if item is always or chance.random() < 0.55]
+def draw_manifests(owner: str, rng: Random, namespace_share: float = 0.4) -> list[Object]:
+    """Returns a set with random contents, waves and policies. `namespace_share` is the share with a Namespace."""
+    found = [_object("v1", "ConfigMap", f"{owner}-{index}", rng, data=_data(rng)) for index in range(3)]
+    found.append(_object("v1", "Secret", owner, rng, stringData=_data(rng)))
+    found.append(_object("apps/v1", "Deployment", owner, rng, spec=_deployment_spec(owner)))
+    found.append(_object("v1", "ConfigMap", SHARED, rng, data={"of": owner}))
+    always = rng.choice(found[:3])  # an empty source is refused
+    found = [item for item in found if item is always or rng.random() < 0.55]
     for item in found:
-        if item["metadata"]["name"] != SHARED and chance.random() < 0.1:
+        if item["metadata"]["name"] != SHARED and rng.random() < 0.1:
             item["metadata"]["annotations"][PREFIX + "delete-policy"] = "orphan"
         if item["kind"] == "Deployment":
-            item["metadata"]["annotations"][READY_AFTER] = chance.choice(("0s", "1s", "4s"))
-    if chance.random() < 0.4:
-        job = _object("batch/v1", "Job", f"{owner}-{chance.randint(0, 1)}", chance, spec=_job())
-        job["metadata"]["annotations"][PREFIX + "purge-order"] = str(chance.randint(0, 2))
+            item["metadata"]["annotations"][READY_AFTER] = rng.choice(("0s", "1s", "4s"))
+    if rng.random() < 0.4:
+        job = _object("batch/v1", "Job", f"{owner}-{rng.randint(0, 1)}", rng, spec=_job_spec())
+        job["metadata"]["annotations"][PREFIX + "purge-order"] = str(rng.randint(0, 2))
         found.append(job)
-    if chance.random() < containers:
-        found += _namespace(owner, chance)
-    if chance.random() < 0.4:
-        found += _definition(owner, chance)
-    chance.shuffle(found)
+    if rng.random() < namespace_share:
+        found += _namespace_with_object(owner, rng)
+    if rng.random() < 0.4:
+        found += _crd_with_instance(owner, rng)
+    rng.shuffle(found)
     return found
 
 
-def text(manifests: list[Object]) -> str:
+def as_file(manifests: list[Object]) -> str:
     """Returns the manifests as a file of a Blueprint."""
     return "\n---\n".join(map(json.dumps, manifests))
 
@@ -56,30 +56,31 @@ def key_of(manifest: Object) -> Key:
 
 
 def is_purged(manifest: Object) -> bool:
+    """Whether the operator deletes the object again after it has completed."""
     return PREFIX + "purge-order" in manifest["metadata"]["annotations"]
 
 
-def _object(api_version: str, kind: str, name: str, chance: Random, **fields: Any) -> Object:
+def _object(api_version: str, kind: str, name: str, rng: Random, **fields: Any) -> Object:
     annotations = {
-        PREFIX + "apply-order": str(chance.randint(0, 2)),
-        PREFIX + "delete-order": str(chance.randint(-2, 0)),
-        PREFIX + "update-policy": chance.choice(UPDATE),
-        PREFIX + "reconcile-policy": chance.choice(("on-object-change", "on-object-or-component-change")),
+        PREFIX + "apply-order": str(rng.randint(0, 2)),
+        PREFIX + "delete-order": str(rng.randint(-2, 0)),
+        PREFIX + "update-policy": rng.choice(UPDATE_POLICIES),
+        PREFIX + "reconcile-policy": rng.choice(("on-object-change", "on-object-or-component-change")),
     }
     return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "annotations": annotations}, **fields}
 
 
-def _namespace(owner: str, chance: Random) -> list[Object]:
+def _namespace_with_object(owner: str, rng: Random) -> list[Object]:
     """Returns a Namespace and an object in it, which is applied later and deleted earlier."""
-    space = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": owner, "annotations": {}}}
-    inner = _object("v1", "ConfigMap", "inner", chance, data=_data(chance))
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": owner, "annotations": {}}}
+    inner = _object("v1", "ConfigMap", "inner", rng, data=_data(rng))
     inner["metadata"]["namespace"] = owner
-    return [inner, space]
+    return [inner, namespace]
 
 
-def _definition(owner: str, chance: Random) -> list[Object]:
+def _crd_with_instance(owner: str, rng: Random) -> list[Object]:
     """Returns a CustomResourceDefinition with an instance. Some instances are in a version that other sets lack."""
-    group, instance = f"{owner}.example.com", _object("", "Widget", "w", chance, spec=_data(chance))
+    group, instance = f"{owner}.example.com", _object("", "Widget", "w", rng, spec=_data(rng))
     versions = ("v1", "v1beta1") if instance["spec"]["value"] == "1" else ("v1",)
     instance["apiVersion"] = f"{group}/{versions[-1]}"
     if len(versions) > 1:  # so that it is pruned after its version is removed
@@ -95,24 +96,19 @@ def _definition(owner: str, chance: Random) -> list[Object]:
         ],
     }
     meta = {"name": f"widgets.{group}", "annotations": {}}
-    definition = {
-        "apiVersion": "apiextensions.k8s.io/v1",
-        "kind": "CustomResourceDefinition",
-        "metadata": meta,
-        "spec": spec,
-    }
-    return [instance, definition]
+    crd = {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": meta, "spec": spec}
+    return [instance, crd]
 
 
-def _data(chance: Random) -> dict[str, str]:
-    return {"value": str(chance.randint(1, 3))}
+def _data(rng: Random) -> dict[str, str]:
+    return {"value": str(rng.randint(1, 3))}
 
 
-def _workload(name: str) -> Object:
+def _deployment_spec(name: str) -> Object:
     labels = {"app": name}
     pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "main"}]}}
     return {"selector": {"matchLabels": labels}, "template": pod}
 
 
-def _job() -> Object:
+def _job_spec() -> Object:
     return {"template": {"spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "main"}]}}}

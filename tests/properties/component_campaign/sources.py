@@ -1,4 +1,4 @@
-"""The files of a source with a generated password, whole or as a failed edit leaves them."""
+"""The files of a source with a generated password, either intact or as a failed edit leaves them."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ import yaml
 
 from hooks.common.clock import Random
 from hooks.component.model.names import PREFIX, RESOURCE_POLICY
-from tests.properties.component_campaign.manifests import PASSWORD
-from tests.properties.component_campaign.observer import is_kept
+from tests.properties.component_campaign.inventory_observer import is_kept
+from tests.properties.component_campaign.manifests import PASSWORD_SUFFIX
 from tests.support.types import Object
 
 OPTIONAL_API = "networking.k8s.io/v1"
@@ -20,12 +20,12 @@ DAMAGES = ("no files", "only a README", "zero bytes", "a lost ---", "a file that
 class Source:
     """A chart or a plain folder, in JSON or in block style. `fixed` are the objects that each version has."""
 
-    def __init__(self, owner: str, chance: Random, chart: bool) -> None:
-        self._chance = chance
+    def __init__(self, owner: str, rng: Random, chart: bool) -> None:
+        self._rng = rng
         self._chart = chart
-        self._json = chance.random() < 0.3
-        password = _plain("Secret", owner + PASSWORD, stringData={"word": "{{ randAlphaNum 20 }}"})
-        self.fixed = [password, *([_plain("ConfigMap", f"{owner}-optional")] if self._chart else [])]
+        self._json = rng.random() < 0.3
+        password = _manifest("Secret", owner + PASSWORD_SUFFIX, stringData={"word": "{{ randAlphaNum 20 }}"})
+        self.fixed = [password, *([_manifest("ConfigMap", f"{owner}-optional")] if self._chart else [])]
 
     def adapt(self, manifest: Object) -> None:
         """Removes the operator's annotations, which a chart must not set, and keeps an object in Helm's way."""
@@ -36,12 +36,12 @@ class Source:
     def files(self, manifests: list[Object], damage: str = "") -> dict[str, str]:
         """Returns the files for at least two manifests, and for the fixed objects."""
         documents = [json.dumps(manifest) + "\n" if self._json else yaml.safe_dump(manifest) for manifest in manifests]
-        place = self._chance.randint(1, len(documents) - 1)
-        head, tail = "---\n".join(documents[:place]), "---\n".join(documents[place:])
+        split_at = self._rng.randint(1, len(documents) - 1)
+        head, tail = "---\n".join(documents[:split_at]), "---\n".join(documents[split_at:])
         # After an opening quote, the rest is invalid. What is still valid cannot be told from an edit.
         cut = tail[: tail.index('"') + 3] if self._json else "apiVersion: 'v"
-        whole = {"a lost ---": head + tail, "a file that is cut off": f"{head}---\n{cut}"}
-        files = {"all.yaml": whole.get(damage, f"{head}---\n{tail}"), "password.yaml": json.dumps(self.fixed[0])}
+        damaged = {"a lost ---": head + tail, "a file that is cut off": f"{head}---\n{cut}"}
+        files = {"all.yaml": damaged.get(damage, f"{head}---\n{tail}"), "password.yaml": json.dumps(self.fixed[0])}
         if self._chart:
             condition = f'if .Capabilities.APIVersions.Has "{OPTIONAL_API}"'
             files["optional.yaml"] = f"{{{{ {condition} }}}}\n{json.dumps(self.fixed[1])}\n{{{{ end }}}}\n"
@@ -53,5 +53,5 @@ class Source:
         return {"no files": {}, "only a README": {"README.md": "# App"}}.get(damage, files)
 
 
-def _plain(kind: str, name: str, **fields: object) -> Object:
+def _manifest(kind: str, name: str, **fields: object) -> Object:
     return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "annotations": {}}, **fields}

@@ -1,5 +1,6 @@
 """The campaign of what people do with resources that hold data: `make campaign OPERATOR=data`.
 
-`trial` plays one seed. The user's actions are in `renames`, `restores`, `situations` and `removals`. `expectations`
-says what a removal asks for, and `observer` compares that with the simulated cloud. Neither uses the engine.
+`seeds` runs one seed as a series of episodes. An episode is one task of the user, such as a rename, with its checks.
+The episodes are in `renames`, `restores` and `removals`. `expectations` says what a removal asks for, and `observer`
+compares that with the simulated cloud. Neither uses the engine.
 """

@@ -4,61 +4,57 @@ from __future__ import annotations
 
 import asyncio
 from base64 import b64decode
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
 from hooks.common.clock import seeded_random
 from hooks.fakes.aruba_cloud import Simulator
 from hooks.fakes.lean_client import LeanClient
-from tests.properties.campaign.chaos import Chaos, Lagging
+from tests.properties.campaign.chaos import Chaos
+from tests.properties.campaign.harness import ArubaHarness, running_harness
 from tests.properties.campaign.plan import Plan
-from tests.properties.campaign.replicas import Replicas
-from tests.properties.campaign.result import Result
-from tests.properties.campaign.traffic import Traffic
-from tests.properties.campaign.trial import hooks_were_well
 from tests.properties.data_campaign.repository import PREFIX, Change, identity
-from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
+from tests.properties.driver.result import Result
+from tests.support.system import CLOUD, DIRECT_CLOUD
 from tests.support.types import Object
+
+FAULTS = {"restart": 6, "lost_call": 4, "error_response": 1, "second_replica": 1, "kube_outage": 1, "lists_fail": 1}
+"""The faults of `Chaos` that this campaign uses, with their weights."""
 
 USERS_API = "behind.kube.test"
 """A second host name of the Kubernetes API. An outage must not stretch the user's commit."""
-OF_USERS = ("moved-from", "resource-name", "resource-id", "delete-policy", "deletion-protection")
+USER_ANNOTATIONS = ("moved-from", "resource-name", "resource-id", "delete-policy", "deletion-protection")
 MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
-class Cluster:
-    def __init__(self, system: System, delivery: Lagging, plan: Plan, note: Callable[[str], None]) -> None:
-        self.system = system
-        self.note = note
-        self.chance = seeded_random(system.seed + 3)
-        self.replicas = Replicas(system, seeded_random(system.seed + 2))
-        self.traffic = Traffic(system.net)
-        self.chaos = Chaos(
-            system, self.replicas, delivery, self.chance, plan=plan, traffic=self.traffic, prey=frozenset(), note=note
-        )
+class DataCluster:
+    def __init__(self, harness: ArubaHarness) -> None:
+        system = self.system = harness.system
+        self.rng = harness.rng = seeded_random(system.seed + 3)
+        self.log, self.replicas, self.chaos = harness.log, harness.replicas, Chaos(harness)
         system.net.hosts[USERS_API] = system.kubernetes.app
         system.kube = LeanClient(transport=system.net, base_url=f"http://{USERS_API}", timeout=30)
 
     @asynccontextmanager
-    async def disturbed(self, seconds: float) -> AsyncIterator[None]:
+    async def with_faults(self, seconds: float) -> AsyncIterator[None]:
         """Causes faults for about this time. In one case of five, the webhooks are also down during the block."""
-        down = self.chance.random() < 0.2
+        down = self.rng.random() < 0.2
         if down:
-            self.note("the webhooks are down")
+            self.log("the webhooks are down")
             self.replicas.kill(at_once=True)
             yield
-            await asyncio.sleep(self.chance.choice((0.0, 7.0, 40.0)))
-            self.note("the webhooks are back")
-            self.replicas.ensure()
-        storm = asyncio.ensure_future(self.chaos.storm(seconds, self.chance.randint(0, 4)))
+            await asyncio.sleep(self.rng.choice((0.0, 7.0, 40.0)))
+            self.log("the webhooks are back")
+            self.replicas.ensure_running()
+        faults = asyncio.ensure_future(self.chaos.inject_faults(seconds, self.rng.randint(0, 4)))
         try:
             if not down:
                 yield
-            await storm
+            await faults
         finally:
-            storm.cancel()
-        await self.chaos.calm()
+            faults.cancel()
+        await self.chaos.end_faults()
 
     async def objects(self) -> dict[tuple[str, str, str], Object]:
         return {identity(item): item for item in await self.system.objects()}
@@ -67,34 +63,34 @@ class Cluster:
         """Sends one request of a commit. An object that its owner has already deleted is no error."""
         before, after = change
         if after is None:
-            self.note(f"delete {_described(before)}")
+            self.log(f"delete {_describe(before)}")
             response = await self.system.kube.delete(self.url(before))
         elif before is None:
-            self.note(f"create {_described(after)} {_short(after['metadata'].get('annotations', {}))}")
+            self.log(f"create {_describe(after)} {_user_annotations(after['metadata'].get('annotations', {}))}")
             response = await self.system.kube.post(self.system.path(after), json=after)
         else:
             spec = _merge_patch(before["spec"], after["spec"])
             annotations = _merge_patch(*(item["metadata"].get("annotations", {}) for item in change))
-            self.note(f"edit {_described(after)} {spec | _short(annotations)}")
+            self.log(f"edit {_describe(after)} {spec | _user_annotations(annotations)}")
             patch = {"metadata": {"annotations": annotations}, "spec": spec}
             response = await self.system.kube.patch(self.url(after), json=patch, headers=MERGE)
         assert response.is_success or (before and response.status_code == 404), response.text
 
     async def restore(self, item: Object) -> bool:
         """Creates a saved object. Like kubectl and Velero, it skips a copy that its schedule has already recovered."""
-        self.note(f"create {_described(item)} {_short(item['metadata'].get('annotations', {}))}")
+        self.log(f"create {_describe(item)} {_user_annotations(item['metadata'].get('annotations', {}))}")
         response = await self.system.kube.post(self.system.path(item), json=item)
         is_copy = f"{PREFIX}schedule" in item["metadata"].get("labels", {})
         assert response.is_success or (is_copy and response.status_code == 409), response.text
         return response.is_success
 
     async def annotate(self, item: Object, annotations: dict[str, str | None]) -> None:
-        self.note(f"annotate {_described(item)} {annotations}")
+        self.log(f"annotate {_describe(item)} {annotations}")
         await self._annotate(self.url(item), annotations)
 
     async def annotate_namespace(self, name: str, annotations: dict[str, str | None]) -> None:
         if annotations:
-            self.note(f"annotate the Namespace {name} {annotations}")
+            self.log(f"annotate the Namespace {name} {annotations}")
             await self._annotate(f"/api/v1/namespaces/{name}", annotations)
 
     async def _annotate(self, url: str, annotations: dict[str, str | None]) -> None:
@@ -103,11 +99,11 @@ class Cluster:
         assert response.status_code in (200, 404), response.text
 
     async def remove_finalizers(self, item: Object) -> None:
-        self.note(f"remove the finalizers of {_described(item)}")
+        self.log(f"remove the finalizers of {_describe(item)}")
         await self.system.kube.patch(self.url(item), json={"metadata": {"finalizers": None}}, headers=MERGE)
 
     async def delete_namespace(self, name: str) -> None:
-        self.note(f"delete the Namespace {name}")
+        self.log(f"delete the Namespace {name}")
         response = await self.system.kube.delete(f"/api/v1/namespaces/{name}")
         assert response.is_success, response.text
 
@@ -125,23 +121,19 @@ class Cluster:
 
 @asynccontextmanager
 async def running_cluster(
-    seed: int, cloud: Simulator, plan: Plan, result: Result, note: Callable[[str], None], **options: Any
-) -> AsyncIterator[Cluster]:
+    seed: int, cloud: Simulator, plan: Plan, result: Result, **options: Any
+) -> AsyncIterator[DataCluster]:
     """Starts an empty cluster that uses this cloud. At its end, it adds its problems and its trace to the result."""
-    delivery = Lagging(seeded_random(seed + 1))
-    async with running_system(seed=seed, delivery=delivery, **options) as system:
-        system.simulator = cloud
-        system.net.hosts |= {CLOUD: cloud.app, DIRECT_CLOUD: cloud.app}
-        cluster = Cluster(system, delivery, plan, note)
+    async with running_harness(seed, plan, result, **options) as harness:
+        harness.system.simulator = cloud
+        harness.system.net.hosts |= {CLOUD: cloud.app, DIRECT_CLOUD: cloud.app}
         try:
-            yield cluster
+            yield DataCluster(harness)
         finally:
-            cluster.replicas.end()
-            hooks_were_well(system, cluster.replicas, result)
-            result.digest += cluster.traffic.digest
+            result.digest += harness.traffic.digest
 
 
-def _described(item: Object) -> str:
+def _describe(item: Object) -> str:
     kind, name, namespace = identity(item)
     return f"{kind} {namespace}/{name}"
 
@@ -150,6 +142,6 @@ def _merge_patch(before: Object, after: Object) -> Object:
     return {key: after.get(key) for key in before | after if before.get(key) != after.get(key)}
 
 
-def _short(annotations: Object) -> Object:
+def _user_annotations(annotations: Object) -> Object:
     """Leaves out the annotations that the operator has written to a saved object."""
-    return {name: annotations[PREFIX + name] for name in OF_USERS if PREFIX + name in annotations}
+    return {name: annotations[PREFIX + name] for name in USER_ANNOTATIONS if PREFIX + name in annotations}

@@ -2,42 +2,42 @@
 
 from __future__ import annotations
 
+from tests.properties.data_campaign.harness import DataHarness
 from tests.properties.data_campaign.repository import TENANT, Entry
-from tests.properties.data_campaign.scene import Scene
 
-MADE_FOR = {"DBaaS": "DBaaSDatabase", "KMS": "KMSKey", "BlockStorage": "Snapshot", "Project": "BlockStorage"}
+MANUAL_KINDS = {"DBaaS": "DBaaSDatabase", "KMS": "KMSKey", "BlockStorage": "Snapshot", "Project": "BlockStorage"}
 """The kind that the person creates in a resource, or from it."""
 
 
-async def create_unmanaged(scene: Scene, places: list[Entry]) -> None:
-    candidates = [entry for entry in places if entry.kind in MADE_FOR]
-    [base] = scene.chance.choices(candidates, [1 if entry.kind == "Project" else 4 for entry in candidates])
-    kind = MADE_FOR[base.kind]
+async def create_unmanaged(harness: DataHarness, places: list[Entry]) -> None:
+    candidates = [entry for entry in places if entry.kind in MANUAL_KINDS]
+    [base] = harness.rng.choices(candidates, [1 if entry.kind == "Project" else 4 for entry in candidates])
+    kind = MANUAL_KINDS[base.kind]
     owner, uses = ("project", (base.role,)) if kind == "Snapshot" else (base.role, ())
-    properties = {"volume": {"uri": scene.observer.resource(base).uri}} if kind == "Snapshot" else {}
-    await _create(scene, Entry("manual", kind, "manual", "manual", owner, uses=uses, has_manifest=False), properties)
+    properties = {"volume": {"uri": harness.observer.resource(base).uri}} if kind == "Snapshot" else {}
+    await _create(harness, Entry("manual", kind, "manual", "manual", owner, uses=uses, has_manifest=False), properties)
 
 
-async def create_and_adopt_volume(scene: Scene) -> None:
+async def create_and_adopt_volume(harness: DataHarness) -> None:
     spec = {"tenant": TENANT, "sizeGB": 10}
     entry = Entry("legacy", "BlockStorage", "legacy", "legacy", "project", spec, {"projectReference": "project"})
-    before = scene.git.manifests()
-    await _create(scene, entry, {"dataCenter": "ITBG-1"})
-    entry.adopted, entry.annotations = True, {"resource-id": scene.observer.resource(entry).id}
-    await scene.send(scene.git.changes_since(before))
-    await scene.until(scene.not_ready)
+    before = harness.git.manifests()
+    await _create(harness, entry, {"dataCenter": "ITBG-1"})
+    entry.adopted, entry.annotations = True, {"resource-id": harness.observer.resource(entry).id}
+    await harness.send(harness.git.changes_since(before))
+    await harness.until(harness.find_difference)
 
 
-async def delete(scene: Scene, entry: Entry) -> None:
-    scene.note(f"delete {entry} in the console")
-    await scene.cluster.system.admin("DELETE", f"resources/{scene.observer.resource(entry).id}")
+async def delete(harness: DataHarness, entry: Entry) -> None:
+    harness.log(f"delete {entry} in the console")
+    await harness.cluster.system.admin("DELETE", f"resources/{harness.observer.resource(entry).id}")
 
 
-async def _create(scene: Scene, entry: Entry, properties: dict[str, object]) -> None:
-    scene.note(f"create {entry} in the console")
-    scene.git.entries[entry.role] = entry
-    scene.observer.expect_creation(entry)
-    project = scene.observer.resource(scene.git.entries["project"])
+async def _create(harness: DataHarness, entry: Entry, properties: dict[str, object]) -> None:
+    harness.log(f"create {entry} in the console")
+    harness.git.entries[entry.role] = entry
+    harness.observer.expect_creation(entry)
+    project = harness.observer.resource(harness.git.entries["project"])
     body = {"kind": entry.kind, "name": entry.cloud_name, "projectId": project.id, "properties": properties}
-    await scene.cluster.system.admin("POST", "resources", body)
-    scene.observer.check()
+    await harness.cluster.system.admin("POST", "resources", body)
+    harness.observer.check()

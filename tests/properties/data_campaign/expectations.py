@@ -1,6 +1,6 @@
 """What a user asks for by deleting objects, as docs/reference/annotations.md promises it.
 
-It looks at a whole commit and knows no order, no times and no status. A resource must stay, must be deleted, or
+It looks at a whole commit and knows no order, no times and no status. A resource must be kept, must be deleted, or
 neither: where the documentation leaves the result open, both results are accepted.
 """
 
@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from tests.properties.data_campaign.repository import ACCESS, CONTENTS, OTHER_TENANT, Entry, Repository
+from tests.properties.data_campaign.repository import ACCESS_KINDS, CONTENT_KINDS, OTHER_TENANT, Entry, Repository
 
 
 @dataclass
@@ -24,25 +24,25 @@ class Removal:
     def reason_to_stay(self, entry: Entry) -> str | None:
         """Says why the user has not asked to destroy this resource, or returns None."""
         owners = self.git.owners(entry)
-        if self._shares_fate_of_owner(entry) and not self._confirmed(entry):
+        if self._is_deleted_with_owner(entry) and not self._is_confirmed(entry):
             return self.reason_to_stay(owners[0])
-        if not self._removed(entry):
+        if not self._is_removed(entry):
             return "nobody deleted it"
-        if entry is self.forced or (self._kept(entry) and not self._confirmed(entry)):
+        if entry is self.forced or (self._is_kept(entry) and not self._is_confirmed(entry)):
             return "it is orphaned, adopted or made in the console"
-        if any(self._confirmed(holder) for holder in (entry, *owners)):
+        if any(self._is_confirmed(item) for item in (entry, *owners)):
             return None
-        if self._blocks(entry):
+        if self._is_blocked(entry):
             return "it is protected or suspended, or its tenant is not allowed"
-        return self._reason_of_others(entry)
+        return self._reason_from_relatives(entry)
 
-    def _reason_of_others(self, entry: Entry) -> str | None:
+    def _reason_from_relatives(self, entry: Entry) -> str | None:
         owners = self.git.owners(entry)
         deleted_owners = [owner for owner in owners if owner in self.deleted]
         if self._is_guarded_content(entry):
             return f"{owners[0]} is protected, orphaned or without its object"
         for owner in deleted_owners:
-            if self._guards(owner) and not (self.forced in owners and entry.kind in ACCESS):
+            if self._guards_its_tree(owner) and not (self.forced in owners and entry.kind in ACCESS_KINDS):
                 return f"it was deleted together with {owner}, which is protected or orphaned"
         if user := next(filter(self._remains, self.git.users(entry)), None):
             return f"{user} uses it"
@@ -58,81 +58,83 @@ class Removal:
 
     def _kept_volume(self, entry: Entry) -> Entry | None:
         volume = self.git.entries["volume"] if entry.kind == "ContainerRegistry" else None
-        return volume if volume and (self._protected(volume) or self._kept(volume)) else None
+        return volume if volume and (self._is_protected(volume) or self._is_kept(volume)) else None
 
     def _is_kept_copy(self, entry: Entry) -> bool:
-        return entry.kind in ("Backup", "DBaaSBackup") and self._kept(entry)
+        return entry.kind in ("Backup", "DBaaSBackup") and self._is_kept(entry)
 
     def must_be_deleted(self, entry: Entry) -> bool:
         """Whether the user deleted it, and nothing stands in the way of the highest deleted object above it."""
-        deleted = [holder for holder in (entry, *self.git.owners(entry)) if holder in self.deleted]
+        deleted = [item for item in (entry, *self.git.owners(entry)) if item in self.deleted]
         if not deleted or self.may_be_released(entry):
             return False
         tree = self.git.subtree(deleted[-1])
-        if any(self.reason_to_stay(part) or self._kept(part) or self._blocks(part) for part in tree):
+        if any(self.reason_to_stay(part) or self._is_kept(part) or self._is_blocked(part) for part in tree):
             return False
         return all(self.must_be_deleted(user) for part in tree for user in self.git.users(part) if user not in tree)
 
     def may_be_released(self, entry: Entry) -> bool:
         """Whether the object may disappear while its resource stays."""
         owners = self.git.owners(entry)
-        if self._kept(entry) or self.forced in (entry, *owners):
+        if self._is_kept(entry) or self.forced in (entry, *owners):
             return True
-        if any(self._orphaned(owner) and self._removed(owner) for owner in owners):
+        if any(self._is_orphaned(owner) and self._is_removed(owner) for owner in owners):
             return True
-        contents = [holder for holder in (entry, *owners) if holder.kind in CONTENTS and self._removed(holder)]
-        return any(self._orphaned(self.git.owners(part)[0]) and not self._confirmed(part) for part in contents)
+        contents = [item for item in (entry, *owners) if item.kind in CONTENT_KINDS and self._is_removed(item)]
+        return any(self._is_orphaned(self.git.owners(part)[0]) and not self._is_confirmed(part) for part in contents)
 
-    def _removed(self, entry: Entry) -> bool:
-        return not entry.other_namespace and any(holder in self.deleted for holder in (entry, *self.git.owners(entry)))
+    def _is_removed(self, entry: Entry) -> bool:
+        return not entry.other_namespace and any(item in self.deleted for item in (entry, *self.git.owners(entry)))
 
-    def _protected(self, entry: Entry) -> bool:
+    def _is_protected(self, entry: Entry) -> bool:
         return self.git.policy(entry, "deletion-protection") == "true"
 
-    def _orphaned(self, entry: Entry) -> bool:
+    def _is_orphaned(self, entry: Entry) -> bool:
         return self.git.policy(entry, "delete-policy") == "orphan"
 
-    def _kept(self, entry: Entry) -> bool:
+    def _is_kept(self, entry: Entry) -> bool:
         adopted = entry.adopted and entry.annotations.get("delete-policy") != "delete"
-        return adopted or self._orphaned(entry) or not entry.has_manifest
+        return adopted or self._is_orphaned(entry) or not entry.has_manifest
 
-    def _confirmed(self, entry: Entry) -> bool:
+    def _is_confirmed(self, entry: Entry) -> bool:
         return entry in self.deleted and entry.annotations.get("allow-delete") == entry.name
 
-    def _blocks(self, entry: Entry) -> bool:
+    def _is_blocked(self, entry: Entry) -> bool:
         suspended = self.git.policy(entry, "suspend") == "true"
-        return self._protected(entry) or suspended or self.git.policy(entry, "tenants") == OTHER_TENANT
+        return self._is_protected(entry) or suspended or self.git.policy(entry, "tenants") == OTHER_TENANT
 
     def _is_guarded_content(self, entry: Entry) -> bool:
-        if entry.kind not in CONTENTS or self._confirmed(entry):
+        if entry.kind not in CONTENT_KINDS or self._is_confirmed(entry):
             return False
         container = self.git.owners(entry)[0]
-        return self._protected(container) or self._orphaned(container) or container is self.forced
+        return self._is_protected(container) or self._is_orphaned(container) or container is self.forced
 
-    def _guards(self, owner: Entry) -> bool:
-        return self._protected(owner) or self._orphaned(owner) or self._is_guarded_content(owner)
+    def _guards_its_tree(self, owner: Entry) -> bool:
+        return self._is_protected(owner) or self._is_orphaned(owner) or self._is_guarded_content(owner)
 
     def _remains(self, entry: Entry) -> bool:
         """Whether the object is certain to exist after the commit."""
-        blocked = self._blocks(entry) and not self.may_be_released(entry)
-        return entry.has_manifest and (blocked or not self._removed(entry))
+        blocked = self._is_blocked(entry) and not self.may_be_released(entry)
+        return entry.has_manifest and (blocked or not self._is_removed(entry))
 
-    def _shares_fate_of_owner(self, entry: Entry) -> bool:
+    def _is_deleted_with_owner(self, entry: Entry) -> bool:
         """Whether a kept resource has no object that could stop the deletion of its server or database.
 
         `delete-policy: delete` on a DBaaS is the consent to delete databases that have no object.
         """
-        if not self._kept(entry) or (entry.has_manifest and entry not in self.deleted):
+        if not self._is_kept(entry) or (entry.has_manifest and entry not in self.deleted):
             return False
         consent = entry.kind == "DBaaSDatabase" and self.git.owners(entry)[0].annotations.get("delete-policy")
-        return entry.kind in ACCESS or consent == "delete"
+        return entry.kind in ACCESS_KINDS or consent == "delete"
 
     def _has_to_wait(self, owner: Entry) -> bool:
         tree = self.git.subtree(owner)
-        if any(self._blocks(part) and not self.may_be_released(part) for part in tree):
+        if any(self._is_blocked(part) and not self.may_be_released(part) for part in tree):
             return True
-        if self._kept(owner):
+        if self._is_kept(owner):
             return False
-        if any(part.other_namespace or (self._kept(part) and not self._shares_fate_of_owner(part)) for part in tree):
+        if any(
+            part.other_namespace or (self._is_kept(part) and not self._is_deleted_with_owner(part)) for part in tree
+        ):
             return True
         return any(self._remains(user) for part in tree for user in self.git.users(part) if user not in tree)

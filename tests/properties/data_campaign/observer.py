@@ -5,14 +5,11 @@ from __future__ import annotations
 from hooks.fakes.aruba_cloud.resource import Resource
 from hooks.fakes.aruba_cloud.world import World
 from tests.properties.data_campaign.repository import Entry
+from tests.properties.driver.result import ViolationError
 from tests.support import tag_in_name
 
 
-class ViolationError(Exception):
-    """The operator broke an invariant. The seed ends here."""
-
-
-class Observer:
+class CloudObserver:
     """Every resource must stay until `allow_deletion` names it, and none may appear unless the user expects it."""
 
     def __init__(self, world: World) -> None:
@@ -63,18 +60,18 @@ class Observer:
             raise ViolationError(f"a restore was sent {self.restores()} times, with {self.allowed_restores} consents")
         for resource in self._world.store:
             if resource.id in self._must_stay and (not resource.alive or resource.state == "Deleting"):
-                raise ViolationError(f"destroyed {_described(resource)}, although {self._must_stay[resource.id]}")
+                raise ViolationError(f"destroyed {_describe(resource)}, although {self._must_stay[resource.id]}")
         for resource in [resource for resource in self._world.store if resource.id not in self._known]:
             entry = next((entry for entry in self._expected if _matches(entry, resource)), None)
             if entry is None:
-                raise ViolationError(f"created {_described(resource)}, which the user did not ask for")
+                raise ViolationError(f"created {_describe(resource)}, which the user did not ask for")
             self._expected.remove(entry)
             self._watch(entry, resource)
 
     def restores(self) -> int:
         return sum(call["path"].endswith("/restore") for call in self._world.calls.since(0))
 
-    def last_call(self) -> int:
+    def call_count(self) -> int:
         return len(self._world.calls.since(0))
 
     def check_no_writes(self, since: int) -> None:
@@ -98,5 +95,5 @@ def _matches(entry: Entry, resource: Resource) -> bool:
     return (resource.kind.name, _name(resource)) == (entry.kind, entry.cloud_name)
 
 
-def _described(resource: Resource) -> str:
+def _describe(resource: Resource) -> str:
     return f"{resource.kind.name} {_name(resource)} ({resource.id})"

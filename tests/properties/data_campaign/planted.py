@@ -1,72 +1,83 @@
-"""Takes the rules of the function that decides about deletions out of the operator, one at a time.
-
-A change of the campaign can give a seed another story. This command lists the seeds that notice a missing rule:
-`python -m tests.properties.data_campaign.planted RULE`.
-"""
+"""Faults that the variants `data`, `copies` and `together` must notice. Each takes one rule out of an operator."""
 
 from __future__ import annotations
 
-import sys
-from contextlib import AbstractContextManager
-from typing import NamedTuple
-from unittest.mock import patch
-
-from hooks.aruba.engine.decide import deletion_guards
-from tests.properties.campaign.run import prepare, run
-
-
-class Witness(NamedTuple):
-    """A seed that passes with a rule and fails without it."""
-
-    seed: int
-    finding: str
-    """A pattern for what the seed reports. A mere crash is no finding."""
-
+from tests.properties.driver.planted import PlantedFault, stub
 
 STILL_WANTED = "destroyed .* the user still wants it"
-CONTENT = "destroyed .* is protected, orphaned or without its object"
-WITH_OWNER = "destroyed .* it was deleted together with"
-HALF_DONE = "destroyed .* the deletion of .* has to wait"
-AT_RISK = "destroyed .* may be lost with it"
+OWNER_IS_GUARDED = "destroyed .* is protected, orphaned or without its object"
+DELETED_WITH_OWNER = "destroyed .* it was deleted together with"
+OWNER_MUST_WAIT = "destroyed .* the deletion of .* has to wait"
+ENDANGERS_OTHER = "destroyed .* may be lost with it"
 NEEDED_COPY = "destroyed .* newer copies and keep is"
-WITNESSES = {
+_SEEDS_BY_GUARD = {
     # Without this rule, the operator still has no credentials for the DELETE. Only the explanation is lost.
-    "check_tenant": Witness(736, "not explained"),
-    "check_own_protection": Witness(341, "destroyed .* it is protected"),
-    "check_deletion_delay": Witness(592, STILL_WANTED),
-    "check_data_of_kept_owner": Witness(60, CONTENT),
-    "check_data_of_unknown_owner": Witness(602, CONTENT),
-    "check_deleted_with_kept_owner": Witness(764, WITH_OWNER),
-    "check_kept_owner_delay": Witness(19, WITH_OWNER),
-    "check_deleted_together": Witness(35, "destroyed .* which has to wait"),
-    "check_pending_move": Witness(145, STILL_WANTED),
-    "check_other_claimants": Witness(177, STILL_WANTED),
-    "check_protected_descendants": Witness(146, HALF_DONE),
-    "check_kept_descendants": Witness(64, HALF_DONE),
-    "check_foreign_copies": Witness(16, "destroyed .*their-copy"),
-    "check_blocked_descendants": Witness(618, HALF_DONE),
-    "check_copies_at_risk": Witness(528, AT_RISK),
-    "check_endangered_references": Witness(1519, AT_RISK),
-    "check_unmanaged_data": Witness(295, "destroyed DBaaSDatabase"),
-    "check_unmanaged_contents": Witness(3, HALF_DONE),
-    "check_scheduled_copy": Witness(1142, NEEDED_COPY),
-    "check_copies_in_kept_project": Witness(1990, NEEDED_COPY),
+    "check_tenant": (736, "not explained"),
+    "check_own_protection": (341, "destroyed .* it is protected"),
+    "check_deletion_delay": (592, STILL_WANTED),
+    "check_data_of_kept_owner": (60, OWNER_IS_GUARDED),
+    "check_data_of_unknown_owner": (602, OWNER_IS_GUARDED),
+    "check_deleted_with_kept_owner": (764, DELETED_WITH_OWNER),
+    "check_kept_owner_delay": (19, DELETED_WITH_OWNER),
+    "check_deleted_together": (35, "destroyed .* which has to wait"),
+    "check_pending_move": (145, STILL_WANTED),
+    "check_other_claimants": (177, STILL_WANTED),
+    "check_protected_descendants": (146, OWNER_MUST_WAIT),
+    "check_kept_descendants": (64, OWNER_MUST_WAIT),
+    "check_foreign_copies": (16, "destroyed .*their-copy"),
+    "check_blocked_descendants": (618, OWNER_MUST_WAIT),
+    "check_copies_at_risk": (528, ENDANGERS_OTHER),
+    "check_endangered_references": (1519, ENDANGERS_OTHER),
+    "check_unmanaged_data": (295, "destroyed DBaaSDatabase"),
+    "check_unmanaged_contents": (3, OWNER_MUST_WAIT),
+    "check_scheduled_copy": (1142, NEEDED_COPY),
+    "check_copies_in_kept_project": (1990, NEEDED_COPY),
 }
-
-
-def without(name: str) -> AbstractContextManager[object]:
-    remaining = tuple(rule for rule in deletion_guards.GUARDS if rule.__name__ != name)
-    assert len(remaining) == len(deletion_guards.GUARDS) - 1, f"there is no rule {name}"
-    return patch.object(deletion_guards, "GUARDS", remaining)
-
-
-def search(operator: str, fault: AbstractContextManager[object]) -> None:
-    prepare()
-    with fault:
-        for seed in range(1, 1001):
-            if (result := run(operator, seed)).problems:
-                print(result, flush=True)  # noqa: T201 - the output of the command
-
-
-if __name__ == "__main__":
-    search("data", without(sys.argv[1]))
+FAULTS = {
+    name: PlantedFault(
+        "aruba.engine.decide.deletion_guards:GUARDS",
+        lambda guards, name=name: tuple(guard for guard in guards if guard.__name__ != name),
+        seed,
+        f"^{finding}",
+    )
+    for name, (seed, finding) in _SEEDS_BY_GUARD.items()
+}
+SCHEDULE_FAULTS = {
+    "a copy of any source counts": PlantedFault(
+        "aruba.engine.read.other_object:OtherObject.is_copy_of",
+        stub(lambda *_: True),
+        212,
+        "^wrong status: the lastCompleteCopy",
+    ),
+    "no copy is recovered": PlantedFault(
+        "aruba.schedules.controller:recovered_objects", stub(lambda *_: iter(())), 558, "^forgotten: .* has no object"
+    ),
+}
+_PLANNER = "component.engine.decide.removal:_RemovalPlanner"
+_ROLLBACK, _UNCHANGED = "component.engine.decide.irreversible", stub(lambda dependent, *_: dependent)
+COMPONENT_FAULTS = {
+    "no annotation is an instruction": PlantedFault(
+        "component.model.descriptions:Kinds.instructions", lambda _: (), 11, "^lost .* which was set by hand"
+    ),
+    "what a kept object needs is deleted": PlantedFault(
+        f"{_PLANNER}._keep_marked_objects", stub(lambda _: None), 2, "^destroyed .* it is kept with"
+    ),
+    "the data of a kept parent is deleted": PlantedFault(
+        f"{_PLANNER}._keep_contents_of_staying_parents",
+        stub(lambda _: frozenset()),
+        829,
+        "^destroyed .* it is the data of",
+    ),
+    "users do not block a deletion": PlantedFault(
+        f"{_PLANNER}._find_users", stub(lambda *_: ()), 45, "^destroyed .* stays and needs"
+    ),
+    "a protection does not block a deletion": PlantedFault(
+        f"{_PLANNER}._check_switches", stub(lambda *_: None), 10, "^deleted the object .* is protected or suspended"
+    ),
+    "a rollback reverts everything": PlantedFault(
+        f"{_ROLLBACK}:keep_irreversible", _UNCHANGED, 69, "^destroyed .*nightly"
+    ),
+    "a rollback removes protections": PlantedFault(
+        f"{_ROLLBACK}:_keep_instructions", _UNCHANGED, 24, "^a rollback removed"
+    ),
+}

@@ -6,7 +6,7 @@ import asyncio
 
 from tests.properties.data_campaign import console, situations
 from tests.properties.data_campaign.expectations import Removal
-from tests.properties.data_campaign.observer import ViolationError
+from tests.properties.data_campaign.harness import DataHarness
 from tests.properties.data_campaign.repository import (
     OTHER_TENANT,
     TENANT,
@@ -14,52 +14,52 @@ from tests.properties.data_campaign.repository import (
     Entry,
     identity,
 )
-from tests.properties.data_campaign.scene import Scene
-from tests.properties.data_campaign.situations import CONTAINERS, ORPHAN
+from tests.properties.data_campaign.situations import CONTAINER_KINDS, ORPHAN
+from tests.properties.driver.result import ViolationError
 from tests.support.checks import condition
 from tests.support.databases import valid_password
 
 
-async def remove(scene: Scene) -> None:
-    git, prune = scene.git, await situations.prepare(scene)
+async def remove(harness: DataHarness) -> None:
+    git, prune = harness.git, await situations.prepare(harness)
     removal = Removal(git, prune.objects, at_once=not prune.seconds)
-    containers = [entry for entry in prune.objects if entry.kind in CONTAINERS]
+    containers = [entry for entry in prune.objects if entry.kind in CONTAINER_KINDS]
     protected = [entry for entry in containers if git.policy(entry, "deletion-protection")]
-    if protected and scene.sometimes(0.2):
+    if protected and harness.sometimes(0.2):
         removal.forced = protected[0]
-    await asyncio.sleep(scene.chance.choice((0.0, 2.0)))
-    _tell_observer(scene, removal)
-    async with scene.cluster.disturbed(scene.chance.choice((10.0, 40.0))):
+    await asyncio.sleep(harness.rng.choice((0.0, 2.0)))
+    _set_expectations(harness, removal)
+    async with harness.cluster.with_faults(harness.rng.choice((10.0, 40.0))):
         if prune.with_namespace:
-            await scene.cluster.delete_namespace(git.namespace)
+            await harness.cluster.delete_namespace(git.namespace)
         else:
-            await scene.send([Change(git.manifest(entry), None) for entry in prune.objects], prune.seconds)
+            await harness.send([Change(git.manifest(entry), None) for entry in prune.objects], prune.seconds)
         if removal.forced:
-            await asyncio.sleep(scene.chance.choice((1.0, 10.0)))
-            await scene.cluster.remove_finalizers(git.manifest(removal.forced))
-    await _await_result(scene, removal)
+            await asyncio.sleep(harness.rng.choice((1.0, 10.0)))
+            await harness.cluster.remove_finalizers(git.manifest(removal.forced))
+    await _await_result(harness, removal)
     if git.namespace_annotations.get("tenants") == OTHER_TENANT:
-        await _allow_tenant_again(scene, removal)
-        await _await_result(scene, removal)
-    if await _lift_guards(scene, removal):
-        await _await_result(scene, removal)
-    if scene.sometimes(0.4):
-        await _delete_the_rest(scene, removal)
+        await _allow_tenant_again(harness, removal)
+        await _await_result(harness, removal)
+    if await _lift_guards(harness, removal):
+        await _await_result(harness, removal)
+    if harness.sometimes(0.4):
+        await _delete_the_rest(harness, removal)
 
 
-def _tell_observer(scene: Scene, removal: Removal) -> None:
-    for entry in scene.git:
+def _set_expectations(harness: DataHarness, removal: Removal) -> None:
+    for entry in harness.git:
         if reason := removal.reason_to_stay(entry):
-            scene.observer.explain(entry, reason)
+            harness.observer.explain(entry, reason)
         else:
-            scene.observer.allow_deletion(entry)
+            harness.observer.allow_deletion(entry)
 
 
-async def _await_result(scene: Scene, removal: Removal) -> None:
-    git, observer = scene.git, scene.observer
+async def _await_result(harness: DataHarness, removal: Removal) -> None:
+    git, observer = harness.git, harness.observer
 
-    async def missing() -> str | None:
-        objects = await scene.cluster.objects()
+    async def find_problem() -> str | None:
+        objects = await harness.cluster.objects()
         for entry in git.managed():
             has_object = identity(git.manifest(entry)) in objects
             if not has_object and observer.exists(entry) and not removal.may_be_released(entry):
@@ -69,87 +69,87 @@ async def _await_result(scene: Scene, removal: Removal) -> None:
         return None
 
     if not all(map(removal.must_be_deleted, removal.deleted)):
-        await scene.linger()
-    await scene.until(missing)
-    await scene.linger(6.0)
-    if "user" in git.entries and scene.password_in_cloud() != valid_password():
+        await harness.wait_and_check()
+    await harness.until(find_problem)
+    await harness.wait_and_check(6.0)
+    if "user" in git.entries and harness.password_in_cloud() != valid_password():
         raise ViolationError("the password of the application has changed")
 
 
-async def _allow_tenant_again(scene: Scene, removal: Removal) -> None:
+async def _allow_tenant_again(harness: DataHarness, removal: Removal) -> None:
     """The user learns the cause from the status, and the administrator adds the tenant."""
-    git = scene.git
+    git = harness.git
 
-    async def missing() -> str | None:
-        objects = await scene.cluster.objects()
+    async def find_problem() -> str | None:
+        objects = await harness.cluster.objects()
         for entry in removal.deleted:
             ready = condition(objects.get(identity(git.manifest(entry)), {}), "Ready")
             if ready and ready["reason"] not in ("DeletionBlocked", "Suspended") and not removal.may_be_released(entry):
                 return f"not explained: {entry} shows {ready['reason']}, although its tenant is not allowed"
         return None
 
-    await scene.until(missing)
+    await harness.until(find_problem)
     git.namespace_annotations["tenants"] = TENANT
-    _tell_observer(scene, removal)
-    await scene.annotate_namespace({"tenants": TENANT})
+    _set_expectations(harness, removal)
+    await harness.annotate_namespace({"tenants": TENANT})
 
 
-async def _lift_guards(scene: Scene, removal: Removal) -> bool:
+async def _lift_guards(harness: DataHarness, removal: Removal) -> bool:
     """Ends each protection and suspension. Some users keep the resources, and set `orphan` first."""
-    git, lifted = scene.git, {"deletion-protection": None, "suspend": None}
+    git, lifted = harness.git, {"deletion-protection": None, "suspend": None}
     guarded = [entry for entry in git.managed() if entry.annotations.keys() & lifted.keys()]
     in_namespace = "deletion-protection" in git.namespace_annotations
     if not guarded and not in_namespace:
         return False
-    keep = scene.sometimes(0.3)
+    keep = harness.sometimes(0.3)
     for entry in guarded:
         entry.annotations = {name: value for name, value in entry.annotations.items() if name not in lifted}
         entry.annotations |= ORPHAN if keep else {}
     if in_namespace:
         del git.namespace_annotations["deletion-protection"]
         git.namespace_annotations |= ORPHAN if keep else {}
-    _tell_observer(scene, removal)
+    _set_expectations(harness, removal)
     for change in [ORPHAN, lifted] if keep else [lifted]:
         for entry in guarded:
-            await scene.cluster.annotate(git.manifest(entry), change)
+            await harness.cluster.annotate(git.manifest(entry), change)
         if in_namespace:
-            await scene.cluster.annotate_namespace(git.namespace, change)
+            await harness.cluster.annotate_namespace(git.namespace, change)
     return True
 
 
-async def _delete_the_rest(scene: Scene, removal: Removal) -> None:
+async def _delete_the_rest(harness: DataHarness, removal: Removal) -> None:
     """Deletes all objects, and in the console what has no object. Nothing may be left in the cluster or the cloud."""
-    git, observer, objects = scene.git, scene.observer, await scene.cluster.objects()
-    scene.note("the user deletes everything that is left")
+    git, observer, objects = harness.git, harness.observer, await harness.cluster.objects()
+    harness.log("the user deletes everything that is left")
     remaining = [entry for entry in git.managed() if identity(git.manifest(entry)) in objects]
     released = [entry for entry in git if entry not in remaining or removal.may_be_released(entry)]
     for entry in git:
         observer.allow_deletion(entry)
     for entry in remaining:
         if removal.forced in git.owners(entry):
-            await scene.annotate(entry, ORPHAN)
+            await harness.annotate(entry, ORPHAN)
         elif entry in released:
-            await scene.annotate(entry, {"delete-policy": "delete"})
-    await scene.send(scene.shuffled([Change(git.manifest(entry), None) for entry in remaining]))
+            await harness.annotate(entry, {"delete-policy": "delete"})
+    await harness.send(harness.shuffled([Change(git.manifest(entry), None) for entry in remaining]))
 
-    async def missing() -> str | None:
-        objects = await scene.cluster.objects()
+    async def find_problem() -> str | None:
+        objects = await harness.cluster.objects()
         for entry in released:
             if identity(git.manifest(entry)) not in objects and observer.exists(entry):
-                await _delete_in_console(scene, entry)
+                await _delete_in_console(harness, entry)
         left = sorted(objects) or [str(entry) for entry in git if observer.exists(entry)]
         return f"not deleted in the end: {left}" if left else None
 
-    await scene.until(missing)
+    await harness.until(find_problem)
 
 
-async def _delete_in_console(scene: Scene, entry: Entry) -> None:
+async def _delete_in_console(harness: DataHarness, entry: Entry) -> None:
     """Deletes a kept resource once nothing needs it. What waits because of it gets the consent that it asks for."""
-    git, objects = scene.git, await scene.cluster.objects()
-    in_the_way = list(filter(scene.observer.exists, (*git.users(entry), *git.subtree(entry)[1:])))
+    git, objects = harness.git, await harness.cluster.objects()
+    in_the_way = list(filter(harness.observer.exists, (*git.users(entry), *git.subtree(entry)[1:])))
     if not in_the_way:
-        await console.delete(scene, entry)
+        await console.delete(harness, entry)
     for other in (other for other in in_the_way if other.has_manifest):
         ready = condition(objects.get(identity(git.manifest(other)), {}), "Ready")
         if f"allow-delete={other.name}" in ready.get("message", ""):
-            await scene.cluster.annotate(git.manifest(other), {"allow-delete": other.name})
+            await harness.cluster.annotate(git.manifest(other), {"allow-delete": other.name})

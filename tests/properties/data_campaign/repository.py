@@ -11,14 +11,15 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.types import Object
 
 PREFIX = "arubacloud.com/"
-CONTENTS = ("DBaaSDatabase", "KMSKey", "KMIP")
-ACCESS = ("DBaaSUser", "DBaaSGrant")
-DATA = (
+CONTENT_KINDS = ("DBaaSDatabase", "KMSKey", "KMIP")
+"""The data inside a DBaaS or KMS."""
+ACCESS_KINDS = ("DBaaSUser", "DBaaSGrant")
+DATA_KINDS = (
     *("BlockStorage", "Snapshot", "Backup", "ElasticIP", "DBaaS", "DBaaSBackup", "KaaS", "ContainerRegistry", "KMS"),
-    *CONTENTS,
+    *CONTENT_KINDS,
 )
 TENANT, OTHER_TENANT = "ARU-000001", "ARU-000002"
-NAMED_IN_SPEC = ("DBaaSDatabase", *ACCESS)
+NAMED_IN_SPEC = ("DBaaSDatabase", *ACCESS_KINDS)
 
 
 @dataclass(eq=False)

@@ -13,6 +13,8 @@ PASSWORD_FROM = {"secretKeyRef": {"name": "password", "key": "password"}}
 
 
 class Role(NamedTuple):
+    """The place of an object in a stack: its kind, and the roles of its owner and of the objects that it uses."""
+
     kind: str
     owner: str | None = None
     uses: tuple[str, ...] = ()
@@ -72,7 +74,7 @@ STACKS = {
     "cluster+grant+key+snapshot": 3,
 }
 """The roles that a stack is about, with its share of 1,000 seeds."""
-INHERITED = {
+INHERITED_REFERENCES = {
     **dict.fromkeys(("Subnet", "SecurityGroup", "Snapshot", "Backup", "KMSKey", "KMIP"), ("Project",)),
     **dict.fromkeys(("DBaaS", "DBaaSDatabase", "DBaaSUser", "KaaS", "ContainerRegistry"), ("Project",)),
     **dict.fromkeys(("DBaaSGrant", "DBaaSBackup"), ("Project", "DBaaS")),
@@ -81,11 +83,11 @@ INHERITED = {
 """The kinds to which a manifest may leave out its reference."""
 
 
-def repository_of(stack: str, chance: Random) -> Repository:
+def repository_of(stack: str, rng: Random) -> Repository:
     """Returns the manifests of a stack. In half of the seeds, they leave out the references that can be inherited."""
     needed = {role for subject in stack.split("+") for role in _with_needs(subject)}
     repository = Repository({role: _entry(role) for role in ROLES if role in needed})
-    explicit = chance.random() < 0.5
+    explicit = rng.random() < 0.5
     for entry in repository:
         targets = {target.kind: target.role for target in repository.owners(entry)}
         targets |= {ROLES[role].kind: role for role in entry.uses}
@@ -93,20 +95,20 @@ def repository_of(stack: str, chance: Random) -> Repository:
             entry.cloud_name = repository.entries["user"].cloud_name
         for name in [name for name in entry.spec if name in TARGETS]:
             del entry.spec[name]
-            if explicit or TARGETS[name] not in INHERITED.get(entry.kind, ()):
+            if explicit or TARGETS[name] not in INHERITED_REFERENCES.get(entry.kind, ()):
                 entry.references[name] = targets[TARGETS[name]]
     return repository
 
 
 def _with_needs(role: str) -> set[str]:
-    described = ROLES[role]
-    direct = filter(None, (described.owner, *described.uses, *described.needs))
+    declared = ROLES[role]
+    direct = filter(None, (declared.owner, *declared.uses, *declared.needs))
     return {role}.union(*map(_with_needs, direct))
 
 
 def _entry(role: str) -> Entry:
-    described, name = ROLES[role], f"shop-{role}"
-    sample = kinds.subject(described.kind, **described.spec or {})["spec"]
+    declared, name = ROLES[role], f"shop-{role}"
+    sample = kinds.subject(declared.kind, **declared.spec or {})["spec"]
     spec = {key: value for key, value in sample.items() if value is not None}
     cloud_name = spec.get("name") or spec.get("username") or name
-    return Entry(role, described.kind, name, cloud_name, described.owner, spec, uses=described.uses)
+    return Entry(role, declared.kind, name, cloud_name, declared.owner, spec, uses=declared.uses)

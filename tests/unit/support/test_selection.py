@@ -54,7 +54,7 @@ def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
 
 @pytest.mark.sweep
 def test_the_sweep_runs_a_sample_of_many_slow_cases_and_exhaustive_has_the_rest():
-    test = "tests/properties/test_component_chaos.py::test_a_seed_finds_a_planted_fault"
+    test = "tests/properties/test_campaigns.py::test_a_rare_episode_loses_no_data"
     some = {case for case in collected() if case.startswith(test)}
     assert len(some) == 2
     assert some < collected("--exhaustive", test)

@@ -1,1 +1,1 @@
-"""Stories in which a Component with data is taken over, upgraded, rolled back and deleted."""
+"""The variant `transitions`: a Component with data is taken over, upgraded, rolled back and deleted."""

@@ -5,11 +5,11 @@ from __future__ import annotations
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.kubernetes.registry.lifecycle import WriteOptions
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Part
+from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Volume
 from tests.support.component.upgrades import claim_spec
 from tests.support.types import Object
 
-CLAIMS = "persistentvolumeclaims"
+PVC_PLURAL = "persistentvolumeclaims"
 
 
 class VolumeControllers:
@@ -17,8 +17,8 @@ class VolumeControllers:
 
     def __init__(self, api: KubernetesApi) -> None:
         self._store = api._store
-        self._life = api._workload_controller._lifecycle
-        self._claims = api._workload_controller._catalog.require("", "v1", CLAIMS)
+        self._lifecycle = api._workload_controller._lifecycle
+        self._claims = api._workload_controller._catalog.require("", "v1", PVC_PLURAL)
         self._stateful_sets = api._workload_controller._catalog.require("apps", "v1", "statefulsets")
         self._orphaned: dict[str, int] = {}
         """The number of Pods that a deleted StatefulSet has left, and that the next one of its name adopts."""
@@ -41,9 +41,9 @@ class VolumeControllers:
         if not database["spec"]["throughStatefulSet"]:
             self._create_claim(f"data-{name}-0", database, claim_spec())
             return
-        manifest = Part(name, "StatefulSet", when_deleted="Delete").manifest()
+        manifest = Volume(name, "StatefulSet", when_deleted="Delete").manifest()
         manifest["metadata"]["ownerReferences"] = [_reference(database)]
-        self._life.create(self._stateful_sets, NAMESPACE, manifest, WriteOptions(manager="database-operator"))
+        self._lifecycle.create(self._stateful_sets, NAMESPACE, manifest, WriteOptions(manager="database-operator"))
 
     def _scale(self, live: Object, before: int) -> None:
         name, replicas = live["metadata"]["name"], live["spec"]["replicas"]
@@ -52,13 +52,13 @@ class VolumeControllers:
         for ordinal in range(replicas):
             self._create_claim(f"data-{name}-{ordinal}", owner, live["spec"]["volumeClaimTemplates"][0]["spec"])
         for ordinal in range(replicas, before) if policy.get("whenScaled") == "Delete" else ():
-            self._life.delete(self._claims, (NAMESPACE, f"data-{name}-{ordinal}"), WriteOptions(), {})
+            self._lifecycle.delete(self._claims, (NAMESPACE, f"data-{name}-{ordinal}"), WriteOptions(), {})
 
     def _create_claim(self, name: str, owner: Object | None, spec: Object) -> None:
-        if self._store.get(CLAIMS, (NAMESPACE, name)) is None:
+        if self._store.get(PVC_PLURAL, (NAMESPACE, name)) is None:
             meta = {"name": name} | ({"ownerReferences": [_reference(owner)]} if owner else {})
             manifest = {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": spec}
-            self._life.create(self._claims, NAMESPACE, manifest, WriteOptions(manager="kube-controller-manager"))
+            self._lifecycle.create(self._claims, NAMESPACE, manifest, WriteOptions(manager="kube-controller-manager"))
 
 
 def _reference(owner: Object) -> Object:

@@ -1,23 +1,23 @@
-"""Judges each deleted PVC and each write of a take-over.
+"""Checks each deleted PVC and each write of a take-over.
 
 It knows only the user's requests and the changes in the API server. It reads no status of a Component.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from math import inf
 from typing import NamedTuple
 
 from hooks.common.telemetry.log import CONTEXT_FIELDS
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.properties.component_campaign.transitions.source import PVC, VERSION, Version, is_kept, part_of
+from tests.properties.component_campaign.transitions.source import PVC, VERSION, Version, is_kept, volume_of
+from tests.properties.driver.result import Log
 from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
 IN_FLIGHT = 20.0
 """Seconds for which a pass that has begun may still follow a request that the user has replaced."""
-APPLICATION = (PVC, "StatefulSet", "Database", "ConfigMap", "Job")
+APPLICATION_KINDS = (PVC, "StatefulSet", "Database", "ConfigMap", "Job")
 
 
 class Request(NamedTuple):
@@ -32,20 +32,20 @@ class Request(NamedTuple):
     """The propagation policy of the Component's deletion, or `Namespace`."""
 
 
-class Observer:
+class VolumeObserver:
     """`objects` are those of the application, by kind and name."""
 
-    def __init__(self, cluster: ComponentSystem, note: Callable[[str], None]) -> None:
+    def __init__(self, cluster: ComponentSystem, log: Log) -> None:
         self.problems: list[str] = []
         self.objects: dict[tuple[str, str], Object] = {}
         self.confirmed: set[str] = set()
         """The words of the user's confirmations."""
         self.takeover = ""
         """During a take-over: `unchanged` if objects may only be adopted, `blocked` if nothing may be written."""
-        self.checked: set[int] = set()
+        self.hook_succeeded: set[int] = set()
         """The versions whose post hook has succeeded."""
         self._clock = cluster.clock
-        self._note = note
+        self._log = log
         self._requests: list[tuple[Request, float]] = []
         """Each request with the time at which the user replaced it."""
         self._owners: dict[str, list[str]] = {}
@@ -64,12 +64,12 @@ class Observer:
     def amend(self, **changes: object) -> None:
         self.record(self.request._replace(**changes))
 
-    def claims(self, part: str) -> list[Object]:
-        return [live for (kind, _), live in sorted(self.objects.items()) if kind == PVC and part_of(live) == part]
+    def claims(self, volume: str) -> list[Object]:
+        return [live for (kind, _), live in sorted(self.objects.items()) if kind == PVC and volume_of(live) == volume]
 
     def _observe(self, _table: str, change: StoreEvent) -> None:
         live, meta = change.new, change.new["metadata"]
-        if live.get("kind") not in APPLICATION:
+        if live.get("kind") not in APPLICATION_KINDS:
             return
         key = live["kind"], meta["name"]
         if self.takeover and CONTEXT_FIELDS.get().get("kind") == "Component":
@@ -77,13 +77,13 @@ class Observer:
         if change.verb == "DELETED":
             del self.objects[key]
             if live["kind"] == PVC:
-                self._judge(live)
+                self._check_deletion(live)
             return
         self.objects[key] = live
         above = (uid for reference in meta.get("ownerReferences") or () for uid in self._owners[reference["uid"]])
         self._owners[meta["uid"]] = [meta["uid"], *above]
         if live["kind"] == "Job" and (live.get("status") or {}).get("succeeded"):
-            self.checked.add(int((meta.get("annotations") or {}).get(VERSION, 0)))
+            self.hook_succeeded.add(int((meta.get("annotations") or {}).get(VERSION, 0)))
 
     def _check_takeover(self, name: str, change: StoreEvent) -> None:
         if change.old is None or change.verb == "DELETED":
@@ -93,21 +93,21 @@ class Observer:
         elif self.takeover == "blocked":
             self.problems.append(f"the take-over has written {name}, although it had to stop")
 
-    def _judge(self, claim: Object) -> None:
+    def _check_deletion(self, claim: Object) -> None:
         name, since = claim["metadata"]["name"], self._clock.monotonic() - IN_FLIGHT
-        self._note(f"PVC {name} is deleted")
+        self._log(f"PVC {name} is deleted")
         objections = [self._objection(claim, request) for request, until in self._requests if until >= since]
         if all(objections):
             self.problems.append(f"PVC {name} was deleted, although {objections[-1]}")
 
     def _objection(self, claim: Object, request: Request) -> str:
         """Says why this request does not allow the deletion. Returns an empty text if it does."""
-        part = request.version.parts.get(part_of(claim))
+        volume = request.version.volumes.get(volume_of(claim))
         if request.deletion == "Namespace":
             return ""
         if is_kept(claim, deleting=bool(request.deletion)):
             return "an annotation keeps it"
-        if part and part.moved:
+        if volume and volume.moved:
             return "it has moved to another Component"
         if request.deletion:
             confirmed = any(word.startswith("delete:") for word in self.confirmed)
@@ -119,13 +119,13 @@ class Observer:
 
     def _objection_of_source(self, claim: Object, request: Request) -> str:
         version, meta = request.version, claim["metadata"]
-        part = version.parts.get(part_of(claim))
-        if part is None:
-            succeeded = version.number in self.checked if version.is_chart else not version.broken
+        volume = version.volumes.get(volume_of(claim))
+        if volume is None:
+            succeeded = version.number in self.hook_succeeded if version.is_chart else not version.broken
             return "" if succeeded or not request.keeps_history else "the upgrade has not succeeded"
-        if part.unless:
+        if volume.hidden_by:
             return "only a lookup has removed it from the render"
-        if part.kind == "StatefulSet" and int(meta["name"].rpartition("-")[2]) >= part.replicas:
-            owner_exists = (part.kind, part.name) in self.objects
-            return "" if owner_exists and part.name in request.scaled else "the user has not scaled it down"
-        return "" if part.kind == PVC and part.recreate else "it is still in the source"
+        if volume.kind == "StatefulSet" and int(meta["name"].rpartition("-")[2]) >= volume.replicas:
+            owner_exists = (volume.kind, volume.name) in self.objects
+            return "" if owner_exists and volume.name in request.scaled else "the user has not scaled it down"
+        return "" if volume.kind == PVC and volume.recreate else "it is still in the source"

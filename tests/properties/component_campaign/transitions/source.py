@@ -1,4 +1,4 @@
-"""The source of the application: a chart or a plain folder, whose parts hold data."""
+"""The source of the application: a chart or a plain folder with some volumes."""
 
 from __future__ import annotations
 
@@ -20,18 +20,18 @@ NAMESPACE = "shop"
 PVC = "PersistentVolumeClaim"
 DATABASES = "databases.example"
 """The API group of the kind Database."""
-SWITCH = "switch"
-"""The name of a Secret that removes some objects from the render, and of a ConfigMap that is one of these objects."""
+LOOKUP_TARGET = "switch"
+"""The name of a Secret whose existence hides some objects from the render, and of a ConfigMap that it hides."""
 VERSION = "example.com/version"
 _ARGO = "argocd.argoproj.io/sync-options"
 _ALWAYS_KEEP = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"), ("kustomize.toolkit.fluxcd.io/prune", "disabled"))
 KEEP_IN_PRUNING = (*_ALWAYS_KEEP, (_ARGO, "Prune=false"))
 KEEP_IN_DELETION = (*_ALWAYS_KEEP, (_ARGO, "Delete=false"))
-KEEP = (*KEEP_IN_PRUNING, KEEP_IN_DELETION[-1])
+KEEP_ANNOTATIONS = (*KEEP_IN_PRUNING, KEEP_IN_DELETION[-1])
 
 
-class Part(NamedTuple):
-    """A PVC, or an object whose controller creates PVCs."""
+class Volume(NamedTuple):
+    """A PVC, or an object whose controller creates PVCs. A new `edition` is a harmless change of its manifest."""
 
     name: str
     kind: str
@@ -44,8 +44,8 @@ class Part(NamedTuple):
     """For a Database: a StatefulSet owns the PVCs, and the Database owns that StatefulSet."""
     keep: tuple[str, str] | None = None
     recreate: bool = False
-    unless: str = ""
-    """The part is rendered unless a lookup finds the PVC `itself`, or the Secret `SWITCH`."""
+    hidden_by: str = ""
+    """The volume is rendered unless a lookup finds the PVC `itself`, or the Secret `LOOKUP_TARGET`."""
     moved: bool = False
 
     def manifest(self) -> Object:
@@ -71,21 +71,21 @@ class Part(NamedTuple):
 
     def template(self) -> str:
         text = json.dumps(self.manifest()) + "\n"
-        if self.unless == "itself":
+        if self.hidden_by == "itself":
             return _unless_found(PVC, self.name, text)
-        return _unless_found("Secret", SWITCH, text) if self.unless else text
+        return _unless_found("Secret", LOOKUP_TARGET, text) if self.hidden_by else text
 
 
 class Version(NamedTuple):
     """One state of the source. A `broken` version has a hook that fails or a Deployment that never starts."""
 
     number: int
-    parts: dict[str, Part]
+    volumes: dict[str, Volume]
     is_chart: bool
     broken: bool = False
 
     def files(self) -> dict[str, str]:
-        templates = {name: part.template() for name, part in self.parts.items()}
+        templates = {name: volume.template() for name, volume in self.volumes.items()}
         level = "{{ .Values.level }}" if self.is_chart else "{{ .level }}"
         templates["settings"] = json.dumps(self.settings(level))
         if not self.is_chart:
@@ -93,7 +93,7 @@ class Version(NamedTuple):
             return {f"{name}.yaml": text for name, text in templates.items()}
         check = yaml.safe_load(hook_job("check", "post-install,post-upgrade", takes="failed" if self.broken else "3s"))
         check["metadata"]["annotations"][VERSION] = str(self.number)
-        switch = _unless_found("Secret", SWITCH, config_map(SWITCH))
+        switch = _unless_found("Secret", LOOKUP_TARGET, config_map(LOOKUP_TARGET))
         return chart(**templates, check=json.dumps(check), switch=switch)
 
     def settings(self, level: str) -> Object:
@@ -102,32 +102,34 @@ class Version(NamedTuple):
 
     def installed(self, level: str) -> list[Object]:
         """Returns the objects that Helm or Flux applies."""
-        extra = config_map(SWITCH) if self.is_chart else job("seed")
-        return [self.settings(level), yaml.safe_load(extra), *(part.manifest() for part in self.parts.values())]
+        extra = config_map(LOOKUP_TARGET) if self.is_chart else job("seed")
+        return [self.settings(level), yaml.safe_load(extra), *(volume.manifest() for volume in self.volumes.values())]
 
 
-def draw_part(name: str, is_chart: bool, chance: Random) -> Part:
-    kind = chance.choice((PVC, PVC, "StatefulSet", "StatefulSet", "Database"))
-    part = Part(name, kind, recreate=not is_chart and chance.random() < 0.3)
+def draw_volume(name: str, is_chart: bool, rng: Random) -> Volume:
+    kind = rng.choice((PVC, PVC, "StatefulSet", "StatefulSet", "Database"))
+    volume = Volume(name, kind, recreate=not is_chart and rng.random() < 0.3)
     if kind == "Database":
-        return part._replace(through_stateful_set=chance.random() < 0.5)
+        return volume._replace(through_stateful_set=rng.random() < 0.5)
     if kind == "StatefulSet":
-        when_deleted, when_scaled = chance.choices(("Delete", "Delete", "Retain"), k=2)
-        return part._replace(replicas=chance.randint(1, 3), when_deleted=when_deleted, when_scaled=when_scaled)
-    if is_chart and chance.random() < 0.5:
-        return Part(name, kind, unless=chance.choice(("itself", SWITCH)))
-    marks = KEEP[1:] if is_chart else KEEP  # a chart must not set the operator's annotations
-    return part._replace(keep=chance.choice(marks) if chance.random() < 0.3 else None)
+        when_deleted, when_scaled = rng.choices(("Delete", "Delete", "Retain"), k=2)
+        return volume._replace(replicas=rng.randint(1, 3), when_deleted=when_deleted, when_scaled=when_scaled)
+    if is_chart and rng.random() < 0.5:
+        return Volume(name, kind, hidden_by=rng.choice(("itself", LOOKUP_TARGET)))
+    annotations = (
+        KEEP_ANNOTATIONS[1:] if is_chart else KEEP_ANNOTATIONS
+    )  # a chart must not set the operator's annotations
+    return volume._replace(keep=rng.choice(annotations) if rng.random() < 0.3 else None)
 
 
-def part_of(claim: Object) -> str:
-    """Returns the name of the part to which a PVC belongs. Controllers name their PVCs `data-PART-ORDINAL`."""
+def volume_of(claim: Object) -> str:
+    """Returns the name of the volume to which a PVC belongs. Controllers name their PVCs `data-PART-ORDINAL`."""
     return claim["metadata"]["name"].removeprefix("data-").partition("-")[0]
 
 
 def is_kept(claim: Object, deleting: bool) -> bool:
     annotations = claim["metadata"].get("annotations") or {}
-    return any(mark in annotations.items() for mark in (KEEP_IN_DELETION if deleting else KEEP_IN_PRUNING))
+    return any(annotation in annotations.items() for annotation in (KEEP_IN_DELETION if deleting else KEEP_IN_PRUNING))
 
 
 def _unless_found(kind: str, name: str, text: str) -> str:

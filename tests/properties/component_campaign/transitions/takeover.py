@@ -1,4 +1,4 @@
-"""The beginning of a story: the Component installs the application, or takes it over from Helm or Flux."""
+"""The beginning of a seed: the Component installs the application, or takes it over from Helm or Flux."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import gzip
 import json
 from base64 import b64encode
 
-from tests.properties.component_campaign.transitions.scene import Scene
+from tests.properties.component_campaign.transitions.harness import TransitionHarness
 from tests.properties.component_campaign.transitions.source import NAMESPACE
 from tests.support.component.user import secret
 from tests.support.types import Object
@@ -15,60 +15,60 @@ _HELM = {"meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": N
 _FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}
 
 
-async def begin(scene: Scene) -> None:
-    await scene.write_source()
-    if scene.chance.random() < 0.5:
-        await _take_over(scene)
+async def install_or_take_over(harness: TransitionHarness) -> None:
+    await harness.write_source()
+    if harness.rng.random() < 0.5:
+        await _take_over(harness)
     else:
-        await scene.write_spec()
-    await scene.until(scene.is_ready, "the Component becomes Ready")
-    scene.observer.takeover = ""
+        await harness.write_spec()
+    await harness.expect(harness.is_ready, "the Component becomes Ready")
+    harness.observer.takeover = ""
 
 
-async def _take_over(scene: Scene) -> None:
-    difference = scene.chance.choice(("nothing", "values", "chart") if scene.is_chart else ("nothing", "values"))
-    manager = scene.chance.choice(("helm", "helm-controller")) if scene.is_chart else "kustomize-controller"
-    scene.note(f"take-over from {manager}, with a difference in {difference}")
-    await _install(scene, manager, other_chart=difference == "chart")
+async def _take_over(harness: TransitionHarness) -> None:
+    difference = harness.rng.choice(("nothing", "values", "chart") if harness.is_chart else ("nothing", "values"))
+    manager = harness.rng.choice(("helm", "helm-controller")) if harness.is_chart else "kustomize-controller"
+    harness.log(f"take-over from {manager}, with a difference in {difference}")
+    await _install(harness, manager, other_chart=difference == "chart")
     if difference == "chart":
-        await scene.write_spec()
-        await scene.until(lambda: 1 in scene.observer.checked, "another chart runs its upgrade hook")
+        await harness.write_spec()
+        await harness.expect(lambda: 1 in harness.observer.hook_succeeded, "another chart runs its upgrade hook")
         return
     if difference == "values":
-        scene.observer.takeover, scene.spec["values"] = "blocked", {"level": "debug"}
-        await scene.write_spec()
-        await scene.until(lambda: scene.condition().get("reason") == "TakeoverBlocked", "the take-over stops")
-        if scene.chance.random() < 0.5:
-            scene.observer.takeover = ""
-            await scene.confirm()
+        harness.observer.takeover, harness.spec["values"] = "blocked", {"level": "debug"}
+        await harness.write_spec()
+        await harness.expect(lambda: harness.condition().get("reason") == "TakeoverBlocked", "the take-over stops")
+        if harness.rng.random() < 0.5:
+            harness.observer.takeover = ""
+            await harness.confirm()
             return
-        scene.note("the user corrects the values")
-    scene.observer.takeover, scene.spec["values"] = "unchanged", {"level": "info"}
-    await scene.write_spec()
+        harness.log("the user corrects the values")
+    harness.observer.takeover, harness.spec["values"] = "unchanged", {"level": "info"}
+    await harness.write_spec()
 
 
-async def _install(scene: Scene, manager: str, other_chart: bool) -> None:
-    version = scene.version._replace(number=0) if other_chart else scene.version
+async def _install(harness: TransitionHarness, manager: str, other_chart: bool) -> None:
+    version = harness.version._replace(number=0) if other_chart else harness.version
     for manifest in version.installed("info"):
-        await scene.apply(_marked(manifest, scene.is_chart), manager)
-    if scene.is_chart:
-        await scene.apply(_release_record(version.files()), manager)
-    scene.unmanaged |= {name for name, part in version.parts.items() if part.unless == "itself"}
-    for part in version.parts.values():
-        if part.kind == "StatefulSet" and scene.chance.random() < 0.4:
-            await scale_up(scene, part.name)
+        await harness.apply(_with_tool_metadata(manifest, harness.is_chart), manager)
+    if harness.is_chart:
+        await harness.apply(_release_record(version.files()), manager)
+    harness.unmanaged |= {name for name, volume in version.volumes.items() if volume.hidden_by == "itself"}
+    for volume in version.volumes.values():
+        if volume.kind == "StatefulSet" and harness.rng.random() < 0.4:
+            await scale_up(harness, volume.name)
 
 
-async def scale_up(scene: Scene, name: str) -> None:
+async def scale_up(harness: TransitionHarness, name: str) -> None:
     """Adds replicas as an autoscaler does. Local mode has no subresource `scale`."""
-    scene.note(f"{name} is scaled to 4 replicas by hand")
-    scene.observer.amend(scaled=scene.observer.request.scaled - {name})
-    answer = await scene.cluster.client.patch(
+    harness.log(f"{name} is scaled to 4 replicas by hand")
+    harness.observer.amend(scaled=harness.observer.request.scaled - {name})
+    response = await harness.cluster.client.patch(
         f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets/{name}?fieldManager=autoscaler",
         json={"spec": {"replicas": 4}},
         headers={"Content-Type": "application/merge-patch+json"},
     )
-    assert answer.is_success, answer.text
+    assert response.is_success, response.text
 
 
 def _release_record(files: dict[str, str]) -> Object:
@@ -89,7 +89,7 @@ def _release_record(files: dict[str, str]) -> Object:
     return record
 
 
-def _marked(manifest: Object, by_helm: bool) -> Object:
+def _with_tool_metadata(manifest: Object, by_helm: bool) -> Object:
     meta = manifest["metadata"]
-    field, marks = ("annotations", _HELM) if by_helm else ("labels", _FLUX)
-    return manifest | {"metadata": meta | {field: meta.get(field, {}) | marks}}
+    field, metadata = ("annotations", _HELM) if by_helm else ("labels", _FLUX)
+    return manifest | {"metadata": meta | {field: meta.get(field, {}) | metadata}}

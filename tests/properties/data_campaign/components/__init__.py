@@ -1,5 +1,6 @@
 """The data campaign with its objects inside one or two Components: `make campaign OPERATOR=together`.
 
-The observer, the stacks and the renames are those of the plain form. `scene` turns each commit into new Blueprints. The
-user's other actions are in `upgrades`, `rollbacks` and `removals`, and `expectations` says what a removal asks for.
+The observer, the stacks and the renames are those of the variant `data`. `harness` turns each commit into new
+Blueprints. The other episodes are in `upgrades`, `rollbacks` and `removals`, and `expectations` says what a removal
+asks for.
 """

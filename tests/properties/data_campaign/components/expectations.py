@@ -10,24 +10,24 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from tests.properties.data_campaign.components.sources import Sources
-from tests.properties.data_campaign.repository import CONTENTS, Entry
+from tests.properties.data_campaign.repository import CONTENT_KINDS, Entry
 
 GUARDS = ("deletion-protection", "suspend")
 
 
 def obstacles_of(git: Sources, deleted: list[str]) -> dict[str, str]:
-    """Says for each of these deleted Components that must stop why. What one of them keeps may stop the other."""
+    """Returns the deleted Components that must stop, each with its reason. What one keeps may stop the other."""
     obstacles: dict[str, str] = {}
     while True:
-        going = [name for name in deleted if name not in obstacles]
-        departure = Departure.of_components(git, going)
-        if not (found := {name: obstacle for name in going if (obstacle := departure.obstacle(name))}):
+        finishing = [name for name in deleted if name not in obstacles]
+        removal = ComponentRemoval.of_components(git, finishing)
+        if not (found := {name: obstacle for name in finishing if (obstacle := removal.obstacle(name))}):
             return obstacles
         obstacles |= found
 
 
 @dataclass
-class Departure:
+class ComponentRemoval:
     git: Sources
     leaving: list[Entry]
     """The entries that their Components give up."""
@@ -35,7 +35,7 @@ class Departure:
     """Whether orphaning and placeholders also keep objects of another Component. The rules allow both results."""
 
     @classmethod
-    def of_components(cls, git: Sources, names: list[str]) -> Departure:
+    def of_components(cls, git: Sources, names: list[str]) -> ComponentRemoval:
         return cls(git, [entry for name in names for entry in git.inside(name)])
 
     @cached_property
@@ -44,21 +44,24 @@ class Departure:
         git, kept = self.git, {}
         for entry in filter(self._is_kept, git):
             self._keep(entry, f"it is kept with {entry}", kept, with_parts=True)
-        for entry in (entry for entry in self.leaving if entry.kind in CONTENTS):
+        for entry in (entry for entry in self.leaving if entry.kind in CONTENT_KINDS):
             parent = git.owners(entry)[0]
-            if git.place(parent).keep:
+            if git.placement(parent).keep:
                 self._keep(entry, f"it is the data of {parent}, which is kept", kept)
-            elif parent not in self.leaving and git.place(parent).component != git.place(entry).component:
+            elif parent not in self.leaving and git.placement(parent).component != git.placement(entry).component:
                 kept.setdefault(entry, f"it is the data of {parent}, which belongs to another Component")
-        for entry in (entry for entry in self._with_followers(kept) if self._is_released(entry)):
-            for needed in (needed for needed in self._needs_in_reach(entry) if not self._is_released(needed)):
+        for entry in (entry for entry in self._deleted_entries(kept) if self._is_released(entry)):
+            for needed in (needed for needed in self._relevant_needs(entry) if not self._is_released(needed)):
                 reason = f"the resource of {entry} stays and needs it"
                 self._keep(needed, reason, kept, with_parts=needed.role in entry.uses)
         return kept
 
-    def _needs_in_reach(self, entry: Entry) -> list[Entry]:
+    def _relevant_needs(self, entry: Entry) -> list[Entry]:
+        """Returns what the entry needs, as far as the Component that deletes the entry manages it."""
         home, needs = self._deleter(entry), self.git.needs(entry)
-        return needs if self.across or not home else [item for item in needs if self.git.place(item).component == home]
+        return (
+            needs if self.across or not home else [item for item in needs if self.git.placement(item).component == home]
+        )
 
     def _keep(self, entry: Entry, reason: str, kept: dict[Entry, str], with_parts: bool = False) -> None:
         """An object keeps its parts and what it uses. It also keeps its parents, but not their other parts."""
@@ -66,21 +69,21 @@ class Departure:
         kept.setdefault(entry, reason)
         for needed in git.needs(entry) if is_new else ():
             self._keep(needed, reason, kept, with_parts=needed.role in entry.uses)
-        place = git.place(entry)
-        homes = {*(place.placeholders if self.across else ()), place.component if entry in self.leaving else ""}
+        placement = git.placement(entry)
+        homes = {*(placement.placeholders if self.across else ()), placement.component if entry in self.leaving else ""}
         for part in git.parts(entry) if with_parts else ():
-            if git.place(part).component in homes or (entry in self.leaving and not git.place(part).component):
+            if git.placement(part).component in homes or (entry in self.leaving and not git.placement(part).component):
                 self._keep(part, reason, kept, with_parts=True)
 
     @cached_property
     def deleted(self) -> list[Entry]:
-        return self._with_followers(self.kept)
+        return self._deleted_entries(self.kept)
 
-    def _with_followers(self, kept: dict[Entry, str]) -> list[Entry]:
+    def _deleted_entries(self, kept: dict[Entry, str]) -> list[Entry]:
         """Returns what the Components delete, and the objects of no Component that an owner takes with it."""
         git, direct = self.git, [entry for entry in self.leaving if entry not in kept]
-        loose = (entry for entry in git if not git.place(entry).component and entry not in (*kept, *direct))
-        return direct + [entry for entry in loose if set(git.owners(entry)) & set(direct)]
+        unmanaged = (entry for entry in git if not git.placement(entry).component and entry not in (*kept, *direct))
+        return direct + [entry for entry in unmanaged if set(git.owners(entry)) & set(direct)]
 
     def obstacle(self, component: str) -> str | None:
         """Says why this Component may delete nothing, or returns None."""
@@ -93,12 +96,12 @@ class Departure:
 
     def may_stop(self, component: str) -> bool:
         """Whether the rules also allow it to stop: for a guarded orphan, or for what another Component keeps."""
-        if self._at_most.obstacle(component):  # such as a copy that stays because its Project is kept
+        if self._across_components.obstacle(component):  # such as a copy that stays because its Project is kept
             return True
         git = self.git
-        own = [entry for entry in self.leaving if git.place(entry).component == component]
+        own = [entry for entry in self.leaving if git.placement(entry).component == component]
         others = (other for entry in own for other in git.needed_by(entry) if other in self.kept)
-        is_needed = any(git.place(other).component != component for other in others)
+        is_needed = any(git.placement(other).component != component for other in others)
         return is_needed or any(map(self._is_guarded, self._deleted_by(component)))
 
     def reason_to_stay(self, entry: Entry) -> str | None:
@@ -109,45 +112,45 @@ class Departure:
 
     def is_left_to_parent(self, entry: Entry) -> bool:
         """Whether it no longer belongs to any Component, and is later deleted with its server."""
-        if entry.kind not in CONTENTS or self._is_kept(entry):
+        if entry.kind not in CONTENT_KINDS or self._is_kept(entry):
             return False
-        return self.git.place(self.git.owners(entry)[0]).component != self.git.place(entry).component
+        return self.git.placement(self.git.owners(entry)[0]).component != self.git.placement(entry).component
 
     def must_be_deleted(self, entry: Entry) -> bool:
-        return not self.reason_to_stay(entry) and not self._at_most.reason_to_stay(entry)
+        return not self.reason_to_stay(entry) and not self._across_components.reason_to_stay(entry)
 
     @cached_property
-    def _at_most(self) -> Departure:
+    def _across_components(self) -> ComponentRemoval:
         return replace(self, across=True)
 
     def _deleted_by(self, component: str) -> list[Entry]:
         git = self.git
         own = [entry for entry in self.deleted if self._deleter(entry) == component]
-        loose = (entry for entry in self.deleted if not git.place(entry).component)
-        return own + [entry for entry in loose if set(git.owners(entry)) & set(own)]
+        unmanaged = (entry for entry in self.deleted if not git.placement(entry).component)
+        return own + [entry for entry in unmanaged if set(git.owners(entry)) & set(own)]
 
     def _deleter(self, entry: Entry) -> str | None:
-        """The data in a server of another Component is deleted with that server."""
-        holders = [*self.git.owners(entry)[: entry.kind in CONTENTS], entry]
-        return next((self.git.place(holder).component for holder in holders if holder in self.leaving), None)
+        """Returns the Component that deletes the entry. The data in a server is deleted with that server."""
+        affected = [*self.git.owners(entry)[: entry.kind in CONTENT_KINDS], entry]
+        return next((self.git.placement(item).component for item in affected if item in self.leaving), None)
 
     def _is_kept(self, entry: Entry) -> bool:
         """An object that is still in the source of the Component is not kept. It is an obstacle."""
-        place, acting = self.git.place(entry), {self.git.place(other).component for other in self.leaving}
+        placement, acting = self.git.placement(entry), {self.git.placement(other).component for other in self.leaving}
         if entry in self.leaving:
-            return bool(place.keep) or self.git.specs[place.component].get("deletePolicy") == "Orphan"
-        return place.component not in acting and bool(place.keep or acting & place.placeholders.keys())
+            return bool(placement.keep) or self.git.specs[placement.component].get("deletePolicy") == "Orphan"
+        return placement.component not in acting and bool(placement.keep or acting & placement.placeholders.keys())
 
     def _is_released(self, entry: Entry) -> bool:
         """Whether the deletion of the object leaves its resource in the cloud."""
-        owners, in_reach = self.git.owners(entry), self._needs_in_reach(entry)
-        owners = owners[: entry.kind in CONTENTS] + [
-            item for item in owners if item in self.leaving and item in in_reach
+        owners, relevant = self.git.owners(entry), self._relevant_needs(entry)
+        owners = owners[: entry.kind in CONTENT_KINDS] + [
+            item for item in owners if item in self.leaving and item in relevant
         ]
         adopted = entry.adopted and entry.annotations.get("delete-policy") != "delete"
-        return adopted or any(self.git.policy(holder, "delete-policy") == "orphan" for holder in (entry, *owners))
+        return adopted or any(self.git.policy(item, "delete-policy") == "orphan" for item in (entry, *owners))
 
     def _is_guarded(self, entry: Entry) -> bool:
-        holders = [entry, *self.git.owners(entry)[: entry.kind in CONTENTS]]
-        is_protected = any(self.git.policy(holder, "deletion-protection") for holder in holders)
+        affected = [entry, *self.git.owners(entry)[: entry.kind in CONTENT_KINDS]]
+        is_protected = any(self.git.policy(item, "deletion-protection") for item in affected)
         return is_protected or bool(self.git.policy(entry, "suspend"))

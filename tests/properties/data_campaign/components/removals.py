@@ -10,223 +10,228 @@ from unittest.mock import patch
 
 from tests.properties.data_campaign import console
 from tests.properties.data_campaign.components import upgrades
-from tests.properties.data_campaign.components.expectations import GUARDS, Departure, obstacles_of
-from tests.properties.data_campaign.components.scene import AFTERMATH, ComponentScene
-from tests.properties.data_campaign.observer import ViolationError
-from tests.properties.data_campaign.repository import ACCESS, CONTENTS, DATA, PREFIX, Change, Entry
+from tests.properties.data_campaign.components.expectations import GUARDS, ComponentRemoval, obstacles_of
+from tests.properties.data_campaign.components.harness import CLOUD_DELETE_SECONDS, ComponentsHarness
+from tests.properties.data_campaign.repository import ACCESS_KINDS, CONTENT_KINDS, DATA_KINDS, PREFIX, Change, Entry
+from tests.properties.driver.result import ViolationError
 from tests.support.component.commands import Commands
 
-STOPPED = "the deletion has stopped"
+STOPPED_REASON = "the deletion has stopped"
 
 
-async def prune(scene: ComponentScene) -> None:
+async def prune(harness: ComponentsHarness) -> None:
     """Removes manifests from one Component. If the pruning stops, the user reverts the commit."""
-    git, leaving = scene.git, _choose_manifests(scene)
+    git, leaving = harness.git, _choose_manifests(harness)
     if not leaving:
         return
-    name, departure = git.place(leaving[0]).component, Departure(git, leaving)
-    obstacle = departure.obstacle(name)
-    _tell_observer(scene, departure, dict.fromkeys(git, obstacle) if obstacle else {})
-    may_stop, since = departure.may_stop(name), scene.observer.last_call()
+    name, removal = git.placement(leaving[0]).component, ComponentRemoval(git, leaving)
+    obstacle = removal.obstacle(name)
+    _set_expectations(harness, removal, dict.fromkeys(git, obstacle) if obstacle else {})
+    may_stop, since = removal.may_stop(name), harness.observer.call_count()
     for entry in leaving:
-        git.place(entry).component = None
-    async with scene.disturbed():
-        await scene.commit()
+        git.placement(entry).component = None
+    async with harness.with_faults():
+        await harness.commit()
 
     def has_stopped() -> bool:
-        return scene.status(name).get("state") == "Error"
+        return harness.status(name).get("state") == "Error"
 
-    async def missing() -> str | None:
+    async def find_problem() -> str | None:
         if (obstacle or may_stop) and has_stopped():
             return None
-        return f"not stopped, although {obstacle}: {scene.shown(name)}" if obstacle else scene.not_applied(name)
+        return (
+            f"not stopped, although {obstacle}: {harness.describe_component(name)}"
+            if obstacle
+            else harness.find_unapplied(name)
+        )
 
-    await scene.until(missing)
+    await harness.until(find_problem)
     stopped = has_stopped()
     if stopped:
-        await _check_nothing_deleted(scene, leaving, since)
+        await _check_nothing_deleted(harness, leaving, since)
     for entry in leaving:
-        git.place(entry).component = name
+        git.placement(entry).component = name
     if not stopped:
-        await _finish(scene, departure, departure)
+        await _finish(harness, removal, removal)
     for entry in (entry for entry in leaving if entry.role in git.entries):  # the user takes back what is still there
-        git.place(entry).component = name
-    await scene.settle()
+        git.placement(entry).component = name
+    await harness.settle()
 
 
-async def delete_components(scene: ComponentScene) -> None:
+async def delete_components(harness: ComponentsHarness) -> None:
     """Deletes both Components at once or in turn, and then undeletes what has stopped, or lifts the protections."""
-    git, names = scene.git, scene.shuffled(list(scene.git.specs))
-    await _complicate(scene, names[0])
+    git, names = harness.git, harness.shuffled(list(harness.git.specs))
+    await _add_obstacles(harness, names[0])
     stopped: list[str] = []
-    for group in [names] if scene.sometimes(0.4) else [[name] for name in names]:
-        async with _deletion(scene, stopped + group):
+    for group in [names] if harness.sometimes(0.4) else [[name] for name in names]:
+        async with _deletion(harness, stopped + group):
             for name in group:
-                scene.note(f"delete the Component {name}")
-                await scene.kubectl.delete("Component", name)
+                harness.log(f"delete the Component {name}")
+                await harness.kubectl.delete("Component", name)
         stopped = [name for name in stopped + group if name in git.specs]
-    if stopped and scene.sometimes(0.3) and "stay_rolled_back" not in scene.plan.extras:
-        await _undelete(scene, stopped)
+    if stopped and harness.sometimes(0.3) and "stay_rolled_back" not in harness.plan.extras:
+        await _undelete(harness, stopped)
     elif stopped:
-        await _lift_guards(scene, stopped)
+        await _lift_guards(harness, stopped)
 
 
-async def _undelete(scene: ComponentScene, names: list[str]) -> None:
-    since = scene.observer.last_call()
+async def _undelete(harness: ComponentsHarness, names: list[str]) -> None:
+    since = harness.observer.call_count()
     with TemporaryDirectory() as journals, patch.dict(os.environ, XDG_STATE_HOME=journals):
         for name in names:
-            scene.note(f"undelete the Component {name}")
-            await Commands(scene.kubectl)(f"component undelete {name}")
+            harness.log(f"undelete the Component {name}")
+            await Commands(harness.kubectl)(f"component undelete {name}")
 
-    async def missing() -> str | None:
-        return next(filter(None, map(scene.not_applied, names)), None)
-
-    await scene.until(missing)
-    await scene.linger(6.0)
+    await harness.until(lambda: next(filter(None, map(harness.find_unapplied, names)), None))
+    await harness.wait_and_check(6.0)
     for name in names:
-        _check_intact(scene, name)
-    scene.observer.check_no_writes(since)
+        _check_intact(harness, name)
+    harness.observer.check_no_writes(since)
 
 
-async def _lift_guards(scene: ComponentScene, stopped: list[str]) -> None:
-    git = scene.git
+async def _lift_guards(harness: ComponentsHarness, stopped: list[str]) -> None:
+    git = harness.git
     guarded = [entry for entry in git if entry.annotations.keys() & GUARDS]
     if not (guarded or git.namespace_annotations.keys() & GUARDS):
         return
     for policies in (git.namespace_annotations, *(entry.annotations for entry in guarded)):
         for name in GUARDS:
             policies.pop(name, None)
-    async with _deletion(scene, stopped):
+    async with _deletion(harness, stopped):
         for entry in guarded:
-            await scene.annotate_by_hand(entry, {PREFIX + name: None for name in GUARDS})
-        await scene.cluster.annotate_namespace(git.namespace, dict.fromkeys(GUARDS))
+            await harness.annotate_by_hand(entry, {PREFIX + name: None for name in GUARDS})
+        await harness.cluster.annotate_namespace(git.namespace, dict.fromkeys(GUARDS))
 
 
-async def _complicate(scene: ComponentScene, name: str) -> None:
+async def _add_obstacles(harness: ComponentsHarness, name: str) -> None:
     """Sometimes creates an object by hand, suspends one, or lets a Component keep all its objects."""
-    git = scene.git
-    if scene.sometimes(0.1) and (originals := [entry for entry in git.managed() if entry.kind in upgrades.COPIED]):
-        entry = upgrades.sibling(scene, scene.chance.choice(originals))
-        entry.has_manifest, git.place(entry).component = False, None
-        await scene.cluster.send(Change(None, git.manifest(entry)))
-        await upgrades.until_ready(scene, entry)
-    if scene.sometimes(0.05) and "stay_rolled_back" not in scene.plan.extras:
+    git = harness.git
+    if harness.sometimes(0.1) and (
+        originals := [entry for entry in git.managed() if entry.kind in upgrades.DUPLICATED_KINDS]
+    ):
+        entry = upgrades.add_sibling(harness, harness.rng.choice(originals))
+        entry.has_manifest, git.placement(entry).component = False, None
+        await harness.cluster.send(Change(None, git.manifest(entry)))
+        await harness.until_ready(git.manifest(entry))
+    if harness.sometimes(0.05) and "stay_rolled_back" not in harness.plan.extras:
         git.specs[name]["deletePolicy"] = "Orphan"
-        await scene.settle()
-    if scene.sometimes(0.05) and git.managed():
-        await scene.annotate_by_hand(scene.chance.choice(git.managed()), {PREFIX + "suspend": "true"})
+        await harness.settle()
+    if harness.sometimes(0.05) and git.managed():
+        await harness.annotate_by_hand(harness.rng.choice(git.managed()), {PREFIX + "suspend": "true"})
 
 
 @asynccontextmanager
-async def _deletion(scene: ComponentScene, names: list[str]) -> AsyncIterator[None]:
-    """Checks that each of these Components finishes or stops after the block. The former leave the repository."""
-    git, since = scene.git, scene.observer.last_call()
+async def _deletion(harness: ComponentsHarness, names: list[str]) -> AsyncIterator[None]:
+    """Checks that each of these Components finishes or stops after the block. Forgets those that finish."""
+    git, since = harness.git, harness.observer.call_count()
     obstacles = obstacles_of(git, names)
-    going = [name for name in names if name not in obstacles]
-    departure = Departure.of_components(git, going)
-    may_stop = any(map(departure.may_stop, going))
-    _tell_observer(scene, departure, {entry: obstacles[name] for name in obstacles for entry in git.inside(name)})
-    scene.arm_faults()
-    async with scene.disturbed():
+    finishing = [name for name in names if name not in obstacles]
+    removal = ComponentRemoval.of_components(git, finishing)
+    may_stop = any(map(removal.may_stop, finishing))
+    _set_expectations(harness, removal, {entry: obstacles[name] for name in obstacles for entry in git.inside(name)})
+    harness.arm_faults()
+    async with harness.with_faults():
         yield
 
-    async def missing() -> str | None:
-        gone = [name for name in names if not scene.component(name)]
+    async def find_problem() -> str | None:
+        gone = [name for name in names if not harness.component(name)]
         if gone != names:
             left = (entry for name in gone for entry in git.inside(name))
-            await _delete_released(scene, [entry for entry in left if not departure.must_be_deleted(entry)])
-        return next(filter(None, (_not_ended(scene, name, obstacles.get(name), may_stop) for name in names)), None)
+            await _delete_released(harness, [entry for entry in left if not removal.must_be_deleted(entry)])
+        return next(filter(None, (_not_ended(harness, name, obstacles.get(name), may_stop) for name in names)), None)
 
-    await scene.until(missing)
-    if any(map(scene.component, names)):
-        await scene.linger(AFTERMATH)
-        await scene.until(missing)
-    finished = [name for name in names if not scene.component(name)]
+    await harness.until(find_problem)
+    if any(map(harness.component, names)):
+        await harness.wait_and_check(CLOUD_DELETE_SECONDS)
+        await harness.until(find_problem)
+    finished = [name for name in names if not harness.component(name)]
     for name in (name for name in names if name not in finished):
-        _check_intact(scene, name)
+        _check_intact(harness, name)
     if finished:
-        await _finish(scene, Departure.of_components(git, finished), departure)
+        await _finish(harness, ComponentRemoval.of_components(git, finished), removal)
     else:
-        scene.check_no_calls(since, "a deletion that has stopped")
+        harness.check_no_calls(since, "a deletion that has stopped")
     for name in finished:
-        del git.specs[name], scene.versions[name]
+        del git.specs[name], harness.versions[name]
 
 
-def _not_ended(scene: ComponentScene, name: str, obstacle: str | None, may_stop: bool) -> str | None:
-    has_stopped = scene.reason(name) == "DeletionBlocked"
+def _not_ended(harness: ComponentsHarness, name: str, obstacle: str | None, may_stop: bool) -> str | None:
+    has_stopped = harness.reason(name) == "DeletionBlocked"
     if obstacle:
-        _check_intact(scene, name, obstacle)
-        return None if has_stopped else f"not stopped, although {obstacle}: {scene.shown(name)}"
-    has_ended = not scene.component(name) or (has_stopped and may_stop)
-    return None if has_ended else f"the deletion does not finish: {scene.shown(name)}"
+        _check_intact(harness, name, obstacle)
+        return None if has_stopped else f"not stopped, although {obstacle}: {harness.describe_component(name)}"
+    has_ended = not harness.component(name) or (has_stopped and may_stop)
+    return None if has_ended else f"the deletion does not finish: {harness.describe_component(name)}"
 
 
-def _tell_observer(scene: ComponentScene, departure: Departure, obstacles: dict[Entry, str]) -> None:
-    for entry in scene.git.resources():
-        if reason := obstacles.get(entry) or departure.reason_to_stay(entry):
-            scene.observer.explain(entry, reason)
+def _set_expectations(harness: ComponentsHarness, removal: ComponentRemoval, obstacles: dict[Entry, str]) -> None:
+    for entry in harness.git.resources():
+        if reason := obstacles.get(entry) or removal.reason_to_stay(entry):
+            harness.observer.explain(entry, reason)
         else:
-            scene.observer.allow_deletion(entry)
+            harness.observer.allow_deletion(entry)
 
 
-async def _check_nothing_deleted(scene: ComponentScene, entries: list[Entry], since: int) -> None:
-    await scene.linger(AFTERMATH)
-    _check_objects_exist(scene, entries)
-    scene.check_no_calls(since, "a pruning that has stopped")
+async def _check_nothing_deleted(harness: ComponentsHarness, entries: list[Entry], since: int) -> None:
+    await harness.wait_and_check(CLOUD_DELETE_SECONDS)
+    _check_objects_exist(harness, entries)
+    harness.check_no_calls(since, "a pruning that has stopped")
 
 
-def _check_intact(scene: ComponentScene, name: str, reason: str = STOPPED) -> None:
-    _check_objects_exist(scene, scene.git.inside(name), reason)
-    if not scene.applied(name):
+def _check_intact(harness: ComponentsHarness, name: str, reason: str = STOPPED_REASON) -> None:
+    _check_objects_exist(harness, harness.git.inside(name), reason)
+    if not harness.applied_version(name):
         raise ViolationError(f"deleted the ConfigMap of {name}, although {reason}")
 
 
-def _check_objects_exist(scene: ComponentScene, entries: list[Entry], reason: str = STOPPED) -> None:
+def _check_objects_exist(harness: ComponentsHarness, entries: list[Entry], reason: str = STOPPED_REASON) -> None:
     for entry in entries:
-        if not (live := scene.live(entry)) or "deletionTimestamp" in live["metadata"]:
+        if not (live := harness.live(entry)) or "deletionTimestamp" in live["metadata"]:
             raise ViolationError(f"deleted the object of {entry}, although {reason}")
 
 
-async def _finish(scene: ComponentScene, departure: Departure, requested: Departure) -> None:
+async def _finish(harness: ComponentsHarness, removal: ComponentRemoval, requested: ComponentRemoval) -> None:
     """Checks what a Component has left, and takes what is gone out of the repository.
 
     `requested` includes the Components that have stopped. What their orphans need is kept too.
     """
-    git = scene.git
+    git = harness.git
 
-    async def missing() -> str | None:
-        billed = filter(requested.must_be_deleted, filter(departure.must_be_deleted, git.resources()))
-        return next((f"not deleted: {entry}" for entry in billed if scene.observer.exists(entry)), None)
+    async def find_problem() -> str | None:
+        billed = filter(requested.must_be_deleted, filter(removal.must_be_deleted, git.resources()))
+        return next((f"not deleted: {entry}" for entry in billed if harness.observer.exists(entry)), None)
 
-    await scene.until(missing)
-    await scene.linger(AFTERMATH if any(map(scene.observer.exists, git.resources())) else 0.0)
-    for entry in (entry for entry in departure.leaving if entry in departure.kept):
-        _check_objects_exist(scene, [entry], departure.kept[entry])
-    if any(map(scene.component, git.specs)):
-        await _delete_released(scene, list(git))
-    for entry in filter(departure.is_left_to_parent, departure.leaving):  # all else keeps its owner label
-        git.place(entry).component = None
-    for entry in [entry for entry in git if not scene.live(entry)]:
+    await harness.until(find_problem)
+    await harness.wait_and_check(CLOUD_DELETE_SECONDS if any(map(harness.observer.exists, git.resources())) else 0.0)
+    for entry in (entry for entry in removal.leaving if entry in removal.kept):
+        _check_objects_exist(harness, [entry], removal.kept[entry])
+    if any(map(harness.component, git.specs)):
+        await _delete_released(harness, list(git))
+    for entry in filter(removal.is_left_to_parent, removal.leaving):  # all else keeps its owner label
+        git.placement(entry).component = None
+    for entry in [entry for entry in git if not harness.live(entry)]:
         git.forget(entry)
 
 
-async def _delete_released(scene: ComponentScene, entries: list[Entry]) -> None:
+async def _delete_released(harness: ComponentsHarness, entries: list[Entry]) -> None:
     """Deletes in the console the resources that were orphaned. The remaining Component cannot know that they exist."""
-    for entry in reversed(scene.git.resources()):
-        if entry in entries and not scene.live(entry) and scene.observer.exists(entry):
-            for part in (part for part in scene.git.subtree(entry) if part is entry or part.kind in CONTENTS):
-                scene.observer.allow_deletion(part)
-            await console.delete(scene, entry)
+    for entry in reversed(harness.git.resources()):
+        if entry in entries and not harness.live(entry) and harness.observer.exists(entry):
+            for part in (part for part in harness.git.subtree(entry) if part is entry or part.kind in CONTENT_KINDS):
+                harness.observer.allow_deletion(part)
+            await console.delete(harness, entry)
 
 
-def _choose_manifests(scene: ComponentScene) -> list[Entry]:
+def _choose_manifests(harness: ComponentsHarness) -> list[Entry]:
     """Returns an object alone, or with all of its Component that needs it."""
-    git, entries = scene.git, scene.git.managed()
+    git, entries = harness.git, harness.git.managed()
     if len(entries) < 2:
         return []
-    [subject] = scene.chance.choices(entries, [4 if entry.kind in (*DATA, *ACCESS) else 1 for entry in entries])
+    [subject] = harness.rng.choices(
+        entries, [4 if entry.kind in (*DATA_KINDS, *ACCESS_KINDS) else 1 for entry in entries]
+    )
     leaving = [subject]
-    for entry in leaving if scene.sometimes(0.6) and subject.kind != "Project" else ():
-        inside = git.inside(git.place(subject).component)
+    for entry in leaving if harness.sometimes(0.6) and subject.kind != "Project" else ():
+        inside = git.inside(git.placement(subject).component)
         leaving += [other for other in git.needed_by(entry) if other in inside and other not in leaving]
     return leaving

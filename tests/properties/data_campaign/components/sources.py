@@ -7,13 +7,13 @@ from dataclasses import dataclass, field
 
 import yaml
 
-from tests.properties.data_campaign.repository import DATA, PREFIX, Entry, Repository
+from tests.properties.data_campaign.repository import DATA_KINDS, PREFIX, Entry, Repository
 from tests.support.component.app import deployment
 from tests.support.component.user import operator_annotations
 from tests.support.types import Object
 
 FIRST, SECOND = "base", "data"
-KEEP = (operator_annotations({"delete-policy": "orphan"}), {"helm.sh/resource-policy": "keep"})
+KEEP_ANNOTATIONS = (operator_annotations({"delete-policy": "orphan"}), {"helm.sh/resource-policy": "keep"})
 """The annotations with which a Component keeps an object."""
 NEVER_READY = yaml.safe_load(deployment("broken"))
 WITHOUT_RESOURCE = ("BackupSchedule", "DBaaSRestore")
@@ -26,11 +26,11 @@ class Placement:
     component: str | None = FIRST
     """None for an object that a person or a schedule has created, or that a Component has left behind."""
     keep: dict[str, str] = field(default_factory=dict)
-    """One of `KEEP`, or nothing."""
+    """One of `KEEP_ANNOTATIONS`, or nothing."""
     by_hand: set[str] = field(default_factory=set)
     """The full names of its annotations that are not in the manifest."""
     placeholders: dict[str, Object] = field(default_factory=dict)
-    """By the Components from which it has moved."""
+    """The manifests with the annotation `moved`, by the Components from which the entry has moved."""
 
 
 @dataclass
@@ -43,16 +43,16 @@ class Sources(Repository):
     specs: dict[str, Object] = field(default_factory=dict)
     """The spec of each Component, without its source."""
     placements: dict[str, Placement] = field(default_factory=lambda: defaultdict(Placement))
-    namespace_marks: dict[str, str] | None = None
+    namespace_manifest_annotations: dict[str, str] | None = None
     """The annotations of the Namespace's manifest, if the first Component has one."""
     broken: str | None = None
     """The Component whose source has an object that never becomes ready."""
 
-    def place(self, entry: Entry) -> Placement:
+    def placement(self, entry: Entry) -> Placement:
         return self.placements[entry.role]
 
     def inside(self, component: str) -> list[Entry]:
-        return [entry for entry in self if self.place(entry).component == component]
+        return [entry for entry in self if self.placement(entry).component == component]
 
     def resources(self) -> list[Entry]:
         return [entry for entry in self if entry.kind not in WITHOUT_RESOURCE]
@@ -84,7 +84,7 @@ class Sources(Repository):
         return [self.manifest(entry) for entry in self.resources()]
 
     def instructions(self, entry: Entry) -> dict[str, str]:
-        return {PREFIX + name: value for name, value in entry.annotations.items()} | self.place(entry).keep
+        return {PREFIX + name: value for name, value in entry.annotations.items()} | self.placement(entry).keep
 
     def forget(self, entry: Entry) -> None:
         del self.entries[entry.role]
@@ -92,19 +92,21 @@ class Sources(Repository):
 
     def source(self, component: str) -> list[Object]:
         manifests = [self._in_source(entry, component) for entry in self.inside(component)]
-        places = map(self.place, self)
-        manifests += [place.placeholders[component] for place in places if component in place.placeholders]
-        if component == FIRST and self.namespace_marks is not None:
-            manifests.append(core_object("Namespace", self.namespace, self.namespace_marks))
+        places = map(self.placement, self)
+        manifests += [placement.placeholders[component] for placement in places if component in placement.placeholders]
+        if component == FIRST and self.namespace_manifest_annotations is not None:
+            manifests.append(core_object("Namespace", self.namespace, self.namespace_manifest_annotations))
         if component == self.broken:
             manifests.append(NEVER_READY)
         return manifests
 
     def _in_source(self, entry: Entry, component: str) -> Object:
-        manifest, by_hand = self.manifest(entry), self.place(entry).by_hand
+        manifest, by_hand = self.manifest(entry), self.placement(entry).by_hand
         annotations = {name: value for name, value in self.instructions(entry).items() if name not in by_hand}
-        is_free = entry.kind not in DATA and not self.needed_by(entry) and entry.kind != "Project"
-        if is_free and self.specs[component].get("updatePolicy") == "Recreate":  # each edit would ask for its deletion
+        may_be_recreated = entry.kind not in DATA_KINDS and not self.needed_by(entry) and entry.kind != "Project"
+        if (
+            may_be_recreated and self.specs[component].get("updatePolicy") == "Recreate"
+        ):  # each edit would ask for its deletion
             annotations |= operator_annotations({"update-policy": "ssa-override"})
         manifest["metadata"]["annotations"] = annotations
         return manifest

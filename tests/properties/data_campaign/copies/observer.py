@@ -6,16 +6,19 @@ from dataclasses import dataclass
 
 from hooks.fakes.aruba_cloud.resource import Resource
 from hooks.fakes.aruba_cloud.world import World
-from tests.properties.data_campaign.copies.repository import ScheduledRepository, Series
-from tests.properties.data_campaign.observer import Observer, ViolationError
+from tests.properties.data_campaign.copies.repository import ScheduledRepository, ScheduleHistory
+from tests.properties.data_campaign.observer import CloudObserver
+from tests.properties.driver.result import ViolationError
 
 
 @dataclass(eq=False)
 class Copy:
+    """A Backup, Snapshot or DBaaSBackup that a schedule has created in the cloud."""
+
     resource: Resource
     source: Resource
-    series: Series
-    maker: tuple[str, str]
+    series: ScheduleHistory
+    schedule_key: tuple[str, str]
     """The Namespace and the name that its schedule had."""
     must_stay: bool = False
     """Whether it was complete, and nobody has asked to destroy it."""
@@ -37,8 +40,8 @@ class Copy:
         return f"{self.resource.kind.name} {self.resource.name} ({self.resource.id})"
 
 
-class CopyObserver(Observer):
-    """A complete copy must stay until `keep` newer copies of its source are complete, or the user releases it."""
+class CopyObserver(CloudObserver):
+    """A complete copy must be kept until `keep` newer copies of its source are complete, or the user releases it."""
 
     def __init__(self, world: World, git: ScheduledRepository) -> None:
         super().__init__(world)

@@ -11,7 +11,7 @@ from tests.support.types import Object
 
 
 @dataclass(eq=False)
-class Series:
+class ScheduleHistory:
     """One schedule through all its renames."""
 
     name: str
@@ -23,7 +23,7 @@ class Series:
 class ScheduledRepository(Repository):
     kind: str = "Backup"
     """The kind of the copies."""
-    schedules: list[Series] = field(default_factory=list)
+    schedules: list[ScheduleHistory] = field(default_factory=list)
 
     @property
     def source(self) -> Entry:
@@ -33,7 +33,7 @@ class ScheduledRepository(Repository):
     def source_field(self) -> str:
         return f"{self.source.role}Reference"
 
-    def schedule(self, series: Series) -> Object:
+    def schedule(self, series: ScheduleHistory) -> Object:
         template = {
             "kind": self.kind,
             "spec": {self.source_field: {"name": self.source.former_name or self.source.name}},

@@ -6,89 +6,91 @@ from collections.abc import Callable
 from datetime import timedelta
 
 from tests.properties.data_campaign.cluster import MERGE
+from tests.properties.data_campaign.copies.harness import CopiesHarness
 from tests.properties.data_campaign.copies.observer import Copy
-from tests.properties.data_campaign.copies.repository import Series
-from tests.properties.data_campaign.copies.scene import CopyScene
+from tests.properties.data_campaign.copies.repository import ScheduleHistory
 from tests.properties.data_campaign.repository import PREFIX
 from tests.support.checks import condition
 from tests.support.types import Object
 
 
-async def nights(scene: CopyScene, count: int) -> None:
+async def run_nights(harness: CopiesHarness, count: int) -> None:
     """Each schedule must make a copy each night, and delete what it no longer needs."""
     for _ in range(count):
-        made = len(scene.observer.copies)
-        async with scene.disturbed():
-            await _skip_to_next_run(scene)
-        if scene.lost or not scene.git.schedules:
-            await scene.linger(12.0)
+        earlier_count = len(harness.observer.copies)
+        async with harness.with_faults():
+            await _skip_to_next_run(harness)
+        if harness.lost or not harness.git.schedules:
+            await harness.wait_and_check(12.0)
             continue
-        for series in scene.git.schedules:
-            await _await_copy(scene, series, made, lambda copy: copy.is_good)
-        await scene.until(scene.unsettled)
-        await scene.until(lambda: _surplus(scene))
-        await scene.until(scene.unsettled)
+        for series in harness.git.schedules:
+            await _await_copy(harness, series, earlier_count, lambda copy: copy.is_good)
+        await harness.until(harness.find_unsettled)
+        await harness.until(lambda: _find_surplus(harness))
+        await harness.until(harness.find_unsettled)
 
 
-async def repeat_request(scene: CopyScene) -> None:
+async def repeat_request(harness: CopiesHarness) -> None:
     """Each new value of `run-at` makes a copy, also one that was used before."""
-    series, number = scene.chance.choice(scene.git.schedules), next(scene.numbers)
+    series, number = harness.rng.choice(harness.git.schedules), next(harness.numbers)
     for value in (f"before-upgrade-{number}", f"manual-{number}", f"before-upgrade-{number}"):
-        made = len(scene.observer.copies)
-        async with scene.disturbed():
-            await scene.cluster.annotate(scene.git.schedule(series), {"run-at": value})
-        await _await_copy(scene, series, made, lambda copy: copy.is_good)
-        await scene.settle()
+        earlier_count = len(harness.observer.copies)
+        async with harness.with_faults():
+            await harness.cluster.annotate(harness.git.schedule(series), {"run-at": value})
+        await _await_copy(harness, series, earlier_count, lambda copy: copy.is_good)
+        await harness.settle()
 
 
-async def fail_run(scene: CopyScene) -> None:
+async def fail_run(harness: CopiesHarness) -> None:
     """The cloud fails to make the copies of one or two nights. That is a condition of its own."""
-    await scene.cluster.system.set_quirks(createFails=scene.git.kind)
-    for _ in range(scene.chance.choice((1, 2))):
-        made = len(scene.observer.copies)
-        await _skip_to_next_run(scene)
-        for series in scene.git.schedules:
-            await _await_copy(scene, series, made, lambda copy: copy.resource.state == "Failed")
+    await harness.cluster.system.set_quirks(createFails=harness.git.kind)
+    for _ in range(harness.rng.choice((1, 2))):
+        earlier_count = len(harness.observer.copies)
+        await _skip_to_next_run(harness)
+        for series in harness.git.schedules:
+            await _await_copy(harness, series, earlier_count, lambda copy: copy.resource.state == "Failed")
 
-        async def missing() -> str | None:
-            for series in scene.git.schedules:
-                if condition(scene.live_schedule(series.name), "LastRunFailed").get("status") != "True":
-                    return f"not true: {series.name} does not report its failed run"
-            return await scene.unsettled()
+        async def find_problem() -> str | None:
+            for series in harness.git.schedules:
+                if condition(harness.live_schedule(series.name), "LastRunFailed").get("status") != "True":
+                    return f"wrong status: {series.name} does not report its failed run"
+            return await harness.find_unsettled()
 
-        await scene.until(missing)
-    await scene.cluster.system.set_quirks(createFails=None)
+        await harness.until(find_problem)
+    await harness.cluster.system.set_quirks(createFails=None)
 
 
-async def _skip_to_next_run(scene: CopyScene) -> None:
+async def _skip_to_next_run(harness: CopiesHarness) -> None:
     """Timers do not notice the new date, so an edit of each schedule starts the pass that its timer would start."""
-    now, system = scene.clock.now(), scene.cluster.system
+    now, system = harness.clock.now(), harness.cluster.system
     due = now.replace(hour=2, minute=30, second=0, microsecond=0)
     due += timedelta(days=due <= now)
-    scene.note(f"the night of {due:%d %B}")
-    scene.clock.skipped += due - now
-    system.clock.skipped = scene.clock.skipped
+    harness.log(f"the night of {due:%d %B}")
+    harness.clock.skipped += due - now
+    system.clock.skipped = harness.clock.skipped
     patch = {"metadata": {"annotations": {"example.com/night": f"{due:%F}"}}}
-    for item in scene.live_schedules():
-        await system.kube.patch(scene.cluster.url(item), json=patch, headers=MERGE)
+    for item in harness.live_schedules():
+        await system.kube.patch(harness.cluster.url(item), json=patch, headers=MERGE)
 
 
-async def _await_copy(scene: CopyScene, series: Series, made: int, is_wanted: Callable[[Copy], bool]) -> None:
-    async def missing() -> str | None:
-        new = (copy for copy in scene.observer.copies[made:] if copy.series is series)
+async def _await_copy(
+    harness: CopiesHarness, series: ScheduleHistory, earlier_count: int, is_wanted: Callable[[Copy], bool]
+) -> None:
+    async def find_problem() -> str | None:
+        new = (copy for copy in harness.observer.copies[earlier_count:] if copy.series is series)
         return None if any(map(is_wanted, new)) else f"no copy: {series.name} has not run"
 
-    await scene.until(missing)
+    await harness.until(find_problem)
 
 
-async def _surplus(scene: CopyScene) -> str | None:
+async def _find_surplus(harness: CopiesHarness) -> str | None:
     """A recovered copy may have had a protection, so the schedule may keep it if it says so."""
-    objects, allowed = await scene.copy_objects(), sum(series.keep for series in scene.git.schedules)
+    objects, allowed = await harness.copy_objects(), sum(series.keep for series in harness.git.schedules)
 
     def counts(item: Object) -> bool:
         is_recovered = f"{PREFIX}resource-id" in item["metadata"]["annotations"]
-        return not (is_recovered and item["metadata"]["name"] in scene.messages())
+        return not (is_recovered and item["metadata"]["name"] in harness.messages())
 
-    managed = (copy for copy in scene.copies_of_source() if copy.resource.id in objects)
+    managed = (copy for copy in harness.copies_of_source() if copy.resource.id in objects)
     billed = [str(copy) for copy in managed if counts(objects[copy.resource.id])]
     return f"still billed: {billed}, although the schedules keep {allowed}" if len(billed) > allowed else None

@@ -1,4 +1,7 @@
-"""Watches every write to the Kubernetes API, and records each break of the inventory protocol (inventory §1)."""
+"""Watches every write to the Kubernetes API, and checks the promise of docs/background/component-inventory.md.
+
+Each object with a Component's owner label must be in the stored inventory, unless it was left behind on purpose.
+"""
 
 from __future__ import annotations
 
@@ -13,46 +16,43 @@ from hooks.component.model.status import Item, Key
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
 from tests.support.types import Object
 
-MOST_REVISIONS = 4
-"""No user keeps more than three, and a new one is stored before the oldest goes."""
-INTERNAL = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}
-KEEP = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"))
+MAX_REVISIONS = 4
+"""No user keeps more than three, and a new one is stored before the oldest is deleted."""
+OPERATOR_KINDS = {"Event", "Lease", "Component", "Blueprint", "BlueprintVersion"}
+"""Kinds that are never objects of a Component in this campaign."""
+KEEP_ANNOTATIONS = ((DELETE_POLICY, "orphan"), (RESOURCE_POLICY, "keep"))
 """The annotations with which the users of the campaign keep an object."""
 
 
-class Observer:
-    """`objects` are all objects in `store`, except those of the operator itself. `home` has the Components."""
+class InventoryObserver:
+    """`objects` are all objects in `store`, except those of the operator itself."""
 
-    def __init__(self, home: Store, store: Store) -> None:
+    def __init__(self, component_store: Store, store: Store) -> None:
         self.objects: dict[Key, Object] = {}
         self.components: dict[str, Object] = {}
         self.problems: list[str] = []
-        self._labelled: dict[str, set[Key]] = defaultdict(set)
+        self._owned: dict[str, set[Key]] = defaultdict(set)
         self._inventories: dict[str, dict[Key, DeletePolicy]] = {}
         self._released: set[Key] = set()
         """Objects that were left behind because their delete policy says so."""
         self._taken_over: dict[str, set[Key]] = defaultdict(set)
         """Objects that existed before their record, or were not the Component's for a while. A rollback leaves them."""
-        self._shelters: set[str] = set()
-        """UIDs of Namespaces and definitions that had no owner, held a kept or foreign object, or were left behind."""
+        self._kept_containers: set[str] = set()
+        """UIDs of Namespaces and CRDs that had no owner, held a kept or foreign object, or were left behind."""
         self._orphaning: set[str] = set()
         """Labels of the Components whose spec has asked to keep all objects."""
-        (self._cluster,) = (
-            space["metadata"]["uid"]
-            for space in home.objects("namespaces")
-            if space["metadata"]["name"] == "kube-system"
-        )
-        # Before the controllers, which answer to a write with others.
-        home.observers.insert(0, self._component_changed)
+        self._cluster = component_store.get("namespaces", ("", "kube-system"))["metadata"]["uid"]
+        # Before the controllers, which react to a write with others.
+        component_store.observers.insert(0, self._component_changed)
         store.observers.insert(0, self._object_changed)
 
     def label(self, namespace: str, name: str) -> str:
         """Returns the label of a Component's objects."""
         return owner_id(self._cluster, namespace, name).label
 
-    def labelled(self) -> set[Key]:
+    def owned_keys(self) -> set[Key]:
         """Returns the objects that have an owner, except those that were left behind on purpose."""
-        return {key for keys in self._labelled.values() for key in keys} - self._released
+        return {key for keys in self._owned.values() for key in keys} - self._released
 
     def _component_changed(self, _table: str, change: StoreEvent) -> None:
         if change.new.get("kind") != COMPONENT.kind:
@@ -68,58 +68,60 @@ class Observer:
         if change.new["spec"].get("deletePolicy") == "Orphan":
             self._orphaning.add(label)
         dropped = before.keys() - after.keys()
-        self._released |= {key for key in dropped if before[key].keeps(deleting) or self._may_stay(key, label)}
+        self._released |= {key for key in dropped if before[key].keeps(deleting) or self._may_be_left(key, label)}
         if (change.new.get("status", {}).get("operation") or {}).get("rollback") and not deleting:
             self._released |= dropped & self._taken_over[label]
         self._taken_over[label] -= dropped
-        there = after.keys() & self.objects.keys()
-        self._taken_over[label] |= {key for key in there if key not in before or key not in self._labelled[label]}
+        existing = after.keys() & self.objects.keys()
+        self._taken_over[label] |= {key for key in existing if key not in before or key not in self._owned[label]}
         left = (self.objects[key] for key in self._released & self.objects.keys() if key.kind == "Namespace")
-        self._shelters |= {live["metadata"]["uid"] for live in left}
+        self._kept_containers |= {live["metadata"]["uid"] for live in left}
         self._released -= after.keys()
         self._inventories[label] = after
         self._compare(label)
 
-    def _may_stay(self, key: Key, label: str) -> bool:
+    def _may_be_left(self, key: Key, label: str) -> bool:
         """Says whether an object can be left behind although its stored record does not say so."""
         live = self.objects.get(key)
-        return bool(live and (is_kept(live) or live["metadata"]["uid"] in self._shelters or label in self._orphaning))
+        return bool(
+            live and (is_kept(live) or live["metadata"]["uid"] in self._kept_containers or label in self._orphaning)
+        )
 
     def _object_changed(self, _table: str, change: StoreEvent) -> None:
-        if change.new.get("kind") in INTERNAL:
+        if change.new.get("kind") in OPERATOR_KINDS:
             return
         key, before, after = Key.of(change.new), owner_of(change.old), owner_of(change.new)
-        self._labelled[before].discard(key)
+        self._owned[before].discard(key)
         if change.verb == "DELETED":
             self.objects.pop(key, None)
             self._released.discard(key)
             return
         self.objects[key] = change.new
-        if change.new.get("type") == SECRET_TYPE and int(key.name.rpartition("-")[2]) > MOST_REVISIONS:
+        if change.new.get("type") == SECRET_TYPE and int(key.name.rpartition("-")[2]) > MAX_REVISIONS:
             self.problems.append(f"{key} is one stored revision too many")
-        for base in filter(None, map(self.objects.get, containers_of(key))):
-            if is_kept(change.new) or after not in ("", owner_of(base)):
-                self._shelters.add(base["metadata"]["uid"])
+        for container in filter(None, map(self.objects.get, containers_of(key))):
+            if is_kept(change.new) or after not in ("", owner_of(container)):
+                self._kept_containers.add(container["metadata"]["uid"])
         if key.kind == "Namespace" and not after:
-            self._shelters.add(change.new["metadata"]["uid"])
+            self._kept_containers.add(change.new["metadata"]["uid"])
         if after in self._inventories:
-            self._labelled[after].add(key)
+            self._owned[after].add(key)
             self._compare(after)
 
     def _compare(self, label: str) -> None:
         """Compares the objects of a Component with its stored inventory."""
-        for key in sorted(self._labelled[label] - self._inventories.get(label, {}).keys() - self._released):
+        for key in sorted(self._owned[label] - self._inventories.get(label, {}).keys() - self._released):
             self._released.add(key)
             self.problems.append(f"{key} exists outside the stored inventory")
 
 
 def is_kept(obj: Object | None) -> bool:
     annotations = (obj or {}).get("metadata", {}).get("annotations") or {}
-    return any(mark in annotations.items() for mark in KEEP)
+    return any(annotation in annotations.items() for annotation in KEEP_ANNOTATIONS)
 
 
 def containers_of(key: Key) -> tuple[Key, Key]:
-    """Returns the Namespace and the definition with which an object would go."""
+    """Returns the Namespace and the CRD with which an object would be deleted."""
     definition = Key("apiextensions.k8s.io", "CustomResourceDefinition", "", f"{key.kind.lower()}s.{key.group}")
     return Key("", "Namespace", "", key.namespace), definition
 

@@ -5,49 +5,52 @@ from __future__ import annotations
 from hooks.component.model.names import CONFIRM, ROLLBACK
 from hooks.component.model.remedies import CANCEL_ROLLBACK
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
-from tests.properties.component_campaign.losses import generation_in_use
-from tests.properties.component_campaign.manifests import SHARED, draw, key_of, text
+from tests.properties.component_campaign.deletion_observer import generation_in_use
+from tests.properties.component_campaign.manifests import SHARED, as_file, draw_manifests, key_of
 from tests.properties.component_campaign.user import User
+from tests.properties.driver.result import SETTLE_TIMEOUT
 from tests.support.component.app import advised_commands, advised_confirmation
 from tests.support.component.user import component
 from tests.support.types import Object
 
-PATIENCE = 900.0
 
-
-class Upgrader(User):
-    """Before it repairs anything, it checks that each Component is ready or has exactly the objects of its rollback."""
+class UpgradingUser(User):
+    """Before any repair, this user checks that each Component is ready or has the objects of its rollback."""
 
     async def begin(self) -> None:
         self._versions: dict[str, list[list[Object]]] = {name: [] for name in self._names}
-        self._rollback = {"history": self._chance.randint(1, 3), "retries": self._chance.randint(0, 1)}
-        for name in self._names * self._chance.randint(1, 2):
-            await self._write(name, final=True)
+        self._rollback = {"history": self._rng.randint(1, 3), "retries": self._rng.randint(0, 1)}
+        for name in self._names * self._rng.randint(1, 2):
+            await self._write_manifests(name, final=True)
             await self._cluster.until(self.all_ready)
 
     async def edit(self, seconds: float) -> None:
-        count = self._chance.randint(1, 4)
+        count = self._rng.randint(1, 4)
         for _ in range(count):
-            action = self._chance.choice((self._write, self._write, self._write, self._ask))
-            await action(self._chance.choice(self._names))
-            await self._cluster.clock.sleep(self._chance.uniform(0.0, 2 * seconds / count))
+            action = self._rng.choice(
+                (self._write_manifests, self._write_manifests, self._write_manifests, self._request_rollback)
+            )
+            await action(self._rng.choice(self._names))
+            await self._cluster.clock.sleep(self._rng.uniform(0.0, 2 * seconds / count))
 
     async def finish(self) -> None:
-        await self._cluster.until(self._settled, within=PATIENCE)
+        await self._cluster.until(self._is_ready_or_rolled_back, within=SETTLE_TIMEOUT)
         await super().finish()
 
-    async def _settled(self) -> bool:
+    async def _is_ready_or_rolled_back(self) -> bool:
         for name in self._wanted:
             live = await self._kubectl.live("Component", name)
             status = live["status"]
-            if CANCEL_ROLLBACK.name in advised_commands(status):  # it had just left the history
-                await self._request(name, None)
+            if CANCEL_ROLLBACK.name in advised_commands(status):  # the revision had just left the history
+                await self._set_rollback_annotation(name, None)
             if status["conditions"][0]["reason"] not in ("Ready", "RolledBack"):
                 return False
             await self._confirm(name, status)
             manifests = self._versions[name][(generation_in_use(live) or 0) - 1]
             recorded = {(item["kind"], item["name"]) for item in status["inventory"]}
-            if self._differences(name, manifests) or recorded != {key_of(manifest)[1::2] for manifest in manifests}:
+            if self._differences(name, manifests) or recorded != {
+                (key.kind, key.name) for key in map(key_of, manifests)
+            }:
                 return False
         return True
 
@@ -58,10 +61,10 @@ class Upgrader(User):
         if (is_rolled_back or has_returned) and (value := advised_confirmation(status)):
             await self._kubectl.patch("Component", name, {"metadata": {"annotations": {CONFIRM: value}}})
 
-    def _draw(self, name: str, final: bool) -> list[Object]:
-        manifests = [item for item in draw(name, self._chance) if item["metadata"]["name"] != SHARED]
+    def _draw_manifests(self, name: str, final: bool) -> list[Object]:
+        manifests = [item for item in draw_manifests(name, self._rng) if item["metadata"]["name"] != SHARED]
         manifests[0]["metadata"]["annotations"]["example.com/edit"] = str(len(self._versions[name]))
-        if not final and self._chance.random() < 0.7:
+        if not final and self._rng.random() < 0.7:
             labels, annotations = {"app": "broken"}, {READY_AFTER: "never"}
             pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "main"}]}}
             meta = {"name": f"{name}-broken", "annotations": annotations}
@@ -69,14 +72,14 @@ class Upgrader(User):
             manifests.append({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": spec})
         return manifests
 
-    async def _write(self, name: str, final: bool = False) -> None:
-        manifests = self._draw(name, final)
-        self._note(f"{name} asks for {', '.join(sorted(str(key_of(manifest)) for manifest in manifests))}")
-        self._setup.meant[name] = self._wanted[name] = manifests
+    async def _write_manifests(self, name: str, final: bool = False) -> None:
+        manifests = self._draw_manifests(name, final)
+        self._log(f"{name} asks for {', '.join(sorted(str(key_of(manifest)) for manifest in manifests))}")
+        self._clusters.intended[name] = self._wanted[name] = manifests
         self._versions[name].append(manifests)
-        await self._cluster.blueprint(name, all=text(manifests))
+        await self._cluster.blueprint(name, all=as_file(manifests))
         spec = {"rollback": self._rollback, "timeout": "10m" if final else "2s"}
-        await self._kubectl.apply(component(name, **self._setup.access[name], **spec))
+        await self._kubectl.apply(component(name, **self._clusters.access[name], **spec))
 
     async def all_ready(self) -> bool:
         statuses = {name: await self._cluster.status(name) for name in self._wanted}
@@ -84,14 +87,14 @@ class Upgrader(User):
             await self._confirm(name, status)
         applied = {name: status.get("lastAppliedRevision") for name, status in statuses.items()}
         return (
-            all(one == f"generation:{len(self._versions[name])}" for name, one in applied.items())
-            and not self.missing()
+            all(revision == f"generation:{len(self._versions[name])}" for name, revision in applied.items())
+            and not self.differences()
         )
 
-    async def _ask(self, name: str) -> None:
-        entry = self._chance.choice((await self._cluster.status(name))["history"])
-        await self._request(name, f"{entry['revision']}@{self._cluster.clock.monotonic()}")
+    async def _request_rollback(self, name: str) -> None:
+        entry = self._rng.choice((await self._cluster.status(name))["history"])
+        await self._set_rollback_annotation(name, f"{entry['revision']}@{self._cluster.clock.monotonic()}")
 
-    async def _request(self, name: str, value: str | None) -> None:
-        self._note(f"{name} gets the annotation rollback={value}")
+    async def _set_rollback_annotation(self, name: str, value: str | None) -> None:
+        self._log(f"{name} gets the annotation rollback={value}")
         await self._kubectl.patch("Component", name, {"metadata": {"annotations": {ROLLBACK: value}}})

@@ -5,66 +5,90 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack
+from hashlib import sha256
 from itertools import count
+from types import ModuleType
+from typing import Any
 
 from hooks.common.clock import seeded_random
 from hooks.fakes.aruba_cloud import FAST, Simulator
 from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.properties.campaign.plan import Plan
-from tests.properties.campaign.result import Result
-from tests.properties.campaign.trial import PATIENCE
-from tests.properties.data_campaign.cluster import Cluster, running_cluster
-from tests.properties.data_campaign.observer import Observer, ViolationError
+from tests.properties.data_campaign.cluster import DataCluster, running_cluster
+from tests.properties.data_campaign.observer import CloudObserver
 from tests.properties.data_campaign.repository import NAMED_IN_SPEC, TENANT, Change, Entry, identity
 from tests.properties.data_campaign.stacks import repository_of
+from tests.properties.driver.result import Result, ViolationError, until_no_problem
 from tests.support.checks import condition, is_settled
 from tests.support.databases import set_password, valid_password
 from tests.support.time import LoopClock
 from tests.support.types import Object
 
-ONE_COMMIT = 2.9
+COMMIT_SECONDS = 2.9
 """Seconds within which the requests of a commit must arrive if a deletion comes first."""
-LONG_ENOUGH = 50.0
-"""Seconds after which a deletion that is not held has started. It is more than all documented delays together."""
+DELETION_START_SECONDS = 50.0
+"""Seconds after which a deletion that nothing blocks has started. It is more than all documented delays together."""
 SECRET_KEYS = {"DBaaSGrant": {"host", "port", "database", "username", "password"}, "KaaS": {"value"}}
 
 
-class Scene:
-    cluster: Cluster
+class DataHarness:
+    """The user's Git repository, the present cluster, the cloud and its observer. Clusters can be replaced."""
+
+    cluster: DataCluster
     prunes_last = False
     """Whether the deployment tool deletes old objects only when the new ones are Ready."""
 
     def __init__(self, plan: Plan, seed: int) -> None:
         self.plan = plan
         self.result = Result(seed, " ".join([plan.objects, *plan.extras]))
-        self.chance = seeded_random(seed)
+        self.rng, self.log = seeded_random(seed), self.result.log
         self.clock = LoopClock()
         self.cloud = Simulator(self.clock, seed=seed, timings=FAST)
         self.cloud.world.set_quirks(Quirks(unsafe_defaults=True))
-        self.observer = Observer(self.cloud.world)
-        self.git = repository_of(plan.objects, self.chance)
+        self.observer = CloudObserver(self.cloud.world)
+        self.git = repository_of(plan.objects, self.rng)
         if self.sometimes(0.1):
             self.git.namespace_annotations["tenants"] = TENANT
-        self.running = AsyncExitStack()
+        self.cluster_stack = AsyncExitStack()
         self.numbers = count(2)
         """For names that the seed has not used yet."""
 
-    def note(self, text: str) -> None:
-        self.result.story.append(f"{self.clock.monotonic():8.2f} {text}")
+    async def run(self, scenario: Awaitable[None]) -> Result:
+        """Runs a scenario until its end or its first violation."""
+        async with self.cluster_stack:
+            try:
+                await scenario
+            except ViolationError as violation:
+                self.result.problems.append(f"{violation}\n{await self.describe()}")
+        self.result.statistics = f"{self.clock.monotonic():.0f} s, {self.observer.call_count()} cloud calls"
+        self.result.digest = sha256(self.result.digest.encode()).hexdigest()[:12]
+        return self.result
+
+    async def run_episode(self, name: str, *modules: ModuleType) -> None:
+        """Runs the function with this name from the first module that has it."""
+        self.log(f"episode {name}")
+        await next(getattr(module, name) for module in modules if hasattr(module, name))(self)
+
+    async def install(self) -> None:
+        await self.start_cluster()
+        await self.send(self.git.changes_since([]))
+        await self.cluster.system.until(self.cluster.system.all_active, within=600, every=1.0)
+        self.observer.register(self.git.managed())
+        await self.until(self.find_difference)
 
     async def describe(self) -> str:
         """Returns the state of the cluster, for a failing seed."""
         return await self.cluster.system.describe()
 
     def sometimes(self, share: float) -> bool:
-        return self.chance.random() < share
+        return self.rng.random() < share
 
     async def start_cluster(self) -> None:
-        """Starts a cluster that has only the Namespace. Closing `running` ends it without any deletion."""
-        seed, kinds = self.chance.getrandbits(40), self.kinds()
+        """Starts a cluster that has only the Namespace. Closing `cluster_stack` ends it without any deletion."""
+        seed, kinds = self.rng.getrandbits(40), self.kinds()
         environ = {"ARUBA_TENANT_POLICY": "namespace"} if "tenants" in self.git.namespace_annotations else {}
-        starting = running_cluster(seed, self.cloud, self.plan, self.result, self.note, kinds=kinds, environ=environ)
-        self.cluster = await self.running.enter_async_context(starting)
+        starting = running_cluster(seed, self.cloud, self.plan, self.result, kinds=kinds, environ=environ)
+        self.cluster = await self.cluster_stack.enter_async_context(starting)
         self.cluster.system.clock.skipped = self.clock.skipped
         await self.create_namespace()
 
@@ -89,11 +113,11 @@ class Scene:
 
     def shuffled(self, items: list) -> list:
         """Returns the items in their order, in reverse order, or in a random order, as different tools send them."""
-        return self.chance.choice((items, items[::-1], *[self.chance.sample(items, len(items))] * 2))
+        return self.rng.choice((items, items[::-1], *[self.rng.sample(items, len(items))] * 2))
 
     async def send(self, changes: list[Change], within: float = 0.0) -> None:
         """Sends the requests in this order. The last request follows the first after at most `within` seconds."""
-        weights = [self.chance.choice((0.01, 1, 1, 5)) for _ in changes[1:]]
+        weights = [self.rng.choice((0.01, 1, 1, 5)) for _ in changes[1:]]
         for change, weight in zip(changes, [0, *weights], strict=False):
             await asyncio.sleep(within * weight / (sum(weights) or 1))
             await self.cluster.send(change)
@@ -108,21 +132,22 @@ class Scene:
         self.git.namespace_annotations = {name: value for name, value in merged.items() if value}
         await self.cluster.annotate_namespace(self.git.namespace, annotations)
 
-    async def linger(self, seconds: float = LONG_ENOUGH) -> None:
+    async def wait_and_check(self, seconds: float = DELETION_START_SECONDS) -> None:
         """Gives the operator the time to do something wrong."""
         await asyncio.sleep(seconds)
         self.observer.check()
 
-    async def until(self, missing: Callable[[], Awaitable[str | None]]) -> None:
-        """Waits until `missing` no longer describes something that is missing."""
-        deadline = self.clock.monotonic() + PATIENCE
-        while True:
-            self.observer.check()
-            if not (problem := await missing()):
-                return
-            if self.clock.monotonic() > deadline:
-                raise ViolationError(problem)
-            await asyncio.sleep(1.0)
+    async def until(self, find_problem: Callable[[], Any]) -> None:
+        """Waits until `find_problem` returns no text. Meanwhile, the observer checks the cloud."""
+        await until_no_problem(lambda: self.observer.check() or find_problem(), every=1.0)
+
+    async def until_ready(self, manifest: Object, problem: str = "not Ready") -> None:
+        async def find_problem() -> str | None:
+            live = (await self.cluster.objects()).get(identity(manifest), {})
+            reason = condition(live, "Ready").get("reason")
+            return None if live and is_settled(live) else f"{problem}: {identity(manifest)} shows {reason}"
+
+        await self.until(find_problem)
 
     async def objects_from_git(self) -> dict[tuple[str, str, str], Object]:
         return await self.cluster.objects()
@@ -131,7 +156,7 @@ class Scene:
         """Returns the entries whose objects must become Ready."""
         return self.git.managed()
 
-    async def not_ready(self) -> str | None:
+    async def find_difference(self) -> str | None:
         """Describes the first difference between the cluster and Git, or returns None."""
         objects = await self.objects_from_git()
         for entry in self.expected():

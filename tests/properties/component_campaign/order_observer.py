@@ -1,4 +1,4 @@
-"""Checks that objects are applied after the dependencies are Ready, and deleted after the dependers are gone."""
+"""Checks that objects are applied after a Component's dependencies are Ready, and deleted after its dependers."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ from typing import Any
 from hooks.common.clock import Random
 from hooks.component.model.resources import COMPONENT
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.properties.campaign.replicas import Replicas
-from tests.properties.component_campaign.losses import Losses
+from tests.properties.component_campaign.deletion_observer import DeletionObserver
+from tests.properties.driver.replicas import Replicas
 from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
 Components = dict[str, Object]
-_BEGAN = ContextVar[int]("began")
+_PASS_START = ContextVar[int]("began")
 """The place in the history at which the running pass began."""
 
 
-class Order:
+class OrderObserver:
     """A pass reads one Component after the other, so it may rely on every state since its start."""
 
     def __init__(self, cluster: ComponentSystem) -> None:
@@ -30,13 +30,13 @@ class Order:
 
     def check_write(self, name: str, request: str) -> None:
         """Is called in a pass that writes a dependent."""
-        seen = self.history[_BEGAN.get() :]
+        seen = self.history[_PASS_START.get() :]
         ready = {other for state in seen for other, live in state.items() if _is_ready(live)}
-        versions = [state[name] for state in seen if name in state and not _deleting(state[name])]
-        if name not in self._unneeded and not any(_needs(live) <= ready for live in versions):
-            self.problems.append(f"{name} sent {request} before its turn")
+        versions = [state[name] for state in seen if name in state and not _is_deleting(state[name])]
+        if name not in self._unneeded and not any(_dependencies(live) <= ready for live in versions):
+            self.problems.append(f"{name} sent {request} before its dependencies or dependers allowed it")
 
-    async def cycles_are_named(self) -> bool:
+    async def cycles_are_reported(self) -> bool:
         now = self.history[-1]
         members = (live for name, live in now.items() if name in _dependers(name, now))
         return all("form a cycle" in str(live.get("status", {}).get("conditions")) for live in members)
@@ -49,44 +49,46 @@ class Order:
         if change.verb == "DELETED":
             del now[name]
             if name not in self._unneeded:
-                self.problems.append(f"{name} went before {sorted(_dependers(name, now))}")
+                self.problems.append(f"{name} was deleted before {sorted(_dependers(name, now))}")
         self.history.append(now)
-        for one, live in now.items():
+        for candidate, live in now.items():
             in_deleted_cycle = (
-                _deleting(now[other]) and one in _dependers(other, now) for other in _dependers(one, now)
+                _is_deleting(now[other]) and candidate in _dependers(other, now) for other in _dependers(candidate, now)
             )
-            if _deleting(live) and all(in_deleted_cycle):
-                self._unneeded.add(one)
+            if _is_deleting(live) and all(in_deleted_cycle):
+                self._unneeded.add(candidate)
 
 
-class OrderedReplicas(Replicas):
-    """Tells `Order` and `Losses` when each pass begins."""
+class ObservedReplicas(Replicas):
+    """Tells `OrderObserver` and `DeletionObserver` when each pass begins."""
 
-    def __init__(self, cluster: ComponentSystem, chance: Random, order: Order, losses: list[Losses]) -> None:
-        super().__init__(cluster, chance)
+    def __init__(
+        self, cluster: ComponentSystem, rng: Random, order: OrderObserver, deletion_observers: list[DeletionObserver]
+    ) -> None:
+        super().__init__(cluster, rng)
         self._order = order
-        self._losses = losses
+        self._deletion_observers = deletion_observers
 
     async def _serve(self, scope: Any, receive: Any, send: Any) -> None:
-        _BEGAN.set(len(self._order.history) - 1)
-        for loss in self._losses:
-            loss.pass_begins()
+        _PASS_START.set(len(self._order.history) - 1)
+        for observer in self._deletion_observers:
+            observer.pass_begins()
         await super()._serve(scope, receive, send)
 
 
 def _dependers(name: str, components: Components) -> set[str]:
-    """Returns the direct and the indirect ones."""
+    """Returns the Components that depend on this Component, directly or indirectly."""
     found: set[str] = set()
     for _ in components:
-        found = {other for other, live in components.items() if _needs(live) & {name, *found}}
+        found = {other for other, live in components.items() if _dependencies(live) & {name, *found}}
     return found
 
 
-def _needs(live: Object) -> set[str]:
+def _dependencies(live: Object) -> set[str]:
     return {ref["name"] for ref in live["spec"].get("dependencies", ())}
 
 
-def _deleting(live: Object) -> bool:
+def _is_deleting(live: Object) -> bool:
     return "deletionTimestamp" in live["metadata"]
 
 

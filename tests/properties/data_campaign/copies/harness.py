@@ -1,4 +1,4 @@
-"""A scene with schedules. It is settled when their statuses agree with the copies in the cloud."""
+"""The harness with schedules. It is settled when their statuses agree with the copies in the cloud."""
 
 from __future__ import annotations
 
@@ -7,19 +7,19 @@ from contextlib import AbstractAsyncContextManager, nullcontext
 from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.copies.observer import Copy, CopyObserver
-from tests.properties.data_campaign.copies.repository import ScheduledRepository, Series
+from tests.properties.data_campaign.copies.repository import ScheduledRepository, ScheduleHistory
+from tests.properties.data_campaign.harness import DataHarness
 from tests.properties.data_campaign.repository import Entry, identity
-from tests.properties.data_campaign.scene import Scene
 from tests.support import schedules
 from tests.support.checks import condition
 from tests.support.system import GROUP
 from tests.support.types import Object
 
-CUT_LIST = ", and more"
+TRUNCATION_SUFFIX = ", and more"
 """Ends a list of names that is too long for a message."""
 
 
-class CopyScene(Scene):
+class CopiesHarness(DataHarness):
     git: ScheduledRepository
     observer: CopyObserver
 
@@ -38,14 +38,14 @@ class CopyScene(Scene):
     def kinds(self) -> list[str]:
         return [*super().kinds(), self.git.kind, *schedules.KINDS]
 
-    def disturbed(self) -> AbstractAsyncContextManager[None]:
+    def with_faults(self) -> AbstractAsyncContextManager[None]:
         """Without tags, the user would have to confirm each create whose reply is lost: see `OPERATOR=managed`."""
-        return self.cluster.disturbed(4.0) if self._has_tags and self.sometimes(0.25) else nullcontext()
+        return self.cluster.with_faults(4.0) if self._has_tags and self.sometimes(0.25) else nullcontext()
 
     async def describe(self) -> str:
-        shown = [f"{identity(item)}: {item.get('status')}" for item in self.live_schedules()]
+        reported = [f"{identity(item)}: {item.get('status')}" for item in self.live_schedules()]
         copies = [f"{copy} of {copy.source.id}: {copy.resource.state}" for copy in self.observer.copies if copy.exists]
-        return "\n".join([*shown, *copies, await super().describe()])
+        return "\n".join([*reported, *copies, await super().describe()])
 
     # what the user sees
 
@@ -72,9 +72,9 @@ class CopyScene(Scene):
     # checks
 
     async def settle(self) -> None:
-        await self.until(self.unsettled)
-        await self.linger(3.0)
-        await self.until(self.unsettled)
+        await self.until(self.find_unsettled)
+        await self.wait_and_check(3.0)
+        await self.until(self.find_unsettled)
 
     def expected(self) -> list[Entry]:
         return [entry for entry in self.git.managed() if entry not in self.lost]
@@ -83,13 +83,13 @@ class CopyScene(Scene):
         lost, objects = [identity(self.git.manifest(entry)) for entry in self.lost], await self.cluster.objects()
         return {key: item for key, item in objects.items() if key not in lost and item["kind"] != self.git.kind}
 
-    async def unsettled(self) -> str | None:
+    async def find_unsettled(self) -> str | None:
         objects = await self.copy_objects()
         for copy in self.observer.copies:
             if copy.resource.alive and copy.resource.state not in ("Active", "Failed"):
                 return f"not finished: {copy} is {copy.resource.state}"
-        problems = (self._untrue_status(series, objects) for series in self.git.schedules if not self.lost)
-        return await self.not_ready() or self._forgotten_copy(objects) or next(filter(None, problems), None)
+        problems = (self._wrong_status(series, objects) for series in self.git.schedules if not self.lost)
+        return await self.find_difference() or self._forgotten_copy(objects) or next(filter(None, problems), None)
 
     def _forgotten_copy(self, objects: dict[str, Object]) -> str | None:
         """In a restore, a schedule recovers the copies of its name or its `moved-from`. It names all others."""
@@ -98,21 +98,23 @@ class CopyScene(Scene):
             if not copy.exists or copy.series not in git.schedules or copy.resource.id in objects:
                 continue
             names = ((git.namespace, copy.series.name), (git.namespace, copy.series.moved_from))
-            if self._has_tags and not git.source.adopted and copy.maker in names:
+            if self._has_tags and not git.source.adopted and copy.schedule_key in names:
                 return f"forgotten: {copy} has no object"
-            if not any(text in messages for text in (copy.resource.id, copy.shown_name, copy.resource.name, CUT_LIST)):
+            if not any(
+                text in messages for text in (copy.resource.id, copy.shown_name, copy.resource.name, TRUNCATION_SUFFIX)
+            ):
                 return f"forgotten: {copy} has no object, and no schedule names it"
         return None
 
-    def _untrue_status(self, series: Series, objects: dict[str, Object]) -> str | None:
-        """Two schedules may have used the same name, so a newer copy of the other schedule is right too."""
+    def _wrong_status(self, series: ScheduleHistory, objects: dict[str, Object]) -> str | None:
+        """Two schedules may have used the same name, so a newer copy of the other schedule is correct too."""
         live = self.live_schedule(series.name)
         if (reason := condition(live, "Ready").get("reason")) != "Available":
             return f"not Ready: the schedule {series.name} shows {reason}"
         good = [copy for copy in self.copies_of_source() if copy.is_good and copy.resource.id in objects]
         own = [index for index, copy in enumerate(good) if copy.series is series]
-        right = [objects[copy.resource.id]["metadata"]["name"] for copy in good[max(own, default=0) :]]
-        shown = live["status"].get("lastCompleteCopy")
-        if shown in right or not (shown or own):
+        acceptable = [objects[copy.resource.id]["metadata"]["name"] for copy in good[max(own, default=0) :]]
+        reported = live["status"].get("lastCompleteCopy")
+        if reported in acceptable or not (reported or own):
             return None
-        return f"not true: the lastCompleteCopy of {series.name} is {shown}, but the source's newest copies are {right}"
+        return f"wrong status: the lastCompleteCopy of {series.name} is {reported}, and not in {acceptable}"

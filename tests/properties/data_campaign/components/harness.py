@@ -1,4 +1,4 @@
-"""A scene in which the Component operator is the deployment tool."""
+"""The harness in which the Component operator is the deployment tool."""
 
 from __future__ import annotations
 
@@ -8,16 +8,16 @@ from copy import deepcopy
 from typing import NamedTuple
 
 from hooks.common.clock import seeded_random
-from tests.properties.campaign.chaos import Lagging
 from tests.properties.campaign.plan import Plan
-from tests.properties.component_campaign.reapply import COMPONENTS
-from tests.properties.component_campaign.transitions.faults import Faults
+from tests.properties.component_campaign.faults import RequestFaults
+from tests.properties.component_campaign.system import COMPONENTS
 from tests.properties.data_campaign.cluster import MERGE
-from tests.properties.data_campaign.components.expectations import Departure
-from tests.properties.data_campaign.components.sources import FIRST, KEEP, SECOND, Sources, core_object
-from tests.properties.data_campaign.observer import ViolationError
-from tests.properties.data_campaign.repository import DATA, PREFIX, Change, Entry, identity
-from tests.properties.data_campaign.scene import LONG_ENOUGH, Scene
+from tests.properties.data_campaign.components.expectations import ComponentRemoval
+from tests.properties.data_campaign.components.sources import FIRST, KEEP_ANNOTATIONS, SECOND, Sources, core_object
+from tests.properties.data_campaign.harness import DELETION_START_SECONDS, DataHarness
+from tests.properties.data_campaign.repository import DATA_KINDS, PREFIX, Change, Entry, identity
+from tests.properties.driver.replicas import DelayedDelivery
+from tests.properties.driver.result import ViolationError
 from tests.support import schedules
 from tests.support.checks import condition, is_settled
 from tests.support.component.running import ComponentSystem
@@ -25,7 +25,7 @@ from tests.support.component.user import blueprint, component, operator_annotati
 from tests.support.system import GROUP
 from tests.support.types import Object
 
-AFTERMATH = 12.0
+CLOUD_DELETE_SECONDS = 12.0
 """Seconds in which the deletion of an object would reach the cloud."""
 UPDATE_POLICIES = {None: 4, "Replace": 3, "Recreate": 2, "SsaMerge": 1}
 
@@ -38,12 +38,12 @@ class Version(NamedTuple):
     git: Sources
 
 
-class ComponentScene(Scene):
+class ComponentsHarness(DataHarness):
     """The Components are in the Namespace `default`. Each has a ConfigMap with the number of its version."""
 
     git: Sources
     operator: ComponentSystem
-    faults: Faults
+    faults: RequestFaults
     prunes_last = True
 
     def __init__(self, plan: Plan, seed: int) -> None:
@@ -53,10 +53,12 @@ class ComponentScene(Scene):
         self.git.specs = {name: self._draw_spec() for name in names}
         self._corrects_drift = self.sometimes(0.2)
         for entry in self.git:
-            if SECOND in names and self.sometimes(0.4 if entry.kind in DATA else 0.1):
-                self.git.place(entry).component = SECOND
+            if SECOND in names and self.sometimes(0.4 if entry.kind in DATA_KINDS else 0.1):
+                self.git.placement(entry).component = SECOND
         if self.sometimes(0.25):
-            self.git.namespace_marks = self.chance.choice(({}, operator_annotations({"delete-policy": "delete"})))
+            self.git.namespace_manifest_annotations = self.rng.choice(
+                ({}, operator_annotations({"delete-policy": "delete"}))
+            )
         self.versions: dict[str, Version] = {}
         """The last version of each Component in the present cluster."""
         self.revisions: dict[tuple[str, int], Version] = {}
@@ -66,7 +68,7 @@ class ComponentScene(Scene):
         """For each role, the object that the user has last annotated by hand."""
 
     def _draw_spec(self) -> Object:
-        [policy] = self.chance.choices(list(UPDATE_POLICIES), list(UPDATE_POLICIES.values()))
+        [policy] = self.rng.choices(list(UPDATE_POLICIES), list(UPDATE_POLICIES.values()))
         spec: Object = {"updatePolicy": policy} if policy else {}
         if {"roll_back", "stay_rolled_back", "fail_upgrade"} & set(self.plan.extras) or self.sometimes(0.3):
             spec["rollback"] = {"history": 5, "automatic": self.sometimes(0.5)}
@@ -78,28 +80,27 @@ class ComponentScene(Scene):
 
     async def start_cluster(self) -> None:
         await super().start_cluster()
-        seed = self.chance.getrandbits(40)
-        delivery = Lagging(seeded_random(seed))
+        seed = self.rng.getrandbits(40)
+        delivery = DelayedDelivery(seeded_random(seed))
         self.operator = await ComponentSystem(delivery, api=self.cluster.system.kubernetes).prepare()
         self.kubectl = self.operator.user()
-        self.faults = Faults(self.operator, delivery, seeded_random(seed + 1), self.note)
-        self.running.push_async_callback(self._stop_operator)
+        self.faults = RequestFaults(self.operator, delivery, seeded_random(seed + 1), self.log)
+        self.cluster_stack.push_async_callback(self._stop_operator)
         self.versions, self.revisions, self._specs, self._annotated = {}, {}, {}, {}
 
     async def _stop_operator(self) -> None:
-        await self.faults.end()
-        errors = [line for line in self.operator.log.getvalue().splitlines() if json.loads(line)["level"] == "ERROR"]
-        self.result.problems += [f"hooks logged {line[:2000]}" for line in errors[:3]]
+        await self.faults.stop()
+        self.result.check_operator_log(self.operator.log)
 
     async def describe(self) -> str:
-        return "\n".join([*map(self.shown, self.versions), await super().describe()])
+        return "\n".join([*map(self.describe_component, self.versions), await super().describe()])
 
     def keeps(self, entry: Entry) -> bool:
-        return entry in Departure(self.git, [entry]).kept
+        return entry in ComponentRemoval(self.git, [entry]).kept
 
-    def disturbed(self) -> AbstractAsyncContextManager[None]:
+    def with_faults(self) -> AbstractAsyncContextManager[None]:
         """Sometimes disturbs the Aruba operator and the cloud."""
-        return self.cluster.disturbed(4.0) if self.sometimes(0.2) else nullcontext()
+        return self.cluster.with_faults(4.0) if self.sometimes(0.2) else nullcontext()
 
     def arm_faults(self) -> None:
         """Sometimes disturbs the next requests of the Component operator."""
@@ -111,18 +112,14 @@ class ComponentScene(Scene):
     async def send(self, changes: list[Change], within: float = 0.0) -> None:
         """Commits, and waits until the new objects exist. The Components choose the requests and their order."""
         await self.commit()
-
-        async def missing() -> str | None:
-            return next((f"not applied: {entry}" for entry in self.git.managed() if not self.live(entry)), None)
-
-        await self.until(missing)
+        await self.until(lambda: [f"not applied: {entry}" for entry in self.git.managed() if not self.live(entry)])
 
     async def commit(self) -> None:
         """Writes the Blueprints and Components that have changed."""
         git = self.git
         for entry in git:
             if identity(self._annotated.get(entry.role, git.manifest(entry))) != identity(git.manifest(entry)):
-                git.place(entry).by_hand.clear()  # a renamed object inherits nothing, so its manifest gets them
+                git.placement(entry).by_hand.clear()  # a renamed object inherits nothing, so its manifest gets them
         for name in self.shuffled(list(git.specs)):
             await self._write_source(name)
             if git.specs[name] != self._specs.get(name):
@@ -131,7 +128,7 @@ class ComponentScene(Scene):
                 manifest["metadata"]["annotations"] = (
                     operator_annotations({"drift": "correct"}) if self._corrects_drift else {}
                 )
-                self.note(f"Component {name}: {git.specs[name]}{', drift: correct' * self._corrects_drift}")
+                self.log(f"Component {name}: {git.specs[name]}{', drift: correct' * self._corrects_drift}")
                 await self.kubectl.apply(manifest)
 
     async def _write_source(self, name: str) -> None:
@@ -139,12 +136,11 @@ class ComponentScene(Scene):
         if last and last.manifests == manifests:
             return
         version = self.versions[name] = Version(next(self.numbers), manifests, deepcopy(self.git))
-        self.note(f"version {version.number} of {name}")
-        before, after = (
-            {_label(item): item for item in items} for items in (last.manifests if last else [], manifests)
-        )
+        self.log(f"version {version.number} of {name}")
+        before = {_label(item): item for item in (last.manifests if last else [])}
+        after = {_label(item): item for item in manifests}
         for label in (label for label in before | after if before.get(label) != after.get(label)):
-            self.note(f"  {label}: {_summary(after[label]) if label in after else 'removed'}")
+            self.log(f"  {label}: {_summary(after[label]) if label in after else 'removed'}")
         self.arm_faults()
         settings = core_object("ConfigMap", name, {}) | {"data": {"version": str(version.number)}}
         items = {"apiVersion": "v1", "kind": "List", "items": [settings, *manifests]}
@@ -157,26 +153,26 @@ class ComponentScene(Scene):
 
     async def annotate_by_hand(self, entry: Entry, annotations: dict[str, str | None]) -> None:
         """Runs `kubectl annotate`, with full names. The manifest must not have them."""
-        manifest, place = self.git.manifest(entry), self.git.place(entry)
-        self.note(f"annotate {entry} {annotations}")
+        manifest, placement = self.git.manifest(entry), self.git.placement(entry)
+        self.log(f"annotate {entry} {annotations}")
         self._annotated[entry.role] = manifest
         for name, value in annotations.items():
-            (place.by_hand.add if value else place.by_hand.discard)(name)
+            (placement.by_hand.add if value else placement.by_hand.discard)(name)
             if not name.startswith(PREFIX):
-                place.keep = {name: value}
+                placement.keep = {name: value}
             elif value:
                 entry.annotations[name.removeprefix(PREFIX)] = value
             else:
                 entry.annotations.pop(name.removeprefix(PREFIX), None)
         patch, url = (
             {"metadata": {"annotations": annotations}},
-            f"{self.cluster.url(manifest)}?fieldManager=kubectl-annotate",
+            self.cluster.url(manifest) + "?fieldManager=kubectl-annotate",
         )
         response = await self.cluster.system.kube.patch(url, json=patch, headers=MERGE)
         assert response.is_success, response.text
 
     async def annotate_component(self, name: str, **annotations: str | None) -> None:
-        self.note(f"annotate the Component {name} {annotations}")
+        self.log(f"annotate the Component {name} {annotations}")
         self.arm_faults()
         values = dict(zip(operator_annotations(annotations), annotations.values(), strict=True))
         url = f"/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/{name}"
@@ -202,11 +198,11 @@ class ComponentScene(Scene):
     def reason(self, name: str) -> str | None:
         return condition({"status": self.status(name)}, "Ready").get("reason")
 
-    def shown(self, name: str) -> str:
+    def describe_component(self, name: str) -> str:
         ready = condition(self.component(name), "Ready")
         return f"the Component {name} shows {ready.get('reason')}: {ready.get('message')}"
 
-    def applied(self, name: str) -> int | None:
+    def applied_version(self, name: str) -> int | None:
         """Returns the number of the version that the Component has applied last."""
         settings = self._stored("configmaps", name)
         return int(settings["data"]["version"]) if settings else None
@@ -220,47 +216,47 @@ class ComponentScene(Scene):
         others = {identity(self.git.manifest(entry)) for entry in self.git if not entry.has_manifest}
         return {key: item for key, item in (await self.cluster.objects()).items() if key not in others}
 
-    async def not_ready(self) -> str | None:
+    async def find_difference(self) -> str | None:
         self.check_instructions()
         for name in self.versions:
-            if problem := self.not_applied(name):
+            if problem := self.find_unapplied(name):
                 return problem
         for entry in (entry for entry in self.git.resources() if not entry.has_manifest):
             if not (live := self.live(entry)) or not is_settled(live):
                 return f"not Ready: {entry}"
         await self._delete_kept_predecessors()
-        return await super().not_ready()
+        return await super().find_difference()
 
     async def _delete_kept_predecessors(self) -> None:
         """A Component never deletes an object that it must keep. After a rename, the user deletes the old one."""
         for item in (await self.cluster.objects()).values():
-            is_kept = any(keep.items() <= item["metadata"].get("annotations", {}).items() for keep in KEEP)
+            is_kept = any(keep.items() <= item["metadata"].get("annotations", {}).items() for keep in KEEP_ANNOTATIONS)
             if is_kept and condition(item, "Ready").get("reason") == "Moved":
                 await self.cluster.send(Change(item, None))
 
-    def not_applied(self, name: str) -> str | None:
+    def find_unapplied(self, name: str) -> str | None:
         version = self.versions[name]
-        if self.reason(name) != "Ready" or self.applied(name) != version.number:
-            return f"not Ready: {self.shown(name)}"
+        if self.reason(name) != "Ready" or self.applied_version(name) != version.number:
+            return f"not Ready: {self.describe_component(name)}"
         if not all(revision.get("secret") for revision in self.status(name).get("history", ())[-1:]):
-            return f"not stored: {self.shown(name)}"
+            return f"not stored: {self.describe_component(name)}"
         self.revisions[name, self.status(name)["operation"]["revision"]] = version
         return None
 
     async def settle(self) -> None:
         await self.commit()
-        await self.until(self.not_ready)
+        await self.until(self.find_difference)
 
-    async def linger(self, seconds: float = LONG_ENOUGH) -> None:
-        await super().linger(seconds)
+    async def wait_and_check(self, seconds: float = DELETION_START_SECONDS) -> None:
+        await super().wait_and_check(seconds)
         self.check_instructions()
 
     def check_instructions(self) -> None:
-        """What the user has set by hand must stay for as long as its object exists."""
+        """Checks that each instruction, an annotation for the Aruba operator, is kept if the user set it by hand."""
         wanted = {PREFIX + name: value for name, value in self.git.namespace_annotations.items()}
         _check_annotations(self._stored("namespaces", self.git.namespace, ""), wanted)
         for entry in self.git:
-            if by_hand := self.git.place(entry).by_hand:
+            if by_hand := self.git.placement(entry).by_hand:
                 instructions = self.git.instructions(entry).items()
                 _check_annotations(self.live(entry), {name: value for name, value in instructions if name in by_hand})
 

@@ -1,4 +1,4 @@
-"""Watches the requests of a trial: sums them up in a digest, and lets faults wait for the operator's next write."""
+"""Watches the requests of a seed: computes their digest, and lets faults wait for the operator's next write."""
 
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ from hooks.fakes.aruba_cloud import token_path
 from hooks.fakes.loopback import Loopback
 from tests.support.system import CLOUD
 
-MOMENTS = ("sending", "answering", "marking")
-HELD = 0.002
-"""Seconds that a request or its response waits, so that what was aimed at it comes first."""
+MOMENTS = ("request", "response", "patch")
+"""A write is about to reach the cloud, its response is on the way back, or a patch is about to reach an object."""
+HOLD_SECONDS = 0.002
+"""A request or response at which a fault is aimed waits this long, so that the fault comes first."""
 
 
 class Write(NamedTuple):
@@ -33,16 +34,12 @@ class Traffic:
         """Changes with the time, the order, the content and the status of any request."""
         return self._trace.hexdigest()[:12]
 
-    async def next(self, moment: str, within: float) -> Write | None:
-        """Waits for a moment, and returns None if it does not come.
-
-        `sending`: a write is about to reach the cloud. `answering`: its response is on the way back.
-        `marking`: a patch is about to reach an object, such as the fence of a create.
-        """
-        came: asyncio.Future[Write] = asyncio.get_running_loop().create_future()
-        self._waiting.setdefault(moment, []).append(came)
+    async def wait_for(self, moment: str, within: float) -> Write | None:
+        """Waits for one of `MOMENTS`, and returns None if it does not come in time."""
+        future: asyncio.Future[Write] = asyncio.get_running_loop().create_future()
+        self._waiting.setdefault(moment, []).append(future)
         try:
-            return await asyncio.wait_for(came, within)
+            return await asyncio.wait_for(future, within)
         except TimeoutError:
             return None
 
@@ -51,11 +48,11 @@ class Traffic:
         self._trace.update(f"{asyncio.get_running_loop().time()} {method} {url}".encode() + await request.aread())
         writes = method != "GET" and url.host == CLOUD and url.path != token_path()
         if writes or (method == "PATCH" and "/events/" not in url.path):
-            await self._announce("sending" if writes else "marking", request)
+            await self._announce("request" if writes else "patch", request)
         response = await self._pass_on(request)
         self._trace.update(b"%d" % response.status_code)
         if writes:
-            await self._announce("answering", request)
+            await self._announce("response", request)
         return response
 
     async def _announce(self, moment: str, request: Request) -> None:
@@ -63,4 +60,4 @@ class Traffic:
         for item in waiting:
             item.set_result(Write(request.method, request.url.path))
         if waiting:
-            await asyncio.sleep(HELD)
+            await asyncio.sleep(HOLD_SECONDS)

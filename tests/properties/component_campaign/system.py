@@ -1,0 +1,60 @@
+"""What the variants share that run the Component operator: the system of a seed, and the check of a reapply."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import asynccontextmanager
+
+from hooks.common.clock import seeded_random
+from hooks.component.model.names import RECONCILE_AT
+from tests.properties.driver.replicas import DelayedDelivery
+from tests.properties.driver.result import Result, ViolationError, until_no_problem
+from tests.properties.driver.traffic import Traffic
+from tests.support.component.running import ComponentSystem
+
+COMPONENTS = "components.core.cs.sap.com"
+
+
+class _InlineExecutor(ThreadPoolExecutor):
+    """Runs the work at once. A real thread ends after a varying number of steps, which would reorder the requests."""
+
+    def submit(self, work, /, *args, **kwargs):
+        future = Future()
+        try:
+            future.set_result(work(*args, **kwargs))
+        except Exception as error:  # noqa: BLE001 - the caller gets it
+            future.set_exception(error)
+        return future
+
+
+@asynccontextmanager
+async def component_system(result: Result) -> AsyncIterator[tuple[ComponentSystem, DelayedDelivery]]:
+    """Prepares a system. A violation ends the block, and is added to the result like the operator's errors."""
+    asyncio.get_running_loop().set_default_executor(_InlineExecutor())
+    delivery = DelayedDelivery(seeded_random(result.seed + 1))
+    cluster = await ComponentSystem(delivery).prepare()
+    traffic = Traffic(cluster.net)
+    try:
+        yield cluster, delivery
+    except ViolationError as violation:
+        result.problems.append(str(violation))
+    result.check_operator_log(cluster.log)
+    result.statistics = f"{cluster.clock.monotonic():.0f} s, {cluster.api._store.version} writes"
+    result.digest = traffic.digest
+
+
+async def check_reapply(cluster: ComponentSystem, namespace: str, name: str) -> None:
+    """Asks a Ready Component to apply all objects again. It must do so, and become Ready again."""
+    request = f"invariant at {cluster.clock.monotonic()}"
+    await cluster.user().patch("Component", name, {"metadata": {"annotations": {RECONCILE_AT: request}}}, namespace)
+
+    def find_problem() -> str | None:
+        status = cluster.api._store.get(COMPONENTS, (namespace, name))["status"]
+        is_due = any(item.get("due") for item in status.get("inventory", ()))
+        if status.get("lastHandledReconcileAt") == request and status["state"] == "Ready" and not is_due:
+            return None
+        return f"{name} was Ready, but is {status['state']} after a reapply: {status['conditions'][0]['message']}"
+
+    await until_no_problem(find_problem)

@@ -1,0 +1,62 @@
+"""One seed: creates a stack without faults, runs the episodes of its plan, and ends with a removal."""
+
+from __future__ import annotations
+
+from hooks.common.clock import seeded_random
+from tests.properties.campaign.plan import Plan
+from tests.properties.data_campaign import console, database_restore, removals, renames, restores, situations
+from tests.properties.data_campaign.cluster import FAULTS
+from tests.properties.data_campaign.copies import seeds as copies
+from tests.properties.data_campaign.harness import DataHarness
+from tests.properties.data_campaign.stacks import STACKS
+from tests.properties.driver.result import Result
+
+EPISODES = {
+    "move": 30,
+    "move_and_back": 6,
+    "move_namespace": 8,
+    "forget_annotation": 14,
+    "mistype_annotation": 6,
+    "replace": 5,
+    "restore": 24,
+    "restore_old_backup": 4,
+}
+"""The functions of `renames` and `restores`, with their weights."""
+
+
+def draw_plan(seed: int) -> Plan:
+    """Returns a plan whose `extras` are the episodes, in their order."""
+    rng = seeded_random(seed + 2**35)
+    [stack] = rng.choices(list(STACKS), list(STACKS.values()))
+    faults = rng.choices(list(FAULTS), list(FAULTS.values()), k=rng.choice((1, 2, 3)))
+    [count] = rng.choices((0, 1, 2, 3), (35, 45, 16, 4))
+    return Plan(stack, tuple(faults), tuple(rng.choices(list(EPISODES), list(EPISODES.values()), k=count)))
+
+
+def runs_copies(seed: int) -> bool:
+    """Whether this seed runs the variant `copies`. That is rare, because its seeds cost twice as much."""
+    return seed % 8 == 6
+
+
+async def run_seed(seed: int) -> Result:
+    if runs_copies(seed):
+        return await copies.run_seed(seed)
+    harness = DataHarness(draw_plan(seed), seed)
+    return await harness.run(_scenario(harness))
+
+
+async def _scenario(harness: DataHarness) -> None:
+    await harness.install()
+    if "volume" in harness.git.entries and harness.sometimes(0.15):
+        await console.create_and_adopt_volume(harness)
+    has_restore = "dump" in harness.git.entries
+    if has_restore:
+        await database_restore.run_once(harness)
+    if harness.plan.extras and harness.sometimes(0.3):
+        await situations.set_guard(harness)
+    for episode in harness.plan.extras:
+        await harness.run_episode(episode, restores, renames)
+    await renames.prune_old_objects(harness)
+    if has_restore:
+        await database_restore.apply_again(harness)
+    await harness.run_episode("remove", removals)

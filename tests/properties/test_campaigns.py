@@ -1,0 +1,167 @@
+"""The campaigns notice each planted fault, repeat exactly, and pass with seeds that the CI's `make campaign` lacks."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+from itertools import filterfalse
+from pathlib import Path
+
+import pytest
+
+from hooks.aruba.engine.decide.deletion_guards import GUARDS
+from tests.properties.campaign import groups, managed
+from tests.properties.campaign.plan import EXTRAS, FAULTS, STACKS, Plan, draw_plan
+from tests.properties.campaign.schedules import LONG_SEED_INTERVAL
+from tests.properties.data_campaign import seeds as data
+from tests.properties.data_campaign import stacks as data_stacks
+from tests.properties.data_campaign.components import seeds as together
+from tests.properties.data_campaign.repository import DATA_KINDS
+from tests.properties.driver.planted import plant
+from tests.properties.driver.run import VARIANTS, command, run
+from tests.support.databases import DBAAS_CHILD_KINDS
+from tests.support.kinds import KINDS
+from tests.support.system import SERVER_KINDS
+
+ROOT = Path(__file__).parents[2]
+PLANTED = {(variant, name): fault for variant in VARIANTS for name, fault in VARIANTS[variant].planted_faults().items()}
+PASSING_SEEDS = {(variant, fault.seed) for (variant, _), fault in PLANTED.items()}
+"""The seeds of the planted faults. They must pass if nothing is planted."""
+RARE_DATA_EPISODES = [
+    ("move", "grant"),
+    ("move", "registry"),
+    ("move_namespace", "kmip"),
+    ("mistype_annotation", "volume"),
+    ("restore", "grant"),
+    ("restore", "cluster"),
+    ("restore_old_backup", "key"),
+]
+
+
+def assert_passes(variant, seed, **options):
+    result = run(variant, seed, **options)
+    assert not result.problems, result.report() + ("" if options else f"\nagain: {command(variant)} --seed {seed}")
+
+
+def first_data_seed(episode, stack):
+    plans = ((seed, data.draw_plan(seed)) for seed in filterfalse(data.runs_copies, range(1, 10_000)))
+    return next(seed for seed, plan in plans if (plan.objects, plan.extras) == (stack, (episode,)))
+
+
+@pytest.mark.parametrize(("variant", "name"), PLANTED)
+def test_a_seed_notices_a_planted_fault(variant, name):
+    fault = PLANTED[variant, name]
+    with plant(fault.target, fault.replace):
+        result = run(variant, fault.seed)
+    search = command(variant, f'--plant "{name}" --seeds 1000')
+    assert any(re.search(fault.finding, text) for text in result.problems), f"{result}\nfind another seed: {search}"
+
+
+@pytest.mark.sample(4)
+@pytest.mark.parametrize(("variant", "seed"), sorted(PASSING_SEEDS))
+def test_the_seed_of_a_planted_fault_passes_without_the_fault(variant, seed):
+    assert_passes(variant, seed)
+
+
+@pytest.mark.quick
+def test_every_planted_fault_has_its_target_and_every_deletion_guard_has_a_planted_fault():
+    for fault in PLANTED.values():
+        with plant(fault.target, fault.replace):
+            pass
+    assert VARIANTS["data"].planted_faults().keys() == {guard.__name__ for guard in GUARDS}
+
+
+@pytest.mark.sample(6)
+@pytest.mark.parametrize("seed", [*range(1, 19), 21, 24, 27])
+def test_components_survive_faults(seed):
+    assert_passes("component", seed)
+
+
+@pytest.mark.parametrize("seed", [2, pytest.param(LONG_SEED_INTERVAL, marks=pytest.mark.sample(0))])
+def test_a_nightly_schedule_survives_faults(seed):
+    assert_passes("schedules", seed)
+
+
+@pytest.mark.sample(2)
+@pytest.mark.parametrize(("episode", "stack"), RARE_DATA_EPISODES)
+def test_a_rare_episode_loses_no_data(episode, stack):
+    assert_passes("data", first_data_seed(episode, stack))
+
+
+@pytest.mark.sample(2)
+@pytest.mark.parametrize(
+    ("variant", "objects", "seed", "left_out"),
+    [
+        *(("aruba", stack, seed, "") for seed, stack in enumerate(("vpc", "subnet", "rules", "network"), 1)),
+        *(("aruba", "full", seed, "second_cluster late_protection edit_rule edit_server") for seed in (5, 6)),
+        *(("managed", objects, 1, "cold_start") for objects in ("databases", "cluster")),
+        *(("managed", objects, 2, "") for objects in ("databases", "cluster")),
+        *(("groups", objects, 1, "cold_start no_consent") for objects in (*groups.RESTORES, "VPCPeering+KMIP")),
+        ("groups", "ScheduledJob+DBaaSBackup", 1, "cold_start no_consent"),
+    ],
+)
+def test_objects_survive_all_kinds_of_faults_at_once(variant, objects, seed, left_out):
+    module = {"groups": groups, "managed": managed}.get(variant)
+    faults, extras = (module.FAULTS, module.EXTRAS) if module else (FAULTS, EXTRAS)
+    plan = Plan(objects, tuple(faults), tuple(name for name in extras if name not in left_out.split()))
+    assert_passes(variant, seed, plan=plan)
+
+
+def test_another_api_key_proves_no_absence_after_reply_and_annotations_were_lost():
+    plan = draw_plan(36377)
+    assert {"wrong_key", "replace", "delete"} <= {*plan.faults, *plan.extras}, "the seed has another plan now"
+    assert_passes("aruba", 36377)
+
+
+@pytest.mark.parametrize(
+    ("variant", "seed"),
+    [
+        ("aruba", next(seed for seed in range(1, 1001) if set(draw_plan(seed).faults) == {"kube_outage", "restart"})),
+        *(
+            pytest.param(*case, marks=pytest.mark.sample(0))
+            for case in (
+                ("aruba", next(seed for seed in range(1, 1001) if draw_plan(seed).objects == "full")),
+                ("data", first_data_seed("restore", "key")),
+            )
+        ),
+    ],
+)
+def test_a_seed_has_the_same_trace_in_another_process_and_after_other_seeds(variant, seed):
+    """Cut connections and the many references of a server are where the order of a set would show."""
+    arguments = [sys.executable, "-m", "tests.properties.campaign", "--operator", variant, "--seed", str(seed)]
+    output = subprocess.check_output(arguments, cwd=ROOT, env=os.environ | {"PYTHONHASHSEED": "1"}, text=True)
+    assert run(variant, 5).digest not in output
+    assert output.splitlines()[-1] == str(run(variant, seed))
+
+
+@pytest.mark.quick
+def test_the_seeds_of_the_ci_contain_every_fault_and_all_frequent_stacks_and_episodes():
+    in_ci = {name: variant.seeds_in_ci for name, variant in VARIANTS.items() if variant.seeds_in_ci}
+    for name, seeds in in_ci.items():
+        line = f"make campaign OPERATOR={name} SEEDS={len(seeds)}\n".replace("OPERATOR=aruba ", "")
+        assert line in (ROOT / ".ci/run").read_text()
+    words = {word for plan in map(draw_plan, in_ci["aruba"]) for word in (plan.objects, *plan.faults, *plan.extras)}
+    assert words >= {*(name for name, share in STACKS.items() if share * len(in_ci["aruba"]) >= 1000), *FAULTS, *EXTRAS}
+    episodes = {name for seed in filterfalse(data.runs_copies, in_ci["data"]) for name in data.draw_plan(seed).extras}
+    assert episodes | dict(RARE_DATA_EPISODES).keys() >= {name for name, weight in data.EPISODES.items() if weight > 5}
+    episodes = {name for seed in in_ci["together"] for name in together.draw_plan(seed).extras}
+    assert episodes >= {name for name, weight in together.EPISODES.items() if weight > 5}
+
+
+@pytest.mark.quick
+def test_a_thousand_seeds_contain_every_kind():
+    objects = {seed: draw_plan(seed).objects for seed in range(1, 1001)}
+    services = {managed.draw_plan(seed).objects for seed in objects if objects[seed] == "managed"}
+    assert services == {"cluster", "databases"}
+    plans = [groups.draw_plan(seed) for seed in objects if objects[seed] == "groups"]
+    in_other_variants = {*SERVER_KINDS, *DBAAS_CHILD_KINDS, "DBaaS", "KaaS"}
+    assert {kind for plan in plans for kind in plan.objects.split("+")} == KINDS.keys() - in_other_variants
+
+
+@pytest.mark.quick
+def test_the_stacks_of_the_data_campaign_contain_every_kind_that_holds_data():
+    subjects = {data_stacks.ROLES[role].kind for stack in data_stacks.STACKS for role in stack.split("+")}
+    assert set(DATA_KINDS) == {name for name, kind in KINDS.items() if kind.holds_data}
+    assert set(DATA_KINDS) == subjects - {"DBaaSGrant"} | {"DBaaS", "KMS"}
