@@ -8,7 +8,7 @@ from argparse import Namespace
 from pathlib import Path
 from urllib.parse import quote, urlsplit
 
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.operators import CHARTS, import_operator_module
 from hooks.cli.usage.controllers import TOKEN_KEY
 from hooks.common.http.tls import authority_context
@@ -31,8 +31,7 @@ def run(args: Namespace) -> int:
     except InvalidFileError as error:
         ca, problem = "", f"--ca-file {args.ca_file}: expected certificates in PEM: {error}"
     if problem:
-        print_stderr("controllers", problem)
-        return 2
+        return report_failure("controllers", problem)
     bearer = args.bearer_secret and SecretLocation(*args.bearer_secret)
     bearer = bearer and bearer._replace(key=bearer.key or TOKEN_KEY)
     client = args.client_secret and SecretLocation(*args.client_secret)

@@ -10,12 +10,12 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.cli import release
-from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta, path_name, with_cluster
+from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta, path_name, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.formatting import print_message, print_stderr
+from hooks.cli.shared.formatting import print_message, report_failure
 from hooks.cli.shared.setup.remedies import DELETE_COMPONENTS, KEEP_OPERATOR, REMOVE_FINALIZERS
 from hooks.common.advice import Advice, Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
@@ -53,11 +53,11 @@ def run(args: Namespace) -> int:
     if names_cloud_objects and not args.hand_back:
         return release.run(Namespace(**vars(args), yes=args.remove), release.CURRENT_WORDS)
     if names_cloud_objects:
-        print_stderr("finalizers", "--hand-back is only for Components: remove the kind and --cloud")
-        return 2
+        return report_failure("finalizers", "--hand-back is only for Components: remove the kind and --cloud")
     if args.namespace or args.force:
-        print_stderr("finalizers", "--namespace and --force are only for cloud objects: add KIND NAME or --cloud")
-        return 2
+        return report_failure(
+            "finalizers", "--namespace and --force are only for cloud objects: add KIND NAME or --cloud"
+        )
 
     async def report(cluster: ApiClient) -> int:
         problem = await process_finalizers(cluster, remove=args.remove, hand_back=args.hand_back, environ=os.environ)

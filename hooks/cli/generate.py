@@ -3,13 +3,13 @@
 `make check` calls it with `--check`, which fails if a file differs.
 """
 
-import sys
 from argparse import Namespace
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
 from hooks.aruba.manifests.files import OVERLAYS
+from hooks.cli.shared.installation import check_checkout
 from hooks.cli.shared.operators import OPERATORS, import_operator_module
 from hooks.manifests.yaml_writer import is_generated
 
@@ -26,12 +26,7 @@ class OutdatedFile(NamedTuple):
 
 def run(args: Namespace) -> int:
     """Returns 0 if all files are up to date, 1 if not, 2 outside a checkout."""
-    if not (args.root / "hooks" / "aruba" / "kinds").is_dir():
-        root = args.root.resolve()
-        print(
-            f"{root} is not a checkout of the operator: run this command in the checkout's root, or pass --root",
-            file=sys.stderr,
-        )
+    if not check_checkout(args.root):
         return 2
     files = generate_files()
     if not args.check:

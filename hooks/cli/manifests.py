@@ -5,7 +5,7 @@ from argparse import Namespace
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.installation import PACKAGE, data_root
 from hooks.cli.shared.operators import OPERATORS, OperatorInfo
 from hooks.cli.usage.manifests import IMAGE_PART
@@ -26,8 +26,7 @@ def run(args: Namespace) -> int:
         return _write_files(dict(find_packaged_files(_part_patterns(args.part, operators))), args.to, args.force)
     if args.part not in operators[0].printed_files:
         parts = ", ".join(operators[0].printed_files)
-        print_stderr("manifests", f"specify a part to print ({parts}), or write files with --to DIR")
-        return 2
+        return report_failure("manifests", f"specify a part to print ({parts}), or write files with --to DIR")
     groups = args.kind_groups if any(info.chart.has_kind_groups for info in operators) else ()
     grouped = _group_patterns(args.part, groups)
     for _, file in find_packaged_files((*(info.printed_files[args.part] for info in operators), *grouped)):
@@ -66,13 +65,13 @@ def _write_files(files: dict[str, Path], folder: Path, force: bool) -> int:
         differing = sorted(name for name in existing if (folder / name).read_bytes() != files[name].read_bytes())
         if differing and not force:
             advice = "pass an empty folder to --to, or overwrite them with --force"
-            print_stderr("manifests", f"{folder} has different versions of {list_first(differing)}: {advice}")
-            return 1
+            return report_failure(
+                "manifests", f"{folder} has different versions of {list_first(differing)}: {advice}", code=1
+            )
         for name in (files.keys() - existing) | set(differing):
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_bytes(files[name].read_bytes())
     except OSError as error:
-        print_stderr("manifests", f"cannot write {error.filename}: {error.strerror}")
-        return 1
+        return report_failure("manifests", f"cannot write {error.filename}: {error.strerror}", code=1)
     print(f"Wrote {len(files)} files to {folder}: {' '.join(sorted({name.partition('/')[0] for name in files}))}")
     return 0

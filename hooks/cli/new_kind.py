@@ -10,6 +10,7 @@ from string import Template
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Names
+from hooks.cli.shared.installation import check_checkout
 
 KINDS_FOLDER = Path("hooks") / "aruba" / "kinds"
 TEST_DATA_FOLDER = Path("tests") / "kinds" / "data"
@@ -94,12 +95,7 @@ DATA = KindData(
 
 def run(args: Namespace) -> int:
     """Returns 0 if the file was written, 1 if a name is invalid or taken, 2 outside a checkout."""
-    if not (args.root / KINDS_FOLDER).is_dir():
-        root = args.root.resolve()
-        print(
-            f"{root} is not a checkout of the operator: run this command in the checkout's root, or pass --root",
-            file=sys.stderr,
-        )
+    if not check_checkout(args.root):
         return 2
     names = derive_names(args.name, args.plural, args.short)
     path = args.root / KINDS_FOLDER / f"{names.singular}.py"

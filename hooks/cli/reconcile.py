@@ -5,13 +5,13 @@ from collections.abc import Iterator
 
 from hooks.cli.shared import operator_requests
 from hooks.cli.shared.arguments import run_with_objects
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.live_edits import LiveEdit, LiveEditFinder
 from hooks.cli.shared.object_client import ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectView
 from hooks.common.advice import Message
+from hooks.common.kube_types.objects import dig
 from hooks.component.engine.decide.edits import FieldEdit, describe_edits
 
 

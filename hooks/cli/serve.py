@@ -10,6 +10,7 @@ from argparse import Namespace
 
 import uvloop
 
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.operators import CHARTS, check_installed, import_operator_module
 from hooks.cli.usage.serve import COMPONENT_FLAGS
 from hooks.common.clock import SystemClock
@@ -23,15 +24,12 @@ def run(args: Namespace) -> int:
     With mounted settings it starts in spite of errors in them, because they can be corrected while it runs.
     """
     if args.client_ca_file is not None and args.tls_dir is None:
-        print("serve: --client-ca-file needs --tls-dir, because client certificates require TLS", file=sys.stderr)
-        return 2
+        return report_failure("serve", "--client-ca-file needs --tls-dir, because client certificates require TLS")
     if problem := check_installed(args.operator):
-        print(f"serve: {problem}", file=sys.stderr)
-        return 2
+        return report_failure("serve", problem)
     flags = {key: value for key in COMPONENT_FLAGS if (value := getattr(args, key))}
     if flags and CHARTS[args.operator].has_settings_map:
-        print(f"serve: --{min(flags)} needs --operator component", file=sys.stderr)
-        return 2
+        return report_failure("serve", f"--{min(flags)} needs --operator component")
     settings_class = import_operator_module(args.operator, "settings").Settings
     environ = os.environ | {settings_class.variable(key): value for key, value in flags.items()}
     settings = SettingsWatcher(settings_class, args.config_dir, args.secret_dir, environ, SystemClock().monotonic)

@@ -4,21 +4,20 @@ from argparse import Namespace
 
 from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import run_with_objects
-from hooks.cli.shared.cluster import ApiClient, dig, meta
-from hooks.cli.shared.components import component_path, find_component
+from hooks.cli.shared.cluster import ApiClient, meta
+from hooks.cli.shared.components import annotate_component, component_path, find_component
 from hooks.cli.shared.formatting import print_message, wrap_message
-from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
+from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.setup.remedies import READ_LOG
 from hooks.cli.shared.views import component_key, message_of
 from hooks.common.advice import Message, Subject
-from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.kinds import POD, RUN_KINDS
 from hooks.component.model.names import TEST_AT
 from hooks.component.model.status import HookResult, Item, Phase, State
-from hooks.kube.responses import to_failure
 from hooks.kube.transport import path_of
 
 POLL_INTERVAL = 0.5
@@ -34,7 +33,7 @@ async def run_tests(objects: ObjectClient, namespace: str, args: Namespace) -> i
     cluster = objects.cluster
     component = _require_ready(await find_component(cluster, args.names, namespace))
     request = format_precise(cluster.now())
-    await _annotate(cluster, component, request)
+    await annotate_component(cluster, component, TEST_AT, request)
     try:
         live = await _wait_for_result(cluster, component, request, args.timeout)
         tests = live.status.tests if _has_accepted(live, request) else None
@@ -135,22 +134,12 @@ async def _find_pods(cluster: ApiClient, item: Item) -> list[Raw] | KubeFailure:
 
 async def _read_log(cluster: ApiClient, namespace: str, pod: str, container: str, tail: int) -> list[str]:
     query = {"container": container, "tailLines": str(tail), "limitBytes": str(MAX_LOG_BYTES)}
-    response = await cluster.request("GET", f"{path_of('/api/v1', 'pods', namespace, pod)}/log", query=query)
-    if not isinstance(response, KubeFailure) and response.is_success:
-        return response.text.splitlines()
-    failure = response if isinstance(response, KubeFailure) else to_failure(response)
-    return [f"Its log cannot be read: {failure.text}"]
-
-
-async def _annotate(cluster: ApiClient, component: Component, request: str | None) -> None:
-    change = {"metadata": {"uid": component.uid, "annotations": {TEST_AT: request}}}
-    result = await cluster.patch(component_path(component.namespace, component.name), change, FIELD_MANAGER)
-    if isinstance(result, Stale | KubeFailure):
-        raise CommandError(f"cannot annotate the Component: {result.text}")
+    log = await cluster.send("GET", f"{path_of('/api/v1', 'pods', namespace, pod)}/log", query=query)
+    return [f"Its log cannot be read: {log.text}"] if isinstance(log, KubeFailure) else log.text.splitlines()
 
 
 async def _withdraw(cluster: ApiClient, component: Component, request: str) -> None:
     """Removes the annotation, unless somebody else has set it since."""
     raw = await cluster.get(component_path(component.namespace, component.name))
     if isinstance(raw, dict) and dig(raw, "metadata", "annotations", TEST_AT) == request:
-        await _annotate(cluster, component, None)
+        await annotate_component(cluster, component, TEST_AT, None)

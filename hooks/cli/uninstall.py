@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING
 from hooks.aruba.model.phases import GROUP as ARUBA_GROUP
 from hooks.cli.install import api, requested_charts, run_with_helm
 from hooks.cli.install.values import has_metacontroller
-from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, cluster_access, dig, meta, with_cluster
+from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, cluster_access, meta, with_cluster
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import CHARTS
 from hooks.cli.shared.setup.remedies import KEEP_EXTRA_OBJECTS
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
 

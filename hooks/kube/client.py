@@ -16,7 +16,7 @@ from cachetools import TTLCache
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, Response
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.kube.coalescing import ReadCoalescer
@@ -234,7 +234,7 @@ class KubeClient:
             found = await self.get_namespace("kube-system", deadline)
             if isinstance(found, KubeFailure) and not found.permanent:
                 return found
-            meta = found.get("metadata") if isinstance(found, dict) else None
+            meta = dig(found, "metadata")
             self._cluster_id = str((meta or {}).get("uid") or "")
         return self._cluster_id
 

@@ -12,7 +12,7 @@ from hooks.common import text as meta_text
 from hooks.common.http import Response
 from hooks.common.http.retry_after import parse_retry_after
 from hooks.common.json_depth import parse_any_depth
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
 from hooks.common.kube_types.slim import SlimObject
 
@@ -57,7 +57,7 @@ def is_precondition_failed(response: Response) -> bool:
 
 def _causes(status: Raw) -> tuple[StatusCause, ...]:
     details = status.get("details")
-    causes = details.get("causes") if isinstance(details, dict) else None
+    causes = dig(details, "causes")
     entries = (cause for cause in causes if isinstance(cause, dict)) if isinstance(causes, list) else ()
     return tuple(StatusCause(*(str(cause.get(part) or "") for part in StatusCause._fields)) for cause in entries)
 

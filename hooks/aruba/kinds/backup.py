@@ -5,14 +5,15 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from hooks.aruba.model.kind import Collection, Holder, Kind, Names, Put, Refusal
-from hooks.aruba.model.live import Live, creation_time, dig
+from hooks.aruba.model.live import Live, creation_time
 from hooks.aruba.model.marks import At, Column, ReadBy, Source, To
 from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
+from hooks.common.kube_types.objects import raw_at
 
 
 def expiry(live: Live) -> Any:
     """Reads the end of the retention, which is not among the properties."""
-    return dig(live.body, "data.info.expireAt")
+    return raw_at(live.body, "data.info.expireAt")
 
 
 class BackupSpec(OfVolumeSpec):

@@ -10,9 +10,10 @@ from hooks.aruba.kinds.elasticip import Period, billing_period
 from hooks.aruba.kinds.securityrule import allows_tcp
 from hooks.aruba.model.impossible import matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Prerequisite, Put, ReferenceCheck
-from hooks.aruba.model.live import Live, dig
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, Column, Exclusive, ReadBy, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
+from hooks.common.kube_types.objects import raw_at
 
 
 class ContainerRegistrySpec(InVpcSpec):
@@ -37,11 +38,11 @@ class ContainerRegistrySpec(InVpcSpec):
 
 
 def public_url(live: Live) -> Any:
-    return dig(live.body, "data.info.publicBaseUrl") or None
+    return raw_at(live.body, "data.info.publicBaseUrl") or None
 
 
 def password_state(live: Live) -> str | None:
-    is_set = dig(live.body, "data.private.passwordSet")
+    is_set = raw_at(live.body, "data.private.passwordSet")
     return None if is_set is None else "Set" if is_set else "Missing"
 
 

@@ -6,13 +6,13 @@ from typing import Annotated, Any
 from pydantic import Field
 
 from hooks.aruba.kinds.elasticip import Period, billing_period
-from hooks.aruba.model.fields import raw_at, without_none
+from hooks.aruba.model.fields import without_none
 from hooks.aruba.model.impossible import has
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put, Refusal, Translation
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, AtLeast, CaseInsensitive, Column, Exclusive, Grows, Of, ReadBy, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 
 _NETWORK = ("vpc", "subnet", "securityGroup", "elasticIp")
 _SCALING = {"enabled": True, "active": True, "disabled": False, "inactive": False}

@@ -4,12 +4,11 @@ from datetime import timedelta
 from typing import Annotated
 
 from hooks.aruba.model.by_name import strip_id_suffix
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Collection, Kind, Names, Refusal, Translation
 from hooks.aruba.model.live import Live, creation_time
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, DefaultFrom, Inherited, ReadBy, Source, To
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 
 
 class DBaaSBackupSpec(LocatedSpec):

@@ -4,12 +4,12 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
-from hooks.aruba.model.fields import raw_at, without_none
+from hooks.aruba.model.fields import without_none
 from hooks.aruba.model.kind import Check, Impossible, Refusal
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Unless
 from hooks.aruba.model.schema import Schema
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 
 
 class NodeCountRange(Schema):

@@ -5,14 +5,14 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from hooks.aruba.model.fields import raw_at, without_none
+from hooks.aruba.model.fields import without_none
 from hooks.aruba.model.impossible import matches
 from hooks.aruba.model.kind import Collection, Kind, Names, Put, ReferenceCheck, Refusal, Replace, Translation
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.marks import At, Column, Inherited, ReadBy, To
 from hooks.aruba.model.schema import CommonStatus, LocatedSpec, Ref
 from hooks.aruba.model.states import States
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.times import format_time, parse_time
 
 ACTIONS = {"poweron": "PowerOn", "poweroff": "PowerOff"}

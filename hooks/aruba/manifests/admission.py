@@ -6,12 +6,11 @@ from functools import cache
 from hooks.aruba.kinds import discover
 from hooks.aruba.model import naming
 from hooks.aruba.model.annotations import RESOURCE_ID
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.impossible import impossible
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 
 
 def warning_rules(catalog: Iterable[Kind]) -> list[Raw]:

@@ -5,10 +5,11 @@ from typing import Any
 
 from hooks.aruba.model.annotations import ALLOW_RESTORE
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.fields import raw_at, set_at
+from hooks.aruba.model.fields import set_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
+from hooks.common.kube_types.objects import raw_at
 
 
 def samples(kind: Kind) -> dict[str, dict[str, Any]]:

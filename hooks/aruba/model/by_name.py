@@ -19,7 +19,8 @@ from collections.abc import Mapping
 from hashlib import sha256
 from typing import Any, NamedTuple
 
-from hooks.aruba.model.live import Live, dig
+from hooks.aruba.model.live import Live
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.times import format_time, parse_time
 
 _SECONDS = len("2000-01-01T00:00:00")
@@ -37,7 +38,7 @@ class ByName(NamedTuple):
 
     def live(self, path: str, body: Mapping[str, Any]) -> Live:
         """Returns a response in the form that other resources have. `path` is that of its collection."""
-        name, created = dig(body, self.at), parse_time(body.get("creationDate"))
+        name, created = raw_at(body, self.at), parse_time(body.get("creationDate"))
         if not isinstance(name, str) or not name:
             return Live({"properties": body})
         date = format_time(created) if created else None  # a list and a GET may differ in the fraction

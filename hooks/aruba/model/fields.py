@@ -204,13 +204,6 @@ def without_none(body: Raw) -> Raw:
     return {name: value for name, value in inner.items() if value not in (None, {})}
 
 
-def raw_at(raw: Any, name: str) -> Any:
-    """Returns the value at a dotted path in plain data, or None."""
-    for step in name.split("."):
-        raw = raw.get(step) if isinstance(raw, dict) else None
-    return raw
-
-
 def set_at(body: Raw, path: str, value: Any) -> None:
     """Sets a value at a dotted path, and creates the objects on the way."""
     *steps, last = path.split(".")

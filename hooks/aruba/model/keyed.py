@@ -5,9 +5,9 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from hooks.aruba.model.fields import FieldSpec, plain, raw_at, set_at, value_at
+from hooks.aruba.model.fields import FieldSpec, plain, set_at, value_at
 from hooks.aruba.model.live import Live
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 
 Items = Mapping[str, Mapping[str, Any]]
 """By key: the values of an item that count in a comparison, by the dotted names of its fields."""

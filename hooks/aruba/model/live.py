@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.times import format_time, parse_time
 
 Ids = frozenset[str]
@@ -15,15 +16,6 @@ COPIES = ("snapshots", "backups", "restores")
 def last_segment(uri: object) -> str:
     """Returns the ID at the end of a URI, in lower case. The rest of a URI has several spellings (api §3.2)."""
     return uri.rstrip("/").rsplit("/", 1)[-1].lower() if isinstance(uri, str) else ""
-
-
-def dig(body: Any, path: str) -> Any:
-    """Returns the value at a dotted path, or None if a member is missing."""
-    for step in path.split("."):
-        if not isinstance(body, (dict, Mapping)):
-            return None
-        body = body.get(step)
-    return body
 
 
 class Live(NamedTuple):
@@ -47,18 +39,18 @@ class Live(NamedTuple):
     @property
     def unremovable(self) -> bool:
         """Whether the cloud deletes it only together with its owner, like some preset rules (api §8.5)."""
-        return dig(self.body, "data.private.unremovable") is True
+        return raw_at(self.body, "data.private.unremovable") is True
 
     @property
     def is_mirror(self) -> bool:
         """Whether it only shows a peering that was made in another VPC (api §8.16)."""
-        return dig(self.body, "data.private.originalRequest") is False
+        return raw_at(self.body, "data.private.originalRequest") is False
 
     @property
     def mirror(self) -> object:
         """The ID or URI under which the other VPC shows this peering or route."""
-        private = dig(self.body, "data.private")
-        return dig(private, "reversedVpcPeeringId") or dig(private, "reversedVpcPeeringRoute.uri")
+        private = raw_at(self.body, "data.private")
+        return raw_at(private, "reversedVpcPeeringId") or raw_at(private, "reversedVpcPeeringRoute.uri")
 
     @property
     def tags(self) -> tuple[str, ...]:
@@ -77,8 +69,8 @@ class Live(NamedTuple):
     @property
     def failure_reason(self) -> str:
         """Why the resource failed or was disabled, in the API's words. Empty if the API gives no reason."""
-        texts = [dig(self.body, "status.failureReason"), dig(self.body, "status.error.message")]
-        reasons = dig(self.body, "status.disableStatusInfo.reasons")
+        texts = [raw_at(self.body, "status.failureReason"), raw_at(self.body, "status.error.message")]
+        reasons = raw_at(self.body, "status.disableStatusInfo.reasons")
         texts += reasons if isinstance(reasons, list) else []
         return ", ".join(str(text) for text in texts if text)
 
@@ -88,11 +80,11 @@ class Live(NamedTuple):
 
     def get(self, path: str) -> Any:
         """Returns a property by its dotted path, or None if the API does not return it."""
-        return dig(self.body.get("properties"), path)
+        return raw_at(self.body.get("properties"), path)
 
     def meta(self, path: str) -> Any:
         """Returns a metadata member by its dotted path."""
-        return dig(self.body.get("metadata"), path)
+        return raw_at(self.body.get("metadata"), path)
 
     def linked(self, collection: str) -> Ids | None:
         """Returns the IDs of the linked resources of one collection, or None if the response has no links."""
@@ -132,3 +124,6 @@ def in_use(live: Live) -> bool | None:
 def holders(live: Live) -> list[str]:
     """Returns the resources that this one is bound to, as `<collection>/<id>`."""
     return ["/".join(uri.rstrip("/").rsplit("/", 2)[-2:]) for uri in linked(live)]
+
+
+dig = raw_at  # released name

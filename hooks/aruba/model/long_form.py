@@ -7,10 +7,10 @@ referenced object; the operator records it in the status (docs/reference/manifes
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from hooks.aruba.model.fields import FieldSpec, raw_at, set_at
+from hooks.aruba.model.fields import FieldSpec, set_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import Phase
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 
 MAX_LIST_LENGTH = 100
 """Entries of a list in a spec. The CRDs accept any number, as the Go operator's do, but passes share one event loop."""

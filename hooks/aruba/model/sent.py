@@ -10,10 +10,10 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.annotations import ATTACHMENTS, recorded_value
-from hooks.aruba.model.live import Ids, Live, dig
+from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.paths import is_id
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.objects import ObjectMeta, raw_at
 
 
 class AttachmentRecord(NamedTuple):
@@ -35,7 +35,7 @@ class AttachmentRecord(NamedTuple):
 
 def state_changed_at(live: Live) -> str:
     """Returns the time at which the resource entered its state, which every action changes (api §4.3)."""
-    return str(dig(live.body, "status.creationDate") or "")[:40]
+    return str(raw_at(live.body, "status.creationDate") or "")[:40]
 
 
 def read_attachments(meta: ObjectMeta) -> dict[str, AttachmentRecord]:

@@ -25,7 +25,7 @@ from hooks.cli.check.rendering import RepositoryReader, with_namespace
 from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.plan.rendered import is_cloud_object
 from hooks.cli.render import SourceFolder
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import print_stderr, report_failure
 from hooks.cli.shared.inputs import SUFFIXES, read_named_files
 from hooks.cli.shared.operators import check_installed
 from hooks.common.clock import SystemClock
@@ -45,14 +45,12 @@ _PATH_FIELD = re.compile(r"""\bpath["']?\s*:\s*["']?[./]*([\w-][\w./-]*)""")
 def run(args: Namespace) -> int:
     """Returns 0, 1 if there is an error, or 2 if the input of the command is invalid."""
     if problem := check_installed("component"):
-        print_stderr("check", problem)
-        return 2
+        return report_failure("check", problem)
     try:
         report = asyncio.run(_check_all(args))
     except (InvalidFileError, BadInput, OSError) as error:
         texts = [f"cannot read {error.filename}: {error.strerror}"] if isinstance(error, OSError) else error.args
-        print_stderr("check", *texts)
-        return 2
+        return report_failure("check", *texts)
     print(*FORMATS[args.output](report), sep="\n")
     return int(bool(report.of(Severity.ERROR)))
 

@@ -12,9 +12,8 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.inputs import KUSTOMIZATIONS, SUFFIXES
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import CHART_FILE
 from hooks.component.model.resources import COMPONENT

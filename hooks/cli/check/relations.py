@@ -19,10 +19,10 @@ from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, er
 from hooks.cli.plan.cloud import simulate_manifests
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.rendered import RenderedObjects, is_cloud_object
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, path_name
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, find_cycle, unmet_reason
 from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model.helm import annotations_of

@@ -16,8 +16,7 @@ from hooks.cli.check.discovery import (
 from hooks.cli.check.encrypted import MaskedFiles
 from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, Severity, error, report_absent, unchecked
 from hooks.cli.check.schemas import SchemaCheck
-from hooks.cli.shared.cluster import dig
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import find_objects
 from hooks.common.text import list_first
 from hooks.component.engine.read.manifest import Manifest, read_manifest

@@ -16,8 +16,7 @@ from hooks.cli.check.discovery import is_component
 from hooks.cli.check.findings import CheckedObject, CheckFinding, error, unchecked
 from hooks.cli.plan.manifests import schema_of_kind, suggest
 from hooks.cli.plan.rendered import is_cloud_object
-from hooks.cli.shared.cluster import dig
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component import manifests as component
 from hooks.component.model import names
 from hooks.component.model.helm import annotations_of

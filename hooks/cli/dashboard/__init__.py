@@ -10,7 +10,7 @@ from argparse import Namespace
 from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import serve_dashboard
 from hooks.cli.shared.cluster import open_client
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
 from hooks.kube import KubeconfigError
@@ -22,8 +22,7 @@ def run(args: Namespace) -> int:
     try:
         asyncio.run(_serve_until_stopped(args))
     except (KubeconfigError, InvalidURL, CannotListen, ValueError) as error:
-        print_stderr("dashboard", str(error))
-        return 2
+        return report_failure("dashboard", str(error))
     return 0
 
 

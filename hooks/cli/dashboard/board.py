@@ -14,14 +14,14 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, Informer
 from hooks.cli.dashboard.rows import BoardRow, build_rows, select_component
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, meta
 from hooks.cli.shared.inventory import InventoryEntry, inventory_of
 from hooks.cli.shared.object_tree import ObjectTree
 from hooks.cli.shared.views import ObjectView, parse_cloud_object, parse_component, parse_schedule
 from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of

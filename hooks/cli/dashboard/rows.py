@@ -5,13 +5,12 @@ from itertools import dropwhile, islice, takewhile
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.formatting import introduce
 from hooks.cli.shared.inventory import InventoryEntry, summary_of
 from hooks.cli.shared.object_tree import TreeNode
 from hooks.cli.shared.views import ObjectView
 from hooks.common.advice import Advice, Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.model.status import Phase
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from hooks.cli.demo import tenants
 from hooks.cli.demo.harness import DemoFailed
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.usage.options import BOTH
 from hooks.common.clock import SystemClock, system_random
@@ -22,8 +22,7 @@ from hooks.common.clock import SystemClock, system_random
 def run(args: Namespace) -> int:
     """Returns 0 if everything went as expected, 1 if not, and 2 if a package is missing."""
     if problem := check_installed(BOTH if args.platform else args.operator):
-        print_stderr("demo", problem)
-        return 2
+        return report_failure("demo", problem)
     seed = system_random().randrange(10_000) if args.seed is None else args.seed
     with tempfile.TemporaryDirectory(prefix="hooks-demo-") as folder:
         try:
@@ -33,5 +32,4 @@ def run(args: Namespace) -> int:
             return int(asyncio.run(scenario.run_demo(Path(folder), args.timings, seed, SystemClock())))
         except DemoFailed as error:
             sys.stdout.flush()
-            print_stderr("demo", str(error))
-            return 1
+            return report_failure("demo", str(error), code=1)

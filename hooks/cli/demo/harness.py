@@ -96,15 +96,21 @@ def _tail(log: Path, lines: int = 15) -> str:
     return "\n".join(log.read_text(errors="replace").splitlines()[-lines:])
 
 
+def find_program(name: str, failure: str) -> str:
+    """Returns the program beside this Python, or else the one on the PATH."""
+    bundled = Path(sys.executable).parent / name
+    if found := str(bundled) if bundled.exists() else shutil.which(name):
+        return found
+    raise DemoFailed(failure)
+
+
 class Kubectl:
     """The real kubectl, restricted to the given kubeconfig. `resources` are those that the demo shows."""
 
     def __init__(self, kubeconfig: str, resources: str = "aruba") -> None:
-        bundled = Path(sys.executable).parent / "kubectl"
-        found = str(bundled) if bundled.exists() else shutil.which("kubectl")
-        if found is None:
-            raise DemoFailed("kubectl is missing: install it, or install this package with its dependencies")
-        self._path = found
+        self._path = find_program(
+            "kubectl", "kubectl is missing: install it, or install this package with its dependencies"
+        )
         self._resources = resources
         self._environ = {**os.environ, "KUBECONFIG": kubeconfig}
 

@@ -4,15 +4,13 @@ docs/operate/vault.md has the same steps as commands.
 """
 
 import asyncio
-import shutil
 import socket
-import sys
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
 
-from hooks.cli.demo.harness import DemoFailed, stop_process
+from hooks.cli.demo.harness import DemoFailed, find_program, stop_process
 from hooks.cli.shared.installation import install_command
 from hooks.common.clock import Clock, Random
 from hooks.common.http import AsyncClient, HTTPError
@@ -31,7 +29,13 @@ async def run_openbao(folder: Path, keys: TenantKeys, clock: Clock, rng: Random)
     args = ["server", "-dev", f"-dev-listen-address={address}", f"-dev-root-token-id={token}", "-dev-no-store-token"]
     with (folder / "bao.log").open("wb") as log:
         environ = {"HOME": str(folder)}
-        process = await asyncio.create_subprocess_exec(_find_binary(), *args, stdout=log, stderr=log, env=environ)
+        process = await asyncio.create_subprocess_exec(
+            find_program("bao", f"OpenBao is missing. To install it, run `{install_command('vault')}`"),
+            *args,
+            stdout=log,
+            stderr=log,
+            env=environ,
+        )
     try:
         headers = {"X-Vault-Token": token}
         async with AsyncClient(base_url=f"http://{address}/v1/", headers=headers, timeout=10, trust_env=False) as http:
@@ -39,14 +43,6 @@ async def run_openbao(folder: Path, keys: TenantKeys, clock: Clock, rng: Random)
             yield {"ARUBA_VAULT_ADDRESS": f"http://{address}", **await _configure(http, keys)}
     finally:
         await stop_process(process)
-
-
-def _find_binary() -> str:
-    bundled = Path(sys.executable).parent / "bao"
-    found = str(bundled) if bundled.exists() else shutil.which("bao")
-    if found is None:
-        raise DemoFailed(f"OpenBao is missing. To install it, run `{install_command('vault')}`")
-    return found
 
 
 def _find_free_port() -> int:

@@ -34,7 +34,7 @@ from hooks.cli.deploy.verdict import default_timeout
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.deploy.writes import DeployError, get_named
 from hooks.cli.render import as_yaml
-from hooks.cli.shared.cluster import ApiClient, dig, with_cluster
+from hooks.cli.shared.cluster import ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.formatting import print_message, print_stderr
@@ -43,7 +43,7 @@ from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.remedies import EXPLAIN, RUN_TESTS
 from hooks.cli.shared.views import component_key
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.common.times import format_duration

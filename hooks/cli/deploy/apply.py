@@ -16,9 +16,9 @@ from hooks.cli.deploy.writes import (
     get_object,
     send_write,
 )
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deployed import GIT_REPOSITORY, note_appliers
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
 from hooks.component.model.names import API_VERSION, PRUNE

@@ -4,8 +4,7 @@ from argparse import Namespace
 from collections.abc import Iterator
 
 from hooks.cli.deploy.bundle import Bundle
-from hooks.cli.shared.cluster import dig
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at
 
 
 def reuses_values(args: Namespace) -> bool:
@@ -14,18 +13,13 @@ def reuses_values(args: Namespace) -> bool:
 
 def with_earlier_values(bundle: Bundle, live: Raw | None) -> Bundle:
     spec = {name: value for name, value in bundle.component.items() if name != "values"}
-    values = _coalesce(_values_of(live), bundle.component.get("values", {}))
+    values = _coalesce(dict_at(live, "spec", "values"), bundle.component.get("values", {}))
     return bundle._replace(component=spec | {"values": values} if values else spec)
 
 
 def find_dropped(bundle: Bundle, live: Raw | None) -> list[str]:
     """Returns the keys that the last run has set and this run does not. A list counts as one value."""
-    return sorted(_missing_keys(_values_of(live), bundle.component.get("values", {})))
-
-
-def _values_of(component: Raw | None) -> Raw:
-    values = dig(component, "spec", "values")
-    return values if isinstance(values, dict) else {}
+    return sorted(_missing_keys(dict_at(live, "spec", "values"), bundle.component.get("values", {})))
 
 
 def _coalesce(earlier: Raw, given: Raw) -> Raw:

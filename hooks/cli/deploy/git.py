@@ -9,11 +9,11 @@ from hooks.cli.deploy.apply import FETCH_REQUEST
 from hooks.cli.deploy.bundle import Bundle
 from hooks.cli.deploy.waiting import SourceState
 from hooks.cli.deploy.writes import collection_path
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deployed import GIT_REPOSITORY
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import resolve_path

@@ -2,9 +2,8 @@
 
 from argparse import Namespace
 
-from hooks.cli.shared.cluster import dig
 from hooks.cli.usage.deploy import DEFAULT_REVISIONS
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import PREFIX
 from hooks.component.render.fault import BadInput
 

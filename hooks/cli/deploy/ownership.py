@@ -2,9 +2,9 @@
 
 from hooks.cli.deploy.bundle import Bundle
 from hooks.cli.deploy.writes import DeployError, get_named
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deployed import is_deployed, source_kind
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.resources import BLUEPRINT
 
 

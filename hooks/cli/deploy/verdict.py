@@ -5,9 +5,8 @@ It reads only reasons and fields, never the message: the operator may be of anot
 
 from datetime import timedelta
 
-from hooks.cli.shared.cluster import dig
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_undo, is_upgrading
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.status import Readiness, Reason, State

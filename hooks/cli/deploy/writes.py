@@ -6,12 +6,12 @@ a merge patch would drop a value that is null.
 
 from typing import NamedTuple
 
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.setup.remedies import INSTALL
 from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.remedies import CREATE_NAMESPACE
 from hooks.component.sources import flux

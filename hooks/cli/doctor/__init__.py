@@ -7,7 +7,6 @@ It only reads. A missing permission causes a warning, not a failure. Each module
 from __future__ import annotations
 
 import json
-import sys
 from argparse import Namespace
 from collections import Counter
 from collections.abc import AsyncIterator, Mapping
@@ -21,6 +20,7 @@ from hooks.cli.doctor.finding import Finding, Level, skip, warn
 from hooks.cli.doctor.installation import check_any_is_installed
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import with_cluster_flags
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.inputs import read_named_files
 from hooks.cli.shared.operators import CHARTS
 from hooks.cli.shared.setup import InstallMethod, find_setup
@@ -59,13 +59,11 @@ def run(args: Namespace) -> int:
     try:
         path_of(ARUBA_API, "projects", args.namespace)
     except ValueError:
-        print(f"doctor: --namespace {args.namespace!r} is not a valid namespace name", file=sys.stderr)
-        return 2
+        return report_failure("doctor", f"--namespace {args.namespace!r} is not a valid namespace name")
     try:
         older_crds = _read_older_crds(args.back_to) if args.back_to else []
     except InvalidFileError as error:
-        print(f"doctor: --back-to: {error}", file=sys.stderr)
-        return 2
+        return report_failure("doctor", f"--back-to: {error}")
     return with_cluster("doctor", args, report)
 
 

@@ -12,11 +12,11 @@ from hooks.cli.doctor.finding import Finding, skip
 from hooks.cli.doctor.installation import check_installation
 from hooks.cli.doctor.kind_groups import check_kind_groups, find_enabled_kinds
 from hooks.cli.doctor.permissions import permissions_in
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient
 from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import InstallMethod
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 
 

@@ -7,14 +7,14 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.doctor.progress import check_progress
-from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import Workload, find_predecessors
 from hooks.common.advice import Subject
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 
 MAX_NAMED = 3

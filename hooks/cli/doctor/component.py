@@ -10,12 +10,12 @@ from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.installation import InstalledOperator, check_installation
 from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in, review_access
 from hooks.cli.doctor.teams import check_teams
-from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.setup import OperatorSetup, Step
 from hooks.cli.shared.setup.steps import as_list
 from hooks.common.http import AsyncClient
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.observe.concurrency import run_concurrently

@@ -4,14 +4,14 @@ from datetime import datetime, timedelta
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.progress import check_progress
-from hooks.cli.shared.cluster import dig, meta, path_name
+from hooks.cli.shared.cluster import meta, path_name
 from hooks.cli.shared.operators import COMPONENT
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import Workload, find_predecessors
 from hooks.common.advice import Subject
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import MAX_LISTED, list_first, one_line
 from hooks.common.times import parse_time

@@ -8,10 +8,10 @@ from hooks.cli.doctor import remedies
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, skip, warn
 from hooks.cli.doctor.metacontroller import apply_crds
-from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step
 from hooks.common.advice import Subject, Tool
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_duration
 from hooks.common.webhook_api.controller import decorated_plurals

@@ -5,10 +5,10 @@ from typing import Any
 
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
-from hooks.cli.shared.cluster import CRD_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster import CRD_API, ApiClient, meta
 from hooks.cli.shared.setup import OperatorSetup, Step
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 
 

@@ -5,8 +5,8 @@ from typing import Any
 
 from hooks.cli.doctor.downgrade_hooks import check_repeated_hooks, runs_hooks_as_waves
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
-from hooks.cli.shared.cluster import ApiClient, dig, path_name
-from hooks.common.kube_types.objects import Raw
+from hooks.cli.shared.cluster import ApiClient, path_name
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 
 

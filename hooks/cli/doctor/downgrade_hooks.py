@@ -9,8 +9,8 @@ from collections.abc import AsyncIterator, Sequence
 
 from hooks.cli.doctor import remedies
 from hooks.cli.doctor.finding import Finding, fail, warn
-from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
-from hooks.common.kube_types.objects import Raw
+from hooks.cli.shared.cluster import ApiClient, meta, path_name
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.names import API_VERSION, HOOK, OBJECT_NAME

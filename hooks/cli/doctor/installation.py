@@ -13,7 +13,7 @@ from hooks.cli.doctor.metacontroller import MetacontrollerReport, check_metacont
 from hooks.cli.doctor.permissions import Permission, check_permissions
 from hooks.cli.doctor.rate_limits import KindLoad, check_limits
 from hooks.cli.doctor.webhook_server import ServerReport, check_server
-from hooks.cli.shared.cluster import ApiClient, dig, meta
+from hooks.cli.shared.cluster import ApiClient, meta
 from hooks.cli.shared.operators import OperatorChart
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step, find_setup
 from hooks.cli.shared.setup.detection import PART_OF
@@ -21,6 +21,7 @@ from hooks.cli.shared.setup.remedies import RESTART
 from hooks.cli.shared.setup.steps import install, read_log
 from hooks.cli.shared.workloads import Workload, find_predecessors, list_workloads
 from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 
 

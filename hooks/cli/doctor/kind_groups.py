@@ -10,8 +10,9 @@ from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
 from hooks.cli.doctor.installation import InstalledOperator
 from hooks.cli.doctor.settings_sources import read_sources
-from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, dig
+from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient
 from hooks.cli.shared.setup import OperatorSetup
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 
 SECRET_ACCESS_OBJECTS = (

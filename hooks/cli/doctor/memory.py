@@ -10,10 +10,10 @@ from math import ceil
 from typing import NamedTuple
 
 from hooks.cli.doctor.finding import Finding, not_checked, ok, warn
-from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster import METACONTROLLER_API, ApiClient, meta
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.workloads import parse_quantity

@@ -5,12 +5,13 @@ from typing import NamedTuple
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, skip, warn
 from hooks.cli.doctor.memory import check_memory
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.operators import parse_version
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step, find_workload_setup, remedies
 from hooks.cli.shared.setup.steps import describe_pods
 from hooks.cli.shared.workloads import Workload
 from hooks.common.advice import Advice
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 
 MIN_VERSION = "4.17.2"

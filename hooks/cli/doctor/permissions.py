@@ -6,8 +6,9 @@ from itertools import product
 from typing import Any, NamedTuple
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.setup import Step
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 
 REVIEWS_PATH = "/apis/authorization.k8s.io/v1/subjectaccessreviews"

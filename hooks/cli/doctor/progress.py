@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 
 from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.shared.cluster import dig, meta
-from hooks.common.kube_types.objects import Raw
+from hooks.cli.shared.cluster import meta
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.model.names import RECONCILE_AT

@@ -9,9 +9,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, warn
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.setup import Step
 from hooks.cli.shared.workloads import Workload
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.text import normalize_bytes
 

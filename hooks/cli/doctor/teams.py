@@ -11,11 +11,11 @@ from pydantic.alias_generators import to_snake
 from hooks.cli.doctor import remedies
 from hooks.cli.doctor.finding import Finding, not_checked, ok, warn
 from hooks.cli.doctor.permissions import Permission, review_access
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, meta, path_name
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, meta, path_name
 from hooks.cli.shared.operators import CHARTS
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step
 from hooks.cli.shared.setup.steps import as_list
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.model.names import GROUP

@@ -11,12 +11,12 @@ from typing import NamedTuple
 
 from hooks.cli.doctor.finding import Finding, Level, fail, not_checked, ok, skip, warn
 from hooks.cli.doctor.readiness import check_readyz, fetch_url
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.setup.steps import describe_pods, read_log
 from hooks.cli.shared.workloads import Workload
 from hooks.common.http import URL, AsyncClient, InvalidURL
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.responses import json_body
 

@@ -11,11 +11,10 @@ from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Listing
 from hooks.cli.shared.arguments import parse_object_names
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.formatting import format_table
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectKey
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.objects import ObjectMeta, dig
 from hooks.common.text import one_line
 from hooks.common.times import format_time, parse_time
 

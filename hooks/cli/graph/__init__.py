@@ -10,13 +10,12 @@ from hooks.aruba.model.phases import GROUP
 from hooks.cli.graph.drawing import MISSING, UNREADABLE, GraphEdge, ObjectGraph, format_graph, remove_transitive_edges
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.inventory import dependencies_of, inventory_of, source_of
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 
 

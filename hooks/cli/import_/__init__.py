@@ -12,7 +12,7 @@ from hooks.aruba.importing.names import NAMESPACE
 from hooks.cli.import_.cloud import import_project
 from hooks.cli.import_.writing import OutputError
 from hooks.cli.shared.cluster import with_cluster
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.operators import check_installed
 
 _OPTIONS_OF_MODES = (
@@ -30,8 +30,7 @@ def uses_cluster(args: Namespace) -> bool:
 def run(args: Namespace) -> int:
     """Returns 0; 1 if something cannot be taken over; 2, with one line on stderr, if reading or writing failed."""
     if problem := _check_options(args) or ((args.flux or args.helm) and check_installed("component")):
-        print_stderr("import", problem)
-        return 2
+        return report_failure("import", problem)
     try:
         if args.flux:
             from hooks.cli.import_.flux import import_from_flux  # noqa: PLC0415 - it needs the extra `component`
@@ -43,8 +42,7 @@ def run(args: Namespace) -> int:
             return with_cluster("import", args, partial(import_from_helm, args))
         return import_project(args)
     except OutputError as error:
-        print_stderr("import", str(error))
-        return 2
+        return report_failure("import", str(error))
 
 
 def _check_options(args: Namespace) -> str | None:

@@ -25,13 +25,13 @@ from hooks.cli.import_.next_steps import format_commands, needed_grants, secret_
 from hooks.cli.import_.output import format_stream, write_files
 from hooks.cli.import_.writing import SUGGESTED_FILE, write_stdout
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import dig, path_name
-from hooks.cli.shared.formatting import print_line, print_stderr
+from hooks.cli.shared.cluster import path_name
+from hooks.cli.shared.formatting import print_line, print_stderr, report_failure
 from hooks.cli.shared.progress import ProgressLine
 from hooks.cli.usage.import_ import STDOUT
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL, clients
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first, one_line
 from hooks.kube import KubeconfigError
@@ -58,7 +58,7 @@ async def _read_cluster_and_import(catalog: Catalog, settings: Settings, args: N
             await _read_cloud_and_import(catalog, settings, args, [], "default")
         result = "no file was overwritten" if args.force else "the output may duplicate some of them"
         advice = "If the cluster has no such objects, pass --no-cluster"
-        return _fail(f"cannot read the objects in the cluster, so {result}: {error}. {advice}")
+        return report_failure("import", f"cannot read the objects in the cluster, so {result}: {error}. {advice}")
     return await _read_cloud_and_import(catalog, settings, args, objects, namespace)
 
 
@@ -77,13 +77,13 @@ async def _read_cloud_and_import(
         with (progress := ProgressLine()).display():
             found = await _read_project(catalog, cloud, args.project, progress)
     if isinstance(found, str):
-        return _fail(found)
+        return report_failure("import", found)
     return await _write_manifests(catalog, settings, found, objects, target, args)
 
 
 def _print_projects(projects: Listing | Failure, objects: list[Raw]) -> int:
     if isinstance(projects, Failure):
-        return _fail(projects.text)
+        return report_failure("import", projects.text)
     managed, rows = objects_by_resource(objects), [("ID", "NAME", "OBJECT")]
     for project in sorted(projects.rows, key=lambda project: project.name):
         obj = managed.get(("Project", project.id.lower()), {})
@@ -108,7 +108,7 @@ async def _write_manifests(
         matches = find_matching(contents.found, selector)
         if len(matches) != 1:
             described = list_first([str(resource) for resource in matches]) if matches else "nothing in this project"
-            return _fail(f"--resource {selector} matches {described}: pass the ID of one resource")
+            return report_failure("import", f"--resource {selector} matches {described}: pass the ID of one resource")
         selected += matches
     with ProgressLine(f"Resources to check: {len(selected or contents.found):,}").display():
         result = build_import(catalog, contents.found, target, objects, selected)
@@ -140,11 +140,6 @@ async def _print_steps(
     intro = f"{count} manifests are in {args.output}" if to_files else f"Save the manifests as {SUGGESTED_FILE}"
     lines = format_commands(result, namespace, grants, namespaces, args.output if to_files else SUGGESTED_FILE)
     print(f"{intro}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
-
-
-def _fail(text: str) -> int:
-    print_stderr("import", text)
-    return 2
 
 
 def _write_output(result: ImportResult, contents: ProjectContents, args: Namespace) -> None:

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from hooks.cli.import_.components import Command, SwitchStep, apply_step, commands_for, select, write_components
 from hooks.cli.import_.flux_cluster import read_cluster
 from hooks.cli.shared.cluster import ApiClient, with_cluster
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.common.kube_types.tool_keys import FLUX_KEPT_MANAGER
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.result import ImportedComponent
@@ -35,20 +35,15 @@ def import_from_flux(args: Namespace) -> int:
 
 def _import(setup: FluxSetup | str, namespace: str, args: Namespace) -> int:
     if isinstance(setup, str):
-        return _fail(setup)
+        return report_failure("import", setup)
     selected = select((key for key in setup.applied if namespace in ("", key.namespace)), args.resource)
     if isinstance(selected, str):
-        return _fail(selected)
+        return report_failure("import", selected)
     if not selected:
         place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "to import"
-        return _fail(f"there is no Kustomization and no HelmRelease {place}")
+        return report_failure("import", f"there is no Kustomization and no HelmRelease {place}")
     results = import_flux(setup, selected)
     return write_components(results, list(_steps(setup, results, args)), args)
-
-
-def _fail(text: str) -> int:
-    print_stderr("import", text)
-    return 2
 
 
 def _steps(setup: FluxSetup, results: Sequence[ImportedComponent], args: Namespace) -> Iterator[SwitchStep]:

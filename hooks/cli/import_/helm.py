@@ -25,7 +25,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.deployed import MANAGED_LABEL, is_deployed
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
@@ -51,12 +51,12 @@ async def import_from_helm(
     try:
         releases, components = await list_releases(cluster, namespace), await _list_components(cluster, namespace)
     except CommandError as error:
-        return _fail(error.message)
+        return report_failure("import", error.message)
     if isinstance(selected := select(releases, args.resource), str):
-        return _fail(selected)
+        return report_failure("import", selected)
     if not selected:
         place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "in this cluster"
-        return _fail(f"there is no Helm release {place}")
+        return report_failure("import", f"there is no Helm release {place}")
     importer, results = _ReleaseImporter(args, cluster, new_worker), []
     for key in selected:
         record = await read_record(key, releases[key], components, cluster)
@@ -65,11 +65,6 @@ async def import_from_helm(
         else:
             results.append(await importer.run(key, record))
     return write_components(results, list(_steps(results, args)), args)
-
-
-def _fail(message: Message | str) -> int:
-    print_stderr("import", message)
-    return 2
 
 
 async def _list_components(cluster: ApiClient, namespace: str) -> list[Raw]:

@@ -6,10 +6,10 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from hooks.cli.shared.cluster import ApiClient, dig, path_name
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.cluster import ApiClient, path_name
+from hooks.cli.shared.object_client import require
 from hooks.cli.shared.operators import CHARTS
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE
 from hooks.common.parsing.documents import find_objects
@@ -32,9 +32,10 @@ async def list_releases(cluster: ApiClient, namespace: str) -> dict[Key, RecordL
     """Lists the releases in a Namespace, or in all if it is empty. Raises `CommandError`."""
     releases = {}
     for plural in ("configmaps", "secrets"):
-        items = await cluster.list_items(path_of("/api/v1", plural, namespace), "owner=helm", {"Accept": METADATA_LIST})
-        if isinstance(items, KubeFailure):
-            raise CommandError(f"cannot list Helm's records: {items.text}")
+        items = require(
+            await cluster.list_items(path_of("/api/v1", plural, namespace), "owner=helm", {"Accept": METADATA_LIST}),
+            "cannot list Helm's records",
+        )
         records = defaultdict(list)
         for item in items or ():
             meta = item["metadata"]

@@ -10,9 +10,8 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.marks import PASSWORD, SECRETS_ROLE
 from hooks.aruba.settings import Settings
-from hooks.cli.shared.cluster import dig
 from hooks.common.advice import Subject
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 
 Namespaces = Mapping[str, Raw | None]

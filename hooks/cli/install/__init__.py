@@ -19,7 +19,7 @@ from hooks.cli.install.values import Choices, choose_values, split_choices
 from hooks.cli.shared.arguments import report_errors
 from hooks.cli.shared.cluster import ApiClient, cluster_access, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.formatting import print_message, print_stderr
+from hooks.cli.shared.formatting import print_message, print_stderr, report_failure
 from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import CHARTS, OperatorChart
@@ -37,25 +37,25 @@ def run(args: Namespace) -> int:
     """Returns 0 if the operators work, 1 if a step or a check failed, 2 for invalid input, and 130 after Ctrl-C."""
     chart = CHARTS.get(args.operator)
     if args.restrict_to and chart and not chart.has_team_accounts:
-        print_stderr("install", "--restrict-to applies only to Components: remove it, or change --operator")
-        return 2
+        return report_failure("install", "--restrict-to applies only to Components: remove it, or change --operator")
     if args.databases_in and chart and not chart.has_kind_groups:
-        print_stderr("install", "--databases-in applies only to the Aruba operator: remove it, or change --operator")
-        return 2
+        return report_failure(
+            "install", "--databases-in applies only to the Aruba operator: remove it, or change --operator"
+        )
     try:
         values = merge_values(args.values, args.set, args.set_string, args.set_file)
         choices = Choices(values, args.registry, tuple(args.restrict_to), tuple(args.databases_in))
         return run_with_helm("install", args, lambda: (_export if args.export else _install)(args, choices))
     except InvalidFileError as error:
-        print_stderr("install", *error.args)
-        return 2
+        return report_failure("install", *error.args)
 
 
 def run_with_helm(command: str, args: Namespace, action: Callable[[], int]) -> int:
     """Runs a command that needs Helm's library, and turns its errors into a message and an exit code."""
     if find_spec("helm_python") is None:
-        print_stderr(command, f"this needs Helm's library. To install it, run `{install_command('component')}`")
-        return 2
+        return report_failure(
+            command, f"this needs Helm's library. To install it, run `{install_command('component')}`"
+        )
 
     def run_action() -> int:
         try:

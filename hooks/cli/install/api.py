@@ -5,7 +5,7 @@ from base64 import b64decode, b64encode
 from collections.abc import Mapping
 
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.object_client import CommandError, require
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.kube.transport import path_of
@@ -16,17 +16,11 @@ MANAGER = "aruba-hooks"
 
 async def read(cluster: ApiClient, path: str) -> Raw | None:
     """Returns an object, or None only if it certainly does not exist."""
-    found = await cluster.get(path)
-    if isinstance(found, KubeFailure):
-        raise CommandError(f"cannot read {path}: {found.text}")
-    return found
+    return require(await cluster.get(path), f"cannot read {path}")
 
 
 async def read_all(cluster: ApiClient, path: str, selector: str = "") -> list[Raw]:
-    found = await cluster.list_items(path, selector, slim=True)
-    if isinstance(found, KubeFailure):
-        raise CommandError(f"cannot list {path}: {found.text}")
-    return found or []
+    return require(await cluster.list_items(path, selector, slim=True), f"cannot list {path}") or []
 
 
 def object_path(item: Raw) -> str:

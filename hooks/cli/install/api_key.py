@@ -10,11 +10,10 @@ from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.names import NAME
 from hooks.aruba.settings import Settings
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.clock import Clock
 from hooks.common.http.clients import outbound_client
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_file
 from hooks.common.parsing.text import read_token

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Sequence
 from hooks.cli.doctor.teams import GUIDE, TeamOption
 from hooks.cli.install import api
 from hooks.cli.install.installations import ChartInstallation
-from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import parse_version
 from hooks.cli.shared.workloads import Workload, find_predecessors
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.model.names import API_VERSION

@@ -14,12 +14,11 @@ from helm_python import Chart, Config, HelmError, HelmNotFoundError
 
 from hooks.cli.install.helm_access import lend_access
 from hooks.cli.install.helm_process import HelmAction
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.installation import PACKAGE
 from hooks.cli.shared.kubeconfigs import ClusterAccess
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import INSTALL_LABELS, OperatorChart
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import merge_values, read_objects
 from hooks.common.text import one_line
 

@@ -12,11 +12,11 @@ from typing import NamedTuple
 
 from hooks.cli.install import api
 from hooks.cli.install.helm import Helm, Release, has_webhooks
-from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import OperatorChart
 from hooks.cli.shared.setup.detection import decode_release, release_of
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE
 
 ABANDONED_AFTER = timedelta(minutes=5)

@@ -29,12 +29,12 @@ from hooks.cli.install.values import (
     split_choices,
     with_closed,
 )
-from hooks.cli.shared.cluster import ApiClient, dig, path_name
+from hooks.cli.shared.cluster import ApiClient, path_name
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.setup import find_workload_setup
 from hooks.cli.shared.workloads import Workload, list_workloads
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import merge_values
 

@@ -18,12 +18,11 @@ from hooks.cli.install.values import (
     shared_metacontroller,
     with_closed,
 )
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import merge_values
 from hooks.component.settings import Settings
 from hooks.manifests.yaml_writer import to_yaml

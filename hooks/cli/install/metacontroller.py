@@ -3,10 +3,11 @@
 from hooks.cli.doctor.finding import Level
 from hooks.cli.doctor.metacontroller import GUIDE, MIN_VERSION, apply_crds, check_running, is_metacontroller
 from hooks.cli.install import api
-from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
+from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 
 _CONTROLLERS = "compositecontrollers.metacontroller.k8s.io"

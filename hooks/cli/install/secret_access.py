@@ -8,9 +8,9 @@ from collections.abc import Iterable, Sequence
 
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.cli.install import api
-from hooks.cli.shared.cluster import ApiClient, dig, path_name
+from hooks.cli.shared.cluster import ApiClient, path_name
 from hooks.cli.shared.object_client import CommandError
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched
 
 _RBAC = "rbac.authorization.k8s.io"

@@ -5,10 +5,9 @@ from typing import NamedTuple
 
 from hooks.cli.doctor.memory import HEADROOM, MemoryEstimate
 from hooks.cli.doctor.teams import TEAM_OPTIONS, TeamOption
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import API_KEY_SECRET, CHARTS, DEPLOYER, OperatorChart
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import merge_values
 from hooks.component.engine.read.workloads import parse_quantity
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from hooks.cli.manifests import SHOP_EXAMPLE, find_packaged_files
 from hooks.cli.shared.cluster_guard import ForeignClusterError
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import print_stderr, report_failure
 from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
 from hooks.cli.shared.operators import check_installed, operator_info
 from hooks.cli.usage.options import BOTH, DEFAULT_OPERATOR
@@ -24,8 +24,7 @@ def run(args: Namespace) -> int:
         print_stderr("local", f"note: only the Aruba operator runs, because {problem}")
     operator = args.operator or (DEFAULT_OPERATOR if args.state_dir or check_installed(BOTH) else BOTH)
     if problem := check_installed(operator):
-        print_stderr("local", problem)
-        return 2
+        return report_failure("local", problem)
     state = args.state_dir or default_state_dir(os.environ)
     try:
         args.repository = _prepare_repository(args)
@@ -35,8 +34,7 @@ def run(args: Namespace) -> int:
 
             return run_until_stopped(operator, state, args, announce)
     except (ValueError, OSError, KubeconfigError, ForeignClusterError) as error:
-        print_stderr("local", str(error))
-        return 2
+        return report_failure("local", str(error))
 
 
 def _prepare_repository(args: Namespace) -> Path | None:

@@ -8,9 +8,9 @@ from collections.abc import AsyncIterator, Collection, Sequence
 
 from hooks.aruba.planning.shadow_cluster import ShadowObjects, last_applied
 from hooks.cli.plan.manifests import CannotPlan, RefusedManifest
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, path_name
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.http import Response
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.kube.responses import json_body

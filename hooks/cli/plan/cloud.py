@@ -30,12 +30,12 @@ from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
 from hooks.cli.plan.secrets import load_secrets, secrets_in_manifests
 from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import ApiClient, dig, open_client, path_name
+from hooks.cli.shared.cluster import ApiClient, open_client, path_name
 from hooks.cli.shared.formatting import terminal_width
 from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
 from hooks.common.http import clients
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first

@@ -18,14 +18,14 @@ from hooks.cli.plan.output import PlanReport, prefixed, remedies_of
 from hooks.cli.plan.renames import rename_warning
 from hooks.cli.plan.rendered import RenderedObjects
 from hooks.cli.render import SourceFolder
-from hooks.cli.shared.cluster import ApiClient, dig, open_client
+from hooks.cli.shared.cluster import ApiClient, open_client
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.shared.progress import ProgressLine
 from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
 from hooks.common.http import clients
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first

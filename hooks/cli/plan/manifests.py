@@ -11,8 +11,8 @@ from hooks.aruba.manifests.crd import describe_kind, schedule_kind
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION, GROUP, VERSION
 from hooks.aruba.schedules.model import SCHEDULE, BackupScheduleSpec
-from hooks.cli.shared.cluster import ARUBA_API, dig, path_name
-from hooks.common.kube_types.objects import Raw
+from hooks.cli.shared.cluster import ARUBA_API, path_name
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.resources import COMPONENT
 from hooks.component.planning.offline import intended_kind
 from hooks.kube.transport import path_of

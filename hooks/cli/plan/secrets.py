@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from hooks.aruba.model.marks import PASSWORD
 from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName, ShadowObjects, applied_secret
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.shared.cluster import ApiClient, dig
-from hooks.common.kube_types.objects import Raw
+from hooks.cli.shared.cluster import ApiClient
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.kube.transport import path_of

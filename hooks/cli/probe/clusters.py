@@ -17,10 +17,9 @@ from hooks.cli.probe.data_loss import check_kept
 from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, rejection_of
 from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork
-from hooks.cli.shared.cluster import dig
 from hooks.common.http import AsyncClient, HTTPError
 from hooks.common.http.errors import describe_connection_error
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.times import format_time

@@ -16,11 +16,11 @@ from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind, Put
-from hooks.aruba.model.live import Live, dig, last_segment
+from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.common.clock import Clock
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.times import parse_time
 
 
@@ -108,7 +108,7 @@ def _requested_values(kind: Kind, request: Live) -> Values:
         if spec_field.at is not None and is_hidden(value):
             sent = kind.translated(request).get(spec_field.at.path)
             if spec_field.many and spec_field.to is not None and sent:
-                values[name] = frozenset(last_segment(dig(item, "uri")) for item in sent)
+                values[name] = frozenset(last_segment(raw_at(item, "uri")) for item in sent)
             elif spec_field.to is not None or spec_field.ignores_case:
                 values[name] = spec_field._replace(read_by=None).read(kind.translated(request))
     return {name: None if is_hidden(value) else value for name, value in values.items()}
@@ -176,7 +176,7 @@ def _has_owner_tag(live: Live, sent: list[str]) -> bool:
 def _contains(shown: Any, sent: Any) -> bool:
     """Whether a response has all that was sent. Case, the order of a list and the start of a URI do not count."""
     if isinstance(sent, Mapping):
-        return all(_contains(dig(shown, name), value) for name, value in sent.items())
+        return all(_contains(raw_at(shown, name), value) for name, value in sent.items())
     if isinstance(sent, list):
         return isinstance(shown, list) and all(any(_contains(other, item) for other in shown) for item in sent)
     return last_segment(shown) == last_segment(sent) if isinstance(sent, str) else bool(shown == sent)

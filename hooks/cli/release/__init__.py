@@ -18,7 +18,7 @@ from hooks.cli.release.active_operators import ActiveOperator, explain_stop, fin
 from hooks.cli.release.metadata import ReleaseResult, ReleaseTarget, release_object
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, meta, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.formatting import print_message, print_stderr
+from hooks.cli.shared.formatting import print_message, report_failure
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.transport import path_of
 
@@ -43,8 +43,7 @@ def run(args: Namespace, words: OptionWords = OLDER_WORDS) -> int:
         kinds = _resolve_kinds(discover(), args.kind)
         paths = _parse_names(kinds, args, words.all)
     except ValueError as error:
-        print_stderr(words.command, str(error))
-        return 2
+        return report_failure(words.command, str(error))
 
     return with_cluster(words.command, args, lambda cluster: release_all(cluster, kinds, paths, args, words))
 

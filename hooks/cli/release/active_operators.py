@@ -6,13 +6,14 @@ from typing import Any, NamedTuple
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.release import remedies
-from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
 from hooks.cli.shared.cluster_guard import SESSION_ANNOTATION
 from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import Step
 from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import find_predecessors, list_workloads
 from hooks.common.advice import Message, Subject, Tool
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
 

@@ -12,7 +12,7 @@ from hooks.cli.remove import remedies
 from hooks.cli.remove.forecast import Deletion, Forecast, describe_loss, forecast_deletion
 from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
 from hooks.cli.shared.arguments import run_with_objects
-from hooks.cli.shared.cluster import ApiClient, dig, path_name
+from hooks.cli.shared.cluster import ApiClient, path_name
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import is_component_kind
 from hooks.cli.shared.deployed import note_appliers, source_kind
@@ -23,7 +23,7 @@ from hooks.cli.shared.views import component_key, message_of, parse_component
 from hooks.cli.usage.options import COMPONENT_NAME_FORMS
 from hooks.common.advice import Message, Tool
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
@@ -33,7 +33,6 @@ from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.remedies import DELETE_OBJECT
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason
-from hooks.kube.responses import to_failure
 from hooks.kube.transport import JSON
 
 POLL_INTERVAL = 0.5
@@ -142,9 +141,8 @@ async def _delete(cluster: ApiClient, item: LiveObject) -> None:
     if dig(item.raw, "metadata", "deletionTimestamp"):  # another request would undo an earlier --cascade=orphan
         return
     options = {"preconditions": {"uid": item.raw["metadata"]["uid"]}}
-    response = await cluster.request("DELETE", item.path, content=options, media=JSON)
-    if isinstance(response, KubeFailure) or not (response.is_success or response.status_code == 404):
-        failure = response if isinstance(response, KubeFailure) else to_failure(response)
+    failure = await cluster.send("DELETE", item.path, content=options, media=JSON)
+    if isinstance(failure, KubeFailure) and failure.code != 404:
         raise CommandError(f"cannot delete {item.key}: {failure.text}. Fix the cause, and run the command again")
 
 

@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.shared.cluster import ApiClient, dig
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.object_client import require
 from hooks.common.advice import Advice, Message, Subject
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
@@ -98,9 +98,10 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
     if owner is None:
         return Deletion(forecasts)
     snapshot = Snapshot({}, owned, owner, True, (), cluster.now(), policies=policies, advisor=component.advisor)
-    related = await forecast_removal(inventory, snapshot, resources, client, deadline)
-    if isinstance(related, KubeFailure):
-        raise CommandError(f"cannot check what depends on the objects, so nothing was deleted: {related.text}")
+    related = require(
+        await forecast_removal(inventory, snapshot, resources, client, deadline),
+        "cannot check what depends on the objects, so nothing was deleted",
+    )
     forecasts = list(_keep_containers(list(_with_relations(forecasts, related)), inventory))
     return Deletion(forecasts, related.obstacles, related.deleted_objects)
 

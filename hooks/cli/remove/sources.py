@@ -7,20 +7,19 @@ from typing import NamedTuple
 
 from hooks.cli.remove import remedies
 from hooks.cli.remove.forecast import Forecast
-from hooks.cli.shared.cluster import ApiClient, dig, path_name
+from hooks.cli.shared.cluster import ApiClient, path_name, resource_path
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.deployed import GIT_REPOSITORY, SOURCE_FIELDS, is_deployed, source_kind
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.status import Key
 from hooks.component.sources import flux, secret_files
 from hooks.component.sources.secrets import SECRET
-from hooks.kube.transport import path_of
 
 _FLUX_USERS = (
     ApiResource("kustomize.toolkit.fluxcd.io", "v1", "Kustomization", "kustomizations", namespaced=True),
@@ -36,9 +35,10 @@ class LiveObject(NamedTuple):
     @classmethod
     async def read(cls, cluster: ApiClient, resource: ApiResource, namespace: str, name: str) -> LiveObject | None:
         """Returns None if the object does not exist. Raises `CommandError` if that is unknown."""
-        found = await cluster.get(_path(resource, namespace, name))
-        if isinstance(found, KubeFailure):
-            raise CommandError(f"cannot read {resource.kind} {namespace}/{name}, so nothing was deleted: {found.text}")
+        found = require(
+            await cluster.get(resource_path(resource, namespace, name)),
+            f"cannot read {resource.kind} {namespace}/{name}, so nothing was deleted",
+        )
         return None if found is None else cls(resource, found)
 
     @property
@@ -48,7 +48,7 @@ class LiveObject(NamedTuple):
 
     @property
     def path(self) -> str:
-        return _path(self.resource, self.key.namespace, self.key.name)
+        return resource_path(self.resource, self.key.namespace, self.key.name)
 
 
 class Neighbours(NamedTuple):
@@ -71,7 +71,7 @@ async def find_sources(cluster: ApiClient, namespace: str, name: str, in_use: Ap
     """Returns the sources with the label of `deploy`. There are two if the Component has changed its source."""
     sources = []
     for resource, _ in SOURCE_FIELDS:
-        found = await cluster.get(_path(resource, namespace, name))
+        found = await cluster.get(resource_path(resource, namespace, name))
         # Without Flux, its kinds are forbidden for a user with a Role.
         if isinstance(found, KubeFailure) and not (found.permanent and in_use != resource == GIT_REPOSITORY):
             raise CommandError(f"cannot read {resource.kind} {namespace}/{name}, so nothing was deleted: {found.text}")
@@ -107,7 +107,7 @@ async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Ne
     components = (item for item in neighbours.active if source_kind(item, namespace, name) == source.resource)
     users, complete = [f"Component {path_name(item)}" for item in components], neighbours.complete
     for resource in _FLUX_USERS if source.resource == GIT_REPOSITORY else ():
-        items = await cluster.list_items(_path(resource, ""))
+        items = await cluster.list_items(resource_path(resource, ""))
         if isinstance(items, KubeFailure):
             complete = False
         else:
@@ -121,7 +121,3 @@ async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Ne
 def _reads(item: Raw, source: Key) -> bool:
     ref = dig(item, "spec", "sourceRef") or {}
     return (ref.get("kind"), ref.get("namespace") or item["metadata"]["namespace"], ref.get("name")) == source[1:]
-
-
-def _path(resource: ApiResource, namespace: str, name: str | None = None) -> str:
-    return path_of(f"/apis/{resource.api_version}" if resource.group else "/api/v1", resource.plural, namespace, name)

@@ -11,12 +11,12 @@ from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.components import component_path, find_component
+from hooks.cli.shared.components import annotate_component, component_path, find_component
 from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message
-from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
+from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, read_revision, require_history
 from hooks.cli.shared.views import component_key, message_of, parse_component
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import format_precise
 from hooks.component.engine.read.component import Component, read_component
@@ -54,7 +54,7 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
         print_message("Nothing was changed, because of --dry-run.")
         return 0 if is_known else 1
     request = f"{target.revision}@{format_precise(cluster.now())}"
-    await _annotate(cluster, component, request)
+    await annotate_component(cluster, component, ROLLBACK, request)
     print(f"{name} is rolling back to revision {target.revision}")
 
     def is_done(live: Component) -> bool:
@@ -108,20 +108,13 @@ async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> in
             remedies.RECONCILE, verb="retry a failed upgrade"
         )
         raise CommandError("there is no manual rollback to undo", retry)
-    await _annotate(cluster, component, None)
+    await annotate_component(cluster, component, ROLLBACK, None)
     print(f"Component {component.namespace}/{component.name} is applying its source again")
 
     def is_done(live: Component) -> bool:
         return live.status.rollbackRequest is None and live.status.state is State.READY
 
     return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args)
-
-
-async def _annotate(cluster: ApiClient, component: Component, request: str | None) -> None:
-    change = {"metadata": {"uid": component.uid, "annotations": {ROLLBACK: request}}}
-    result = await cluster.patch(component_path(component.namespace, component.name), change, FIELD_MANAGER)
-    if isinstance(result, Stale | KubeFailure):
-        raise CommandError(f"cannot annotate the Component: {result.text}")
 
 
 async def _wait_until(cluster: ApiClient, obj: Component, is_done: Callable[[Component], bool], args: Namespace) -> int:

@@ -10,9 +10,9 @@ from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.rendered import is_cloud_object
 from hooks.cli.rollback.forecast import RollbackForecast, forecast_rollback
 from hooks.cli.rollback.served_versions import check_versions
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.owned_objects import OwnedObjectReader
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, may_delete
 from hooks.component.engine.decide.stateful_sets import find_protected_fields, reconstruct_predecessor

@@ -13,7 +13,7 @@ from hooks.aruba.schedules.model import SCHEDULE, SCHEDULE_GROUP, has_schedules
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import is_component_kind, unknown_name
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.cli.usage.options import NAME_FORMS
@@ -48,11 +48,9 @@ def report_errors(command: str, action: Callable[[], int]) -> int:
     try:
         return action()
     except CommandError as error:
-        print_stderr(command, error.message)
-        return 1
+        return report_failure(command, error.message, code=1)
     except KeyboardInterrupt:
-        print_stderr(command, "interrupted. Run the command again to finish it")
-        return 130
+        return report_failure(command, "interrupted. Run the command again to finish it", code=130)
 
 
 def describe_scope(namespace: str) -> str:

@@ -7,16 +7,15 @@ from typing import NamedTuple
 
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
-from hooks.cli.shared.cluster import dig, meta
+from hooks.cli.shared.cluster import meta, path_if_served
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key, parse_object
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.client import METADATA_ONLY
 from hooks.kube.dynamic import METADATA_LIST
-from hooks.kube.transport import path_of
 
 MAX_SINGLE_GETS = 3
 """Objects of one collection that are read one by one. After that, the collection is listed."""
@@ -144,14 +143,9 @@ class CachedReader:
         resources = self._resources = self._resources or await self._cluster.discover_resources()
         if isinstance(resources, KubeFailure):
             return resources
-        if (resource := resources.find(key.group, key.kind)) is None:
-            failure = KubeFailure(f"the API server cannot list the kinds of {key.group} right now")
-            return failure if key.group in resources.unavailable else None
-        root = f"/apis/{resource.api_version}" if key.group else "/api/v1"
-        try:
-            return path_of(root, resource.plural, key.namespace if resource.namespaced else "", key.name or None)
-        except ValueError:
-            return KubeFailure("this name cannot be used in a request")
+        resource = resources.find(key.group, key.kind)
+        namespace = key.namespace if resource and resource.namespaced else ""
+        return path_if_served(resources, key.group, resource, namespace, key.name or None)
 
 
 def _is_metadata_only(key: ObjectKey) -> bool:

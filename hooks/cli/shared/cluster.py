@@ -19,14 +19,14 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.aruba.schedules.model import SCHEDULE
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.kubeconfigs import AccessError, ClusterAccess, resolve_access
 from hooks.cli.shared.progress import ProgressLine
 from hooks.common.clock import Clock, SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, InvalidURL, Response
-from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.kube.config import KubeconfigError
 from hooks.kube.discovery import Discovery
@@ -61,6 +61,11 @@ class ApiClient:
         """Sends a request and returns the response with any status."""
         deadline = Deadline(self.clock.monotonic() + REQUEST_TIMEOUT)
         return await self._transport.request(method, path, deadline, resource="", **options)
+
+    async def send(self, method: str, path: str, **options: Any) -> Response | KubeFailure:
+        """Like `request`, but a response without success is a failure too, whose `code` is the HTTP status."""
+        response = await self.request(method, path, **options)
+        return response if isinstance(response, KubeFailure) or response.is_success else to_failure(response)
 
     async def discover_resources(self) -> ApiResources | KubeFailure:
         """Returns the kinds that the API server serves."""
@@ -102,12 +107,10 @@ class ApiClient:
 
     async def post(self, path: str, content: Mapping[str, Any]) -> Raw | KubeFailure | None:
         """Sends a review and returns the response, or None if the API server does not serve such reviews."""
-        response = await self.request("POST", path, content=content, media=JSON)
+        response = await self.send("POST", path, content=content, media=JSON)
         if isinstance(response, KubeFailure):
-            return response
-        if response.status_code == 404:
-            return None
-        return json_body(response) if response.is_success else to_failure(response)
+            return None if response.code == 404 else response
+        return json_body(response)
 
     async def patch(self, path: str, change: Mapping[str, Any], manager: str) -> Patched | Stale | KubeFailure:
         """Sends a merge patch. `change` carries uid and resourceVersion, so that it applies to no other version."""
@@ -152,8 +155,7 @@ def _strip_managed_fields(item: Raw) -> Raw:
 
 def meta(item: Raw) -> Raw:
     """Returns an object's metadata, or an empty dict."""
-    found = item.get("metadata")
-    return found if isinstance(found, dict) else {}
+    return dict_at(item, "metadata")
 
 
 def path_name(item: Raw) -> str:
@@ -161,14 +163,22 @@ def path_name(item: Raw) -> str:
     return "/".join(str(meta(item)[part]) for part in ("namespace", "name") if meta(item).get(part))
 
 
-def dig(item: Any, *steps: str | int) -> Any:
-    """Returns the value at a path of keys and indexes in untyped JSON, or None if a step is missing."""
-    for step in steps:
-        if isinstance(step, int):
-            item = item[step] if isinstance(item, list) and len(item) > step else None
-        else:
-            item = item.get(step) if isinstance(item, dict) else None
-    return item
+def resource_path(resource: ApiResource, namespace: str = "", name: str | None = None) -> str:
+    """Returns the path of a collection or of an object. Raises ValueError for an invalid name."""
+    return path_of(f"/apis/{resource.api_version}" if resource.group else "/api/v1", resource.plural, namespace, name)
+
+
+def path_if_served(
+    resources: ApiResources, group: str, resource: ApiResource | None, namespace: str, name: str | None
+) -> str | KubeFailure | None:
+    """Like `resource_path`, for the result of a search in `resources`. None if the kind is certainly not served."""
+    if resource is None:
+        failure = KubeFailure(f"the API server cannot list the kinds of {group} right now")
+        return failure if group in resources.unavailable else None
+    try:
+        return resource_path(resource, namespace, name)
+    except ValueError:
+        return KubeFailure("this name cannot be used in a request")
 
 
 def cluster_access(args: Namespace) -> ClusterAccess:
@@ -197,8 +207,7 @@ def with_cluster(command: str, args: Namespace, action: Callable[[ApiClient], Aw
         code = asyncio.run(run_action())
         sys.stdout.flush()
     except (KubeconfigError, InvalidURL) as error:
-        print_stderr(command, error.message if isinstance(error, AccessError) else str(error))
-        return 2
+        return report_failure(command, error.message if isinstance(error, AccessError) else str(error))
     except BrokenPipeError:  # the reader of a pipe, such as head, closed it
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return 1

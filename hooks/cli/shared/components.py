@@ -5,11 +5,12 @@ from difflib import get_close_matches
 
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient, meta
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, require
 from hooks.cli.usage.options import COMPONENT_NAME_FORMS
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.text import list_first
+from hooks.component.engine.read.component import Component
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
@@ -34,9 +35,7 @@ async def find_component(cluster: ApiClient, arguments: Sequence[str], namespace
             f"{' '.join(arguments)!r} is not a Component name: use {COMPONENT_NAME_FORMS}, and -n for the namespace"
         )
     if namespace and OBJECT_NAME.fullmatch(name):  # the permission to list is not needed
-        found = await cluster.get(component_path(namespace, name))
-        if isinstance(found, KubeFailure):
-            raise CommandError(f"cannot read Component {namespace}/{name}: {found.text}")
+        found = require(await cluster.get(component_path(namespace, name)), f"cannot read Component {namespace}/{name}")
         if found is not None:
             return found
     listed = await cluster.list_items(component_path(namespace))
@@ -55,6 +54,14 @@ async def find_component(cluster: ApiClient, arguments: Sequence[str], namespace
             f"there is no Component {name!r} in {scope}", name, [meta(item)["name"] for item in items], "component"
         )
     return {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, **matches[0]}
+
+
+async def annotate_component(cluster: ApiClient, component: Component, name: str, value: str | None) -> None:
+    """Sets or removes an annotation, unless the Component was replaced."""
+    change = {"metadata": {"uid": component.uid, "annotations": {name: value}}}
+    result = await cluster.patch(component_path(component.namespace, component.name), change, FIELD_MANAGER)
+    if not isinstance(result, Patched):
+        raise CommandError(f"cannot annotate the Component: {result.text}")
 
 
 def unknown_name(cause: str, name: str, names: Sequence[str], plugin: str) -> CommandError:

@@ -2,11 +2,10 @@
 
 from hooks.aruba.model.remedies import advise_undelete
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.inventory import inventory_of
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key
 from hooks.common.advice import Advice, Tool
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.remedies import UNDELETE
 
 

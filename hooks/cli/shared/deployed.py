@@ -2,10 +2,9 @@
 
 from collections.abc import Iterator
 
-from hooks.cli.shared.cluster import dig
 from hooks.common.advice import Subject, Tool
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import PREFIX
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.sources import flux

@@ -61,6 +61,12 @@ def print_stderr(command: str, *messages: Message | str) -> None:
         print_message(message.with_cause(f"{command}: {message.cause}"), sys.stderr)
 
 
+def report_failure(command: str, *messages: Message | str, code: int = 2) -> int:
+    """Prints why a command ends, and returns its exit code. The default is the code for invalid input."""
+    print_stderr(command, *messages)
+    return code
+
+
 def wrap_line(line: str, width: int, indent: str) -> list[str]:
     """Breaks a line that is too long between words, and indents the rest. Text in backticks is never broken."""
     return [line] if len(line) <= width else _wrap(line, width, indent)

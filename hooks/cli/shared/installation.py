@@ -62,3 +62,11 @@ def _extra_requirements(dist: Distribution, extra: str) -> list[str]:
 
 def _read_text(file: Path) -> str:
     return file.read_text("utf-8", "replace") if file.is_file() else ""
+
+
+def check_checkout(root: Path) -> bool:
+    """Says whether a folder is the root of a checkout. If not, it prints what to do."""
+    if not (found := (root / "hooks" / "aruba" / "kinds").is_dir()):
+        advice = "run this command in the checkout's root, or pass --root"
+        print(f"{root.resolve()} is not a checkout of the operator: {advice}", file=sys.stderr)
+    return found

@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from hooks.cli.shared import remedies
-from hooks.cli.shared.cluster import ApiClient, dig
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.edit_fate import AUTOSCALED, Fate, fate_of_deletion, fate_of_edit
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.cli.shared.revisions import current_revision, read_revision
@@ -19,7 +19,7 @@ from hooks.common.advice import Advice
 from hooks.common.advice.details import advice_as_json
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.common.times import format_time

@@ -1,7 +1,7 @@
 """Reads, patches and awaits the objects of both operators. A failed request ends the command."""
 
 from collections.abc import Callable, Mapping
-from typing import Self
+from typing import Self, TypeVar
 
 from hooks.aruba.engine.decide.failures import WRITE_RULES
 from hooks.aruba.model.annotations import RECONCILE_AT
@@ -10,10 +10,10 @@ from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli.shared import remedies
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient
 from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex, parse_object
 from hooks.common.advice import Advice, Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.times import format_precise
 from hooks.component.model import names
@@ -32,6 +32,9 @@ _ACCESS_FAILURES = frozenset(
 )
 
 
+Result = TypeVar("Result")
+
+
 class CommandError(Exception):
     """Ends a command with this message and the exit code 1."""
 
@@ -42,6 +45,13 @@ class CommandError(Exception):
     def followed_by(self, sentence: str) -> Self:
         """Returns the error with another sentence in its cause."""
         return type(self)(self.message.with_cause(f"{self.message.cause.removesuffix('.')}. {sentence}"))
+
+
+def require(result: Result | KubeFailure, problem: str) -> Result:
+    """Returns the result of a request. A failure ends the command with `problem` and the failure's text."""
+    if isinstance(result, KubeFailure):
+        raise CommandError(f"{problem}: {result.text}")
+    return result
 
 
 class ObjectClient:
@@ -72,9 +82,7 @@ class ObjectClient:
             raise CommandError(f"{self.cluster.server} has no CRDs of this operator: install it, or pass --context")
         found: list[Raw] = []
         for kind, items in listed.items():
-            if isinstance(items, KubeFailure):
-                raise CommandError(f"cannot list the kind {kind}: {items.text}")
-            found += [{**item, "kind": kind} for item in items or ()]
+            found += [{**item, "kind": kind} for item in require(items, f"cannot list the kind {kind}") or ()]
         return OwnerIndex(self.catalog, found)
 
     async def get(self, key: ObjectKey) -> ObjectView | None:
@@ -82,9 +90,7 @@ class ObjectClient:
             path = self.path(key)
         except ValueError:  # a reference with a name that no object can have
             return None
-        raw = await self.cluster.get(path)
-        if isinstance(raw, KubeFailure):
-            raise CommandError(f"cannot read {key}: {raw.text}")
+        raw = require(await self.cluster.get(path), f"cannot read {key}")
         return None if raw is None else parse_object(self.catalog, key, raw)
 
     async def patch_metadata(self, obj: ObjectView, metadata: Callable[[ObjectView], Raw]) -> None:
@@ -100,9 +106,7 @@ class ObjectClient:
             response = await self.cluster.patch(
                 self.path(obj.key), desired | {"metadata": desired["metadata"] | preconditions}, manager
             )
-            if isinstance(response, KubeFailure):
-                raise CommandError(f"cannot change {obj.key}: {response.text}")
-            if isinstance(response, Patched):
+            if isinstance(require(response, f"cannot change {obj.key}"), Patched):
                 return
         raise CommandError(f"another program keeps changing {obj.key}: run the command again")
 

@@ -7,14 +7,13 @@ from collections.abc import Callable
 from hooks.aruba.model.annotations import SUSPEND
 from hooks.cli.shared.arguments import describe_scope, is_component_plugin
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.lookup import find_named_objects, list_installed
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.shared.object_tree import sort_owners_first
 from hooks.cli.shared.views import ObjectView, format_state
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.resources import COMPONENT
 
 

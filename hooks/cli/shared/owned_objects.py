@@ -3,7 +3,7 @@
 from collections import Counter
 
 from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
-from hooks.cli.shared.cluster import ApiClient, meta
+from hooks.cli.shared.cluster import ApiClient, meta, path_if_served
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -11,7 +11,6 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.kube.client import METADATA_ONLY
 from hooks.kube.dynamic import METADATA_LIST
-from hooks.kube.transport import path_of
 
 MAX_GETS_WITHOUT_LIST = 10
 """Objects of one kind that are read one by one, if the user may not list the kind."""
@@ -82,11 +81,4 @@ class OwnedObjectReader:
         if isinstance(resources, KubeFailure):
             return resources
         resource = resources.find_any_version(key.group, key.kind, version)
-        if resource is None:
-            failure = KubeFailure(f"the API server cannot list the kinds of {key.group} right now")
-            return failure if key.group in resources.unavailable else None
-        root = f"/apis/{resource.api_version}" if key.group else "/api/v1"
-        try:
-            return path_of(root, resource.plural, namespace, name)
-        except ValueError:
-            return KubeFailure("this name cannot be used in a request")
+        return path_if_served(resources, key.group, resource, namespace, name)

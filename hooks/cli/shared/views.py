@@ -15,7 +15,7 @@ from hooks.cli.shared import remedies
 from hooks.common.advice import Advice, Message, ObjectName, Remedy, Subject, Tool
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import one_line
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason as ComponentReason
@@ -103,7 +103,7 @@ class ObjectView(NamedTuple):
     @property
     def deletion_sent(self) -> bool:
         """Whether a DELETE may have reached the cloud, as far as the status tells."""
-        status = _mapping(self.raw.get("status"))
+        status = dict_at(self.raw.get("status"))
         conditions = conditions_by_type(status.get("conditions"))
         sent = conditions.get(Phase.DELETING, {}).get("reason") == Reason.SYNCHRONIZING
         cloud_state = classify_state(States.SHOWN, str(status.get("cloudState") or ""))
@@ -116,7 +116,7 @@ class ObjectView(NamedTuple):
     @property
     def is_outdated(self) -> bool:
         """Whether the status describes an older generation of the spec."""
-        observed = _mapping(self.raw.get("status")).get("observedGeneration")
+        observed = dict_at(self.raw.get("status")).get("observedGeneration")
         return bool(observed != self.raw["metadata"].get("generation"))
 
     @property
@@ -129,11 +129,11 @@ class ObjectView(NamedTuple):
 
     @property
     def annotations(self) -> dict[str, str]:
-        return _mapping(self.raw["metadata"].get("annotations"))
+        return dict_at(self.raw["metadata"].get("annotations"))
 
     @property
     def resource_id(self) -> str:
-        return str(_mapping(self.raw.get("status")).get("resourceID") or "")
+        return str(dict_at(self.raw.get("status")).get("resourceID") or "")
 
 
 class OwnerIndex:
@@ -161,7 +161,7 @@ class OwnerIndex:
 
 
 def parse_cloud_object(kind: Kind, raw: Raw) -> ObjectView:
-    key, spec, status = _key_of(kind.names.kind, raw), _mapping(raw.get("spec")), _mapping(raw.get("status"))
+    key, spec, status = _key_of(kind.names.kind, raw), dict_at(raw, "spec"), dict_at(raw, "status")
     references = tuple(
         (field.name, ObjectKey(field.to.kind, ref.namespace, ref.name))
         for field, ref in named_references(kind, spec, key.namespace, status)
@@ -171,20 +171,20 @@ def parse_cloud_object(kind: Kind, raw: Raw) -> ObjectView:
 
 
 def parse_schedule(raw: Raw) -> ObjectView:
-    key, source = _key_of(SCHEDULE.kind, raw), named_source(_mapping(raw.get("spec")))
+    key, source = _key_of(SCHEDULE.kind, raw), named_source(dict_at(raw, "spec"))
     references = [(f"template.spec.{source.field}", key._replace(kind=source.kind, name=source.name))] if source else []
     return _aruba_view(key, raw, tuple(references), None)
 
 
 def _key_of(kind: str, raw: Raw) -> ObjectKey:
-    data = _mapping(raw.get("metadata"))
+    data = dict_at(raw, "metadata")
     return ObjectKey(kind, str(data.get("namespace", "")), str(data.get("name", "")))
 
 
 def _aruba_view(
     key: ObjectKey, raw: Raw, references: tuple[tuple[str, ObjectKey], ...], owner: ObjectKey | None
 ) -> ObjectView:
-    status = _mapping(raw.get("status"))
+    status = dict_at(raw, "status")
     conditions = conditions_by_type(status.get("conditions"))
     ready = conditions.get("Ready", {})
     suspended = conditions.get("Suspended", {}).get("status") == "True"
@@ -213,14 +213,14 @@ def _is_failing(status: Raw, conditions: Mapping[str, Raw]) -> bool:
 
 def message_of(raw: Raw) -> Message:
     """Returns the message of an object of either operator. With an older operator, all of it is the cause."""
-    status = _mapping(raw.get("status"))
+    status = dict_at(raw, "status")
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     text = status.get("message") if "phase" in status else ready.get("message") or status.get("message")
     return read_message(status, str(text or ""))
 
 
 def parse_component(raw: Raw) -> ObjectView:
-    data, status = raw["metadata"], _mapping(raw.get("status"))
+    data, status = raw["metadata"], dict_at(raw, "status")
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     state = str(status.get("state") or State.PENDING)
     key, reason = component_key(data["namespace"], data["name"]), str(ready.get("reason") or "")
@@ -233,10 +233,6 @@ def parse_object(catalog: Catalog, key: ObjectKey, raw: Raw) -> ObjectView:
     if key.is_schedule:
         return parse_schedule(raw)
     return parse_component(raw) if key.is_component else parse_cloud_object(catalog[key.kind], raw)
-
-
-def _mapping(value: object) -> Raw:
-    return value if isinstance(value, dict) else {}
 
 
 def format_state(obj: ObjectView) -> str:

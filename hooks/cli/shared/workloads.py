@@ -3,10 +3,10 @@
 import re
 from typing import NamedTuple
 
-from hooks.cli.shared.cluster import ApiClient, dig, meta, path_name
+from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.operators import OperatorChart
 from hooks.common.advice import Subject
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 
 

@@ -3,7 +3,6 @@
 from collections import defaultdict
 
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.inventory import source_of
 from hooks.cli.shared.object_client import ObjectClient
@@ -13,6 +12,7 @@ from hooks.cli.undelete.component_status import read_saved, status_before_deleti
 from hooks.cli.undelete.delete_hooks import started_delete_hooks
 from hooks.cli.undelete.replace_component import KUBERNETES_FINALIZERS
 from hooks.common.advice import Tool
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL

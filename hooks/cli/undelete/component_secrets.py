@@ -4,10 +4,9 @@ Kubernetes would delete them with the old Component, so they have no owner in be
 """
 
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.object_client import require
 from hooks.cli.undelete.requests import write
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.stores.helm_hooks import hooks_secret_name
 from hooks.component.engine.read.component import Component
 from hooks.kube.transport import path_of
@@ -56,9 +55,7 @@ async def _set_owners(
 
 
 async def _copy(cluster: ApiClient, old: Component, name: str, new_name: str, *, dry_run: bool = False) -> None:
-    found = await cluster.get(_path(old, name))
-    if isinstance(found, KubeFailure):
-        raise CommandError(f"cannot read the Secret {name}: {found.text}")
+    found = require(await cluster.get(_path(old, name)), f"cannot read the Secret {name}")
     if found is not None:
         copy = found | {"metadata": {"name": new_name, "namespace": old.namespace}}
         await write(cluster, "POST", _path(old), copy, f"copy the Secret {name}", dry_run=dry_run)

@@ -1,10 +1,9 @@
 """Stops the delete hooks that a deletion has started. The new Component has no record of them."""
 
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.formatting import print_message
-from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.shared.object_client import ObjectClient, require
 from hooks.cli.undelete.requests import write
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.objects import dig
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.helm_hooks import DELETE_EVENTS
 from hooks.component.engine.read.location import LOCAL
@@ -32,9 +31,7 @@ async def stop_delete_hooks(objects: ObjectClient, old: Component) -> None:
             continue
         root, plural = ("/apis/batch/v1", "jobs") if item.key[:2] == JOB else ("/api/v1", "pods")
         path, purpose = path_of(root, plural, item.namespace, item.name), f"stop the hook {item.key}"
-        live = await cluster.get(path)
-        if isinstance(live, KubeFailure):
-            raise CommandError(f"cannot {purpose}: {live.text}")
+        live = require(await cluster.get(path), f"cannot {purpose}")
         if live is None or dig(live, "metadata", "annotations", HOOK_RUN) != item.hook.id:
             continue
         if item.hook.result is None:

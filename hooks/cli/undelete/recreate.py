@@ -9,13 +9,12 @@ from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.release.metadata import read_metadata
-from hooks.cli.shared.cluster import dig
-from hooks.cli.shared.object_client import FIELD_MANAGER, MAX_ATTEMPTS, CommandError, ObjectClient
+from hooks.cli.shared.object_client import FIELD_MANAGER, MAX_ATTEMPTS, CommandError, ObjectClient, require
 from hooks.cli.shared.views import ObjectView, parse_cloud_object
 from hooks.cli.undelete.pause_deletion import HOLD_ANNOTATIONS, annotations_before_hold
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.objects import ObjectMeta, Raw, dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.kube.responses import json_body, to_failure
+from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON
 
 COPIED_STATUS_FIELDS = frozenset({"origin", "account", "installation", "appliedSpec", "defaultedFields"})
@@ -76,14 +75,11 @@ async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> Objec
     metadata["annotations"] = {**old.annotations, names.SUSPEND: "true"}
     content = {"apiVersion": API_VERSION, "kind": old.key.kind, "metadata": metadata, "spec": old.raw.get("spec")}
     path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
-    response = await objects.cluster.request("POST", path, query=query, content=content, media=JSON)
-    if not isinstance(response, KubeFailure):
-        if response.status_code == 409:
-            return None
-        if response.is_success:
-            return parse_cloud_object(objects.catalog[old.key.kind], json_body(response))
-        response = to_failure(response)
-    raise CommandError(f"cannot create {old.key} again: {response.text}")
+    response = await objects.cluster.send("POST", path, query=query, content=content, media=JSON)
+    if isinstance(response, KubeFailure) and response.code == 409:
+        return None
+    created = require(response, f"cannot create {old.key} again")
+    return parse_cloud_object(objects.catalog[old.key.kind], json_body(created))
 
 
 def _inherited_metadata(old: ObjectView, new: ObjectView) -> Raw:

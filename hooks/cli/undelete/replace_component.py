@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.inventory import inventory_of, source_of
 from hooks.cli.shared.object_client import MAX_ATTEMPTS, CommandError, ObjectClient
@@ -11,7 +10,7 @@ from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.cli.undelete.component_secrets import hand_over_secrets, release_secrets
 from hooks.cli.undelete.component_status import read_saved, status_before_deletion
 from hooks.cli.undelete.requests import write
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.times import format_precise
 from hooks.component.model.names import SAP_OPERATOR_NAME, UNDELETE
 from hooks.component.model.resources import COMPONENT

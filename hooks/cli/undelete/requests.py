@@ -4,7 +4,6 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.kube.responses import to_failure
 from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH
 
 _ALREADY_DONE = {"POST": 409, "PATCH": 404, "DELETE": 404}
@@ -16,9 +15,6 @@ async def write(
     """Sends a write that can be repeated: an object to create may exist, and any other may be gone."""
     media = JSON if method != "PATCH" else MERGE_PATCH if isinstance(content, dict) else JSON_PATCH
     query = ({} if method == "DELETE" else {"fieldManager": FIELD_MANAGER}) | ({"dryRun": "All"} if dry_run else {})
-    response = await cluster.request(method, path, query=query, content=content, media=media)
-    if not isinstance(response, KubeFailure):
-        if response.is_success or response.status_code == _ALREADY_DONE[method]:
-            return
-        response = to_failure(response)
-    raise CommandError(f"cannot {purpose}: {response.text}")
+    response = await cluster.send(method, path, query=query, content=content, media=media)
+    if isinstance(response, KubeFailure) and response.code != _ALREADY_DONE[method]:
+        raise CommandError(f"cannot {purpose}: {response.text}")

@@ -3,9 +3,9 @@
 from typing import NamedTuple
 
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.inventory import inventory_of
 from hooks.cli.shared.views import ObjectKey, ObjectView, parse_object
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 
 

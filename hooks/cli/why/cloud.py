@@ -9,7 +9,6 @@ from hooks.aruba.model.remedies import KEEP_RESOURCE, UNDELETE_APPLIED
 from hooks.aruba.model.remedies import UNDELETE as UNDELETE_OBJECT
 from hooks.aruba.schedules.report import LAST_RUN_FAILED
 from hooks.cli.shared import remedies
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.deleters import advise_cancellation, find_deleter, is_namespace_deleting
 from hooks.cli.shared.views import IN_PROGRESS_REASONS, ObjectKey, ObjectView
 from hooks.cli.why.below import last_copy_of
@@ -24,6 +23,7 @@ from hooks.cli.why.diagnosis import (
 )
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.messages import without_advice
 

@@ -1,6 +1,6 @@
 """Examines a Component: its source, its dependencies, and its objects and hooks."""
 
-from hooks.cli.shared.cluster import dig, meta
+from hooks.cli.shared.cluster import meta
 from hooks.cli.shared.inventory import InventoryEntry, dependencies_of, inventory_of, source_of, summary_of
 from hooks.cli.shared.live_edits import LiveEdits
 from hooks.cli.shared.remedies import RECONCILE
@@ -17,7 +17,7 @@ from hooks.cli.why.diagnosis import (
     unreadable_diagnosis,
 )
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.dependencies import is_ready
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading

@@ -2,12 +2,12 @@
 
 import json
 
-from hooks.cli.shared.cluster import dig, meta
+from hooks.cli.shared.cluster import meta
 from hooks.cli.shared.views import ObjectKey
 from hooks.cli.why import pod, remedies
 from hooks.cli.why.diagnosis import Candidate, Diagnosis, SearchContext
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.model.names import FINALIZERS

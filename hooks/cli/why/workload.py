@@ -2,7 +2,7 @@
 
 import re
 
-from hooks.cli.shared.cluster import dig, meta
+from hooks.cli.shared.cluster import meta
 from hooks.cli.shared.setup.remedies import READ_LOG
 from hooks.cli.shared.views import ObjectKey
 from hooks.cli.why import finalizers, pod, remedies
@@ -17,7 +17,7 @@ from hooks.cli.why.diagnosis import (
 )
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress

@@ -1,11 +1,37 @@
-"""`Raw`, an object as plain JSON, and `ObjectMeta`, the metadata fields that the operators use."""
+"""`Raw`, an object as plain JSON, its getters, and `ObjectMeta`, the metadata fields that the operators use."""
 
+from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
 from pydantic import BaseModel, ConfigDict, Field
 
 Raw = dict[str, Any]
+
+
+def dig(item: Any, *steps: str | int) -> Any:
+    """Returns the value at a path of keys and indexes in untyped JSON, or None if a step is missing."""
+    for step in steps:
+        if isinstance(step, int):
+            item = item[step] if isinstance(item, list) and len(item) > step else None
+        else:
+            item = item.get(step) if isinstance(item, dict) else None
+    return item
+
+
+def dict_at(item: Any, *steps: str | int) -> Raw:
+    """Like `dig`, for an object. Any other value gives an empty dict."""
+    found = dig(item, *steps)
+    return found if isinstance(found, dict) else {}
+
+
+def raw_at(item: Any, path: str) -> Any:
+    """Like `dig`, for a dotted path. It also accepts read-only mappings."""
+    for step in path.split("."):
+        if not isinstance(item, (dict, Mapping)):
+            return None
+        item = item.get(step)
+    return item
 
 
 class ObjectMeta(BaseModel):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, TypedDict
 
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.tool_keys import TOOL_KEYS
 
 
@@ -44,7 +45,7 @@ def trim_metadata(raw: Any, group: str) -> Any:
     These are `managedFields`, and the labels and annotations outside of the operator's API group and its subdomains,
     except those that say which tool applies the object.
     """
-    meta = raw.get("metadata") if isinstance(raw, dict) else None
+    meta = dig(raw, "metadata")
     if isinstance(meta, dict):
         meta.pop("managedFields", None)
         for field in ("labels", "annotations"):

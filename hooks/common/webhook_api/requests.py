@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.objects import ObjectMeta, Raw, dig
 from hooks.common.webhook_api.type_checks import check_types
 
 Related = dict[str, dict[str, Raw]]
@@ -36,7 +36,7 @@ class _Call(BaseModel):
     def versions(self) -> set[str]:
         """Returns the webhook versions that the CompositeController declares. The default is v1 (mc §1.3)."""
         spec = self.controller.get("spec")
-        hooks = spec.get("hooks") if isinstance(spec, dict) else None
+        hooks = dig(spec, "hooks")
         declared = hooks.values() if isinstance(hooks, dict) else ()
         return {str(hook.get("version") or "v1") for hook in declared if isinstance(hook, dict)}
 

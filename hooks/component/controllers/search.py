@@ -11,14 +11,13 @@ from collections.abc import Callable, Collection
 from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.dependencies import ComponentName, DependencyGraph, dependency_names
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.engine.read.workloads import value_at
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS, OBJECT_NAME
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
@@ -96,8 +95,8 @@ class ComponentSearch(NamedTuple):
         """Returns the Components whose spec names this source. A `consistent` search misses none."""
 
         def names_source(raw: Raw) -> bool:
-            ref = value_at(raw, "spec", "sourceRef", source.field)
-            return (value_at(ref, "namespace") or raw["metadata"]["namespace"], value_at(ref, "name")) == source[1:]
+            ref = dig(raw, "spec", "sourceRef", source.field)
+            return (dig(ref, "namespace") or raw["metadata"]["namespace"], dig(ref, "name")) == source[1:]
 
         read, path = self.client.list if consistent else self.client.search, f"spec.sourceRef.{source.field}"
         scope, by_name = self._source_scope(source.namespace), {f"{path}.name": source.name}
@@ -123,7 +122,7 @@ class ComponentSearch(NamedTuple):
         found = await self.client.search(COMPONENT, deadline, namespace=scope, fields=fields, summary=_summary)
         if isinstance(found, KubeFailure):
             return found
-        return [raw for raw in found if value_at(raw, *path) == version.url and not is_deleting(raw)]
+        return [raw for raw in found if dig(raw, *path) == version.url and not is_deleting(raw)]
 
     async def find_owner(self, key: Key, claimed: ComponentName, deadline: Deadline) -> Component | KubeFailure | None:
         """Returns the whole Component that an object claims as its owner, if its inventory has the object."""
@@ -141,6 +140,6 @@ class ComponentSearch(NamedTuple):
 def _summary(component: Raw) -> Raw:
     """Leaves out the values and the inventory, which can take megabytes. Nothing else has to be valid."""
     meta = {name: component["metadata"].get(name) for name in ("namespace", "name", "labels", "deletionTimestamp")}
-    spec = {name: value_at(component, "spec", name) for name in ("sourceRef", "dependencies")}
-    status = {name: value_at(component, "status", name) for name in ("state", "sourceRef")}
+    spec = {name: dig(component, "spec", name) for name in ("sourceRef", "dependencies")}
+    status = {name: dig(component, "status", name) for name in ("state", "sourceRef")}
     return {"metadata": meta, "spec": spec, "status": status}

@@ -15,7 +15,7 @@ from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.importing.conversions import Translated
 from hooks.component.importing.flux_setup import FluxSetup
@@ -28,7 +28,7 @@ from hooks.component.render import kustomize
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, select_files, select_path
 from hooks.component.render.flux_substitution import substitute_as_flux
-from hooks.component.render.substitution import field_at, has_opted_out
+from hooks.component.render.substitution import has_opted_out
 
 MAX_ROUNDS = 20
 """Limits how deeply Kustomizations may be nested."""
@@ -95,7 +95,7 @@ class Repository:
         return FluxSetup(objects, parents, notes=dict(notes))
 
     def _with_namespace(self, objects: Iterable[Raw]) -> Iterator[Raw]:
-        for raw in (raw for raw in objects if isinstance(field_at(raw, "metadata", "name"), str)):
+        for raw in (raw for raw in objects if isinstance(dig(raw, "metadata", "name"), str)):
             namespace = str(raw["metadata"].get("namespace") or self._namespace)
             yield raw | {"metadata": raw["metadata"] | {"namespace": namespace}}
 

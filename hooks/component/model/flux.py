@@ -5,7 +5,7 @@ from __future__ import annotations
 from hashlib import sha256
 from typing import Any, NamedTuple
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE
 from hooks.component.model.status import Key
 
@@ -50,10 +50,7 @@ class FluxObject(NamedTuple):
 
     def get(self, path: str, part: str = "spec") -> Any:
         """Returns a field such as `sourceRef.name`, or None."""
-        value = self.raw.get(part)
-        for step in path.split("."):
-            value = value.get(step) if isinstance(value, dict) else None
-        return value
+        return raw_at(self.raw.get(part), path)
 
     @property
     def prunes(self) -> bool:

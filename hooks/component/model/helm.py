@@ -3,6 +3,8 @@
 import re
 from typing import Any
 
+from hooks.common.kube_types.objects import dict_at
+
 EVENTS = frozenset(f"{moment}-{action}" for moment in ("pre", "post") for action in ("install", "upgrade", "delete"))
 ROLLBACK_EVENTS = frozenset({"pre-rollback", "post-rollback"})
 TEST = "test"
@@ -13,9 +15,7 @@ BEFORE_CREATION, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "
 
 def annotations_of(obj: dict[str, Any]) -> dict[str, Any]:
     """Returns the annotations of an object, which can be any JSON that a template has rendered."""
-    meta = obj.get("metadata")
-    found = meta.get("annotations") if isinstance(meta, dict) else None
-    return found if isinstance(found, dict) else {}
+    return dict_at(obj, "metadata", "annotations")
 
 
 def annotation_values(obj: dict[str, Any], annotation: str) -> frozenset[str]:

@@ -12,13 +12,14 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
+from hooks.common.kube_types.objects import dig
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.render import remedies
 from hooks.component.render.envsubst import UndefinedVariable, expand_as_flux
 from hooks.component.render.fault import BadInput
 from hooks.component.render.helm.engine import as_yaml
 from hooks.component.render.parser import parse
-from hooks.component.render.substitution import field_at, has_opted_out
+from hooks.component.render.substitution import has_opted_out
 
 if TYPE_CHECKING:
     from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
@@ -47,7 +48,7 @@ def substitute_as_flux(objects: list[Raw], variables: Mapping[str, str], secrets
 
 def _substitute_object(obj: Raw, text: str, values: Mapping[str, str]) -> Raw:
     """Expands one object. Errors name the object as it was before, so that they contain no value of a variable."""
-    subject = f"spec.postBuild: {obj.get('kind')} {field_at(obj, 'metadata', 'name')}"
+    subject = f"spec.postBuild: {obj.get('kind')} {dig(obj, 'metadata', 'name')}"
     try:
         result = parse(expand_as_flux(text, values))
     except UndefinedVariable as fault:

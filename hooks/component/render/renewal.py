@@ -15,6 +15,7 @@ from contextlib import suppress
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 
+from hooks.common.kube_types.objects import dict_at
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import RUN_KINDS, has_ttl
 from hooks.component.model.names import HOOK
@@ -56,8 +57,8 @@ def _appears_in(triggers: str, text: str) -> bool:
 def _secret_values(obj: Raw) -> Iterator[str]:
     if obj.get("kind") != "Secret":
         return
-    yield from map(str, _as_dict(obj.get("stringData")).values())
-    for value in _as_dict(obj.get("data")).values():
+    yield from map(str, dict_at(obj, "stringData").values())
+    for value in dict_at(obj, "data").values():
         with suppress(ValueError):
             yield b64decode(str(value)).decode(errors="replace")
 
@@ -71,7 +72,7 @@ def _triggers(obj: Raw) -> Iterator[Any]:
     if not _runs_once(obj) or has_ttl(obj):
         found: list[Any] = []
         _without_pod_metadata(obj.get("spec"), found)
-        yield from (list(_as_dict(metadata).values()) for metadata in found)
+        yield from (list(dict_at(metadata).values()) for metadata in found)
 
 
 def _stable_parts(objects: Sequence[Raw], others: Sequence[Raw]) -> list[str]:
@@ -107,8 +108,4 @@ def _runs_once(obj: Raw) -> bool:
 
 
 def _name_of(obj: Raw) -> str:
-    return str(_as_dict(obj.get("metadata")).get("name"))
-
-
-def _as_dict(value: object) -> Raw:
-    return value if isinstance(value, dict) else {}
+    return str(dict_at(obj, "metadata").get("name"))

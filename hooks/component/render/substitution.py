@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from hooks.common.advice import Remedy
+from hooks.common.kube_types.objects import dig
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.model.names import DISABLE_SUBSTITUTION, FLUX_SUBSTITUTE
 from hooks.component.render import remedies
@@ -40,14 +41,8 @@ def substitute(objects: list[Raw], variables: Mapping[str, str]) -> list[Raw]:
 
 def has_opted_out(obj: Raw) -> bool:
     """Says whether the object disables the substitution, with our annotation or in Flux's way."""
-    for_flux = [field_at(obj, "metadata", part, FLUX_SUBSTITUTE) for part in ("labels", "annotations")]
-    return "disabled" in for_flux or bool(field_at(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
-
-
-def field_at(value: Any, *path: str) -> Any:
-    for key in path:
-        value = value.get(key) if isinstance(value, dict) else None
-    return value
+    for_flux = [dig(obj, "metadata", part, FLUX_SUBSTITUTE) for part in ("labels", "annotations")]
+    return "disabled" in for_flux or bool(dig(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
 
 
 class _Substituter:
@@ -55,7 +50,7 @@ class _Substituter:
 
     def __init__(self, obj: Raw, variables: Mapping[str, str]) -> None:
         self._kind = obj.get("kind")
-        self._name = field_at(obj, "metadata", "name")
+        self._name = dig(obj, "metadata", "name")
         self._variables = variables
 
     def expand_value(self, value: Any, path: ObjectPath) -> Any:

@@ -37,73 +37,50 @@ class Timings:
         return of_kind.get(operation, Immediately())
 
 
-def _build_timings(**kinds: Mapping[str, float]) -> Timings:
-    table = {kind: MappingProxyType({op: _from_seconds(s) for op, s in ops.items()}) for kind, ops in kinds.items()}
-    return Timings(MappingProxyType(table))
+def _build_timings(column: int) -> Timings:
+    table = {kind: {op: _from_seconds(row[column]) for op, row in ops.items()} for kind, ops in _SECONDS.items()}
+    return Timings(MappingProxyType({kind: MappingProxyType(durations) for kind, durations in table.items()}))
 
 
 def _from_seconds(seconds: float) -> TransitionDuration:
     return AfterSeconds(seconds) if seconds > 0 else Immediately()
 
 
-_AT_ONCE = {"create": 0.0, "update": 0.0, "delete": 0.0}
-
-FAST = _build_timings(
-    Project=_AT_ONCE,
-    KeyPair=_AT_ONCE,
-    VPC={"create": 0.4, "update": 0.2, "delete": 0.4},
-    Subnet={"create": 0.4, "update": 0.2, "delete": 0.4},
-    SecurityGroup={"create": 0.4, "update": 0.2, "delete": 0.4},
-    SecurityRule={"create": 0.2, "update": 0.2, "delete": 0.2},
-    VPCPeering={"create": 0.4, "update": 0.2, "delete": 0.4},
-    VPCPeeringRoute={"create": 0.2, "update": 0.2, "delete": 0.2},
-    VPNTunnel={"create": 0.8, "update": 0.3, "delete": 0.6},
-    VPNRoute={"create": 0.2, "update": 0.2, "delete": 0.2},
-    ElasticIP={"create": 0.3, "update": 0.2, "delete": 0.3},
-    BlockStorage={"create": 0.4, "createBootable": 0.6, "update": 0.3, "delete": 0.4},
-    Snapshot={"create": 0.4, "update": 0.2, "delete": 0.4},
-    Backup={"create": 0.4, "update": 0.2, "delete": 0.4},
-    VolumeRestore={"create": 0.6, "update": 0.2, "delete": 0.2},
-    CloudServer={"create": 0.8, "update": 0.3, "delete": 0.6, "action": 0.3, "attach": 0.4},
-    KMS={"create": 0.4, "update": 0.2, "delete": 0.4},
-    KMSKey={"create": 0.2, "delete": 0.2},
-    KMIP={"create": 0.8, "delete": 0.4},
-    ContainerRegistry={"create": 0.8, "update": 0.3, "delete": 0.6},
-    ScheduledJob={"create": 0.2, "update": 0.2, "delete": 0.2},
-    DBaaSBackup={"create": 0.4, "delete": 0.4},
-    DBaaSRestore={"create": 0.9},
-    DBaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
-    KaaS={"create": 0.8, "update": 0.3, "delete": 0.6},
-)
-
-REALISTIC = _build_timings(
-    Project=_AT_ONCE,
-    KeyPair={"create": 0.5, "delete": 1.0},
-    VPC={"create": 5.0, "update": 1.0, "delete": 5.0},
-    Subnet={"create": 150.0, "update": 1.0, "delete": 5.0},
-    SecurityGroup={"create": 5.0, "update": 1.0, "delete": 5.0},
-    SecurityRule={"create": 2.0, "update": 1.0, "delete": 2.0},
-    VPCPeering={"create": 30.0, "update": 1.0, "delete": 30.0},
-    VPCPeeringRoute={"create": 10.0, "update": 1.0, "delete": 10.0},
-    VPNTunnel={"create": 300.0, "update": 30.0, "delete": 60.0},
-    VPNRoute={"create": 10.0, "update": 1.0, "delete": 10.0},
-    ElasticIP={"create": 3.0, "update": 1.0, "delete": 3.0},
-    BlockStorage={"create": 5.0, "createBootable": 15.0, "update": 3.0, "delete": 5.0},
-    Snapshot={"create": 5.0, "update": 1.0, "delete": 5.0},
-    Backup={"create": 5.0, "update": 1.0, "delete": 5.0},
-    VolumeRestore={"create": 120.0, "update": 1.0, "delete": 2.0},
-    CloudServer={"create": 67.0, "update": 3.0, "delete": 20.0, "action": 3.0, "attach": 4.0},
-    KMS={"create": 60.0, "update": 3.0, "delete": 60.0},
-    KMSKey={"create": 2.0, "delete": 2.0},
-    KMIP={"create": 2100.0, "delete": 60.0},
-    ContainerRegistry={"create": 1800.0, "update": 60.0, "delete": 300.0},
-    ScheduledJob={"create": 2.0, "update": 1.0, "delete": 2.0},
-    DBaaSBackup={"create": 60.0, "delete": 5.0},
-    DBaaSRestore={"create": 120.0},
-    DBaaS={"create": 840.0, "update": 60.0, "delete": 120.0},
-    KaaS={"create": 1200.0, "update": 300.0, "delete": 720.0},
-)
-
+_SECONDS: Mapping[str, Mapping[str, tuple[float, float]]] = {
+    "Project": {"create": (0, 0), "update": (0, 0), "delete": (0, 0)},
+    "KeyPair": {"create": (0, 0.5), "update": (0, 0), "delete": (0, 1)},
+    "VPC": {"create": (0.4, 5), "update": (0.2, 1), "delete": (0.4, 5)},
+    "Subnet": {"create": (0.4, 150), "update": (0.2, 1), "delete": (0.4, 5)},
+    "SecurityGroup": {"create": (0.4, 5), "update": (0.2, 1), "delete": (0.4, 5)},
+    "SecurityRule": {"create": (0.2, 2), "update": (0.2, 1), "delete": (0.2, 2)},
+    "VPCPeering": {"create": (0.4, 30), "update": (0.2, 1), "delete": (0.4, 30)},
+    "VPCPeeringRoute": {"create": (0.2, 10), "update": (0.2, 1), "delete": (0.2, 10)},
+    "VPNTunnel": {"create": (0.8, 300), "update": (0.3, 30), "delete": (0.6, 60)},
+    "VPNRoute": {"create": (0.2, 10), "update": (0.2, 1), "delete": (0.2, 10)},
+    "ElasticIP": {"create": (0.3, 3), "update": (0.2, 1), "delete": (0.3, 3)},
+    "BlockStorage": {"create": (0.4, 5), "createBootable": (0.6, 15), "update": (0.3, 3), "delete": (0.4, 5)},
+    "Snapshot": {"create": (0.4, 5), "update": (0.2, 1), "delete": (0.4, 5)},
+    "Backup": {"create": (0.4, 5), "update": (0.2, 1), "delete": (0.4, 5)},
+    "VolumeRestore": {"create": (0.6, 120), "update": (0.2, 1), "delete": (0.2, 2)},
+    "CloudServer": {
+        "create": (0.8, 67),
+        "update": (0.3, 3),
+        "delete": (0.6, 20),
+        "action": (0.3, 3),
+        "attach": (0.4, 4),
+    },
+    "KMS": {"create": (0.4, 60), "update": (0.2, 3), "delete": (0.4, 60)},
+    "KMSKey": {"create": (0.2, 2), "delete": (0.2, 2)},
+    "KMIP": {"create": (0.8, 2100), "delete": (0.4, 60)},
+    "ContainerRegistry": {"create": (0.8, 1800), "update": (0.3, 60), "delete": (0.6, 300)},
+    "ScheduledJob": {"create": (0.2, 2), "update": (0.2, 1), "delete": (0.2, 2)},
+    "DBaaSBackup": {"create": (0.4, 60), "delete": (0.4, 5)},
+    "DBaaSRestore": {"create": (0.9, 120)},
+    "DBaaS": {"create": (0.8, 840), "update": (0.3, 60), "delete": (0.6, 120)},
+    "KaaS": {"create": (0.8, 1200), "update": (0.3, 300), "delete": (0.6, 720)},
+}
+"""By kind and operation: the seconds with the timings `fast`, and with `realistic`."""
+FAST, REALISTIC = _build_timings(0), _build_timings(1)
 _PRESETS = MappingProxyType({"fast": FAST, "realistic": REALISTIC})
 _READS = re.compile(r"(\d+) reads?")
 

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from pytest_httpx2 import HTTPXMock
 
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, dig, path_name
+from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from tests.support.manifests import vpc
 from tests.support.time import LoopClock

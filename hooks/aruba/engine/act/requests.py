@@ -14,12 +14,12 @@ from hooks.aruba.engine.read.references import ResolvedRefs, reference_uri
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag, resource_name, tag_of
-from hooks.aruba.model.fields import FieldSpec, plain, raw_at, set_at, value_at
+from hooks.aruba.model.fields import FieldSpec, plain, set_at, value_at
 from hooks.aruba.model.kind import Action, Kind, Put, Rotate, Switch
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.model.wire import Call
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.objects import ObjectMeta, Raw, raw_at
 
 
 class PutSubject(NamedTuple):

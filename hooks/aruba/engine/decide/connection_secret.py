@@ -8,13 +8,12 @@ from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.fingerprint import UNSENT, Fingerprint
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.secrets import advise_confirmation, rotated_key
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import CONNECTION, At
 from hooks.aruba.model.moves import moved_from
 from hooks.aruba.model.output import Accepted, Download, Output, Written
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 
 DOWNLOAD_INTERVAL = timedelta(days=1)
 

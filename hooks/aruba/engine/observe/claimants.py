@@ -19,13 +19,13 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.tenancy import may_adopt_from
 from hooks.aruba.model.annotations import CREATED_ID, MOVED_FROM, MOVED_TO, RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.by_name import strip_id_suffix
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import Phase
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 

@@ -39,10 +39,10 @@ from hooks.aruba.engine.read.policies import Policies
 from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model.annotations import INSTALLATION, create_attempt
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 

@@ -11,10 +11,11 @@ from hooks.aruba.model.backup_chain import ChainLink, later_increments
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Holder
-from hooks.aruba.model.live import Live, dig, last_segment
+from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 
@@ -83,7 +84,7 @@ class HoldFinder:
 def _source_of(row: Live, member: str) -> str:
     """Returns the ID or name to which a property refers, in lower case; empty if the response lacks it."""
     value = row.get(member)
-    return last_segment(dig(value, "uri") or value)
+    return last_segment(raw_at(value, "uri") or value)
 
 
 def _describe_row(holder: Holder, row: Live) -> str:

@@ -26,13 +26,14 @@ from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import CREATED_ID, CreateMark, listing_delay, owner_tag, tag_of
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.live import Live, dig
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.remedies import DOWNLOAD_BACKUP
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.needs import missing_members
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import raw_at
 
 ACCEPTED = "accepted-"
 """The prefix of the ID that records an accepted request."""
@@ -99,7 +100,7 @@ async def _check_source(ctx: Context, cloud: CloudPort, deadline: Deadline) -> V
         return live
     for field in (field for field in copy.kind.references if field.source and field.at):
         value = live.get(field.at.path) if field.at else None
-        actual = str((value if isinstance(value, str) else dig(value, "uri")) or "").rstrip("/").rpartition("/")[2]
+        actual = str((value if isinstance(value, str) else raw_at(value, "uri")) or "").rstrip("/").rpartition("/")[2]
         named = next(iter(ctx.references.for_field(field.name)), None)
         if named is None or not _has_id(named, actual):
             missing = ", ".join(missing_members(copy.kind, live))

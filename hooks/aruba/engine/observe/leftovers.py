@@ -20,12 +20,13 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.live import Live, dig, in_use, last_segment
+from hooks.aruba.model.live import Live, in_use, last_segment
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time
@@ -154,7 +155,7 @@ class _LeftoverFinder:
             return ""
         collection, _, owner_id = self._path.rpartition("/")[0].rpartition("/")
         rows = (row for row in await self._list(collection) if row.id.lower() == owner_id.lower())
-        uri = next((str(dig(row.body, "data.private.reversedVpcPeeringUri")) for row in rows), "")
+        uri = next((str(raw_at(row.body, "data.private.reversedVpcPeeringUri")) for row in rows), "")
         path = f"{uri.rstrip('/')}/{ctx.kind.collection.name}"
         return path if ctx.kind.collection.has(path) else ""
 

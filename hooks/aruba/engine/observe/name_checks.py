@@ -11,11 +11,11 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import CREATE_PENDING, REQUESTED
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import long_form
 from hooks.aruba.model.ports import Ports
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.times import format_time
 

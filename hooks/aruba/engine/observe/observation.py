@@ -7,8 +7,9 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.live import Live, dig
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.times import parse_time
 
 
@@ -90,6 +91,6 @@ def state_of(ctx: Context, live: Live) -> StateClass:
         return StateClass.GONE
     state = classify_state(ctx.kind.states, live.state)
     if state is StateClass.DELETING and ctx.kind.states is States.SWITCHED:
-        since = parse_time(dig(live.body, "status.creationDate")) or ctx.parent.metadata.deletionTimestamp or ctx.now
+        since = parse_time(raw_at(live.body, "status.creationDate")) or ctx.parent.metadata.deletionTimestamp or ctx.now
         return StateClass.GONE if ctx.now - since > timedelta(minutes=5) else state
     return state

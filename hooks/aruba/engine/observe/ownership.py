@@ -30,13 +30,13 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import Phase
 from hooks.common.advice import ObjectName
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time

@@ -12,12 +12,12 @@ from hooks.aruba.engine.observe.values import Values, actual_values, desired_val
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.failure import Failure
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import read_replaced
 from hooks.aruba.model.states import StateClass
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 
 UniqueKey = tuple[str, ...]

@@ -16,13 +16,13 @@ from hooks.aruba.engine.read.remembered import read_remembered
 from hooks.aruba.model.annotations import REQUESTED, tag_of
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import raw_at
 
 _CHILD_PATH_DEPTH = "/projects/ID/providers/Aruba.Network/vpcs/ID".count("/")
 

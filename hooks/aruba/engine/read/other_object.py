@@ -6,7 +6,7 @@ from datetime import datetime
 
 from hooks.aruba.model.annotations import ALLOW_DELETE, HANDED_OVER, MOVED_FROM, REPLACED, SCHEDULE_LABEL
 from hooks.aruba.model.by_name import strip_id_suffix
-from hooks.aruba.model.fields import FieldSpec, raw_at
+from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
 from hooks.aruba.model.moves import parse_name
@@ -14,7 +14,7 @@ from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.objects import ObjectMeta, Raw, raw_at
 from hooks.common.times import parse_time
 
 

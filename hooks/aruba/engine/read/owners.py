@@ -10,11 +10,10 @@ from hooks.aruba.engine.read.policies import NO_ANNOTATIONS, Policies, namespace
 from hooks.aruba.engine.read.status import PreviousStatus, read_status, recorded_parents
 from hooks.aruba.model.annotations import recorded_path, user_label
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.fields import raw_at
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.times import parse_time

@@ -6,13 +6,13 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.fingerprint import Fingerprint, short_digest
 from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model import remedies
-from hooks.aruba.model.fields import FieldSpec, raw_at
+from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import USER_DATA, Confidential
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.advice import Advice, ObjectName, Subject
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent

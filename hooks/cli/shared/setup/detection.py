@@ -9,13 +9,13 @@ import json
 import zlib
 from base64 import b64decode
 
-from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, dig, meta
+from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
 from hooks.cli.shared.cluster_guard import SESSION_ANNOTATION
 from hooks.cli.shared.operators import CHARTS, INSTALL_LABELS, OperatorChart
 from hooks.cli.shared.setup.steps import InstallMethod, OperatorSetup, ReleaseRecord
 from hooks.cli.shared.workloads import Workload
 from hooks.common.advice import Applier, Tool
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE, HELM_RELEASE
 from hooks.component.model.names import OBJECT_NAME

@@ -10,12 +10,11 @@ from typing import NamedTuple
 from pydantic.alias_generators import to_camel
 
 from hooks import __version__
-from hooks.cli.shared.cluster import dig
 from hooks.cli.shared.operators import OperatorChart, parse_version
 from hooks.cli.shared.setup import remedies
 from hooks.cli.shared.workloads import Workload
 from hooks.common.advice import Advice, Applier, ObjectName, Subject, Tool
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 
 Step = Advice | str
 """What to do about a problem. A text names no command, annotation or policy."""

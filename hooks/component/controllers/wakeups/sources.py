@@ -13,13 +13,13 @@ from math import inf
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_time
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import SourceName
 from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.workloads import value_at, values_at
+from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.status import SourceStatus, State
 from hooks.component.sources import flux
 
@@ -38,7 +38,7 @@ async def wake_flux_users(
     """
     meta, now = source["metadata"], ports.clock.now()
     version = flux.read_version(flux.FluxSource(meta["namespace"], meta["name"], kind.name), source)
-    has_failed = conditions_by_type(value_at(source, "status", "conditions")).get("Ready", {}).get("status") == "False"
+    has_failed = conditions_by_type(dig(source, "status", "conditions")).get("Ready", {}).get("status") == "False"
     times = filter(None, map(parse_time, values_at(meta, "managedFields", "*", "time")))
     unchanged_for = min((abs((now - time).total_seconds()) for time in times), default=inf)
     if not (isinstance(version, SourceStatus) or has_failed or is_deleting(source)) and unchanged_for < FETCH_TIME:
@@ -61,6 +61,6 @@ def outdated_users(users: Iterable[Raw], path: tuple[str, ...], current: str, *,
     One without a state is left out, because its first pass is followed by another one.
     """
     for raw in users:
-        state, seen = raw["status"]["state"], value_at(raw, "status", "sourceRef", *path)
+        state, seen = raw["status"]["state"], dig(raw, "status", "sourceRef", *path)
         if state and (seen != current or (just_changed and state == State.PENDING)):
             yield raw

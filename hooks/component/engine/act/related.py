@@ -4,7 +4,7 @@ from collections.abc import Collection, Container, Iterable, Mapping
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.autoscaling import changes_replicas, scale_targets
@@ -21,7 +21,7 @@ from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.relatives import add_peers, list_kinds, read_relatives
 from hooks.component.engine.observe.remains import Remains, find_remains
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import claim_names, config_sources, value_at, values_at
+from hooks.component.engine.read.workloads import claim_names, config_sources, values_at
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
 from hooks.component.model.names import RESTART_POLICY
@@ -134,8 +134,8 @@ class RelatedReader:
         late = set()
         for key in self._claims:
             live = snapshot.live.get(key)
-            name = value_at(live, "spec", "storageClassName")
-            is_unbound = live and value_at(live, "status", "phase") in (None, "Pending") and not is_deleting(live)
+            name = dig(live, "spec", "storageClassName")
+            is_unbound = live and dig(live, "status", "phase") in (None, "Pending") and not is_deleting(live)
             if not (live and name and is_unbound) or _SELECTED_NODE in annotations_of(live):
                 continue
             found = await self._get(Key(*STORAGE_CLASS, "", name))
@@ -145,7 +145,7 @@ class RelatedReader:
                 others = (obj for obj in self._dependents.values() if obj.key.namespace == key.namespace)
                 waits = any(key.name in claim_names(obj.body) for obj in others)
             else:
-                waits = value_at(found, "volumeBindingMode") == "WaitForFirstConsumer"
+                waits = dig(found, "volumeBindingMode") == "WaitForFirstConsumer"
             if waits:
                 late.add(key)
         return frozenset(late)
@@ -184,7 +184,7 @@ class RelatedReader:
     async def _find_unschedulable(self, workloads: Iterable[Raw]) -> frozenset[Key] | KubeFailure:
         stuck = set()
         for live in workloads:
-            labels = value_at(live, "spec", "template", "metadata", "labels") or {}
+            labels = dig(live, "spec", "template", "metadata", "labels") or {}
             pods = await self._list(POD, Key.of(live).namespace, ",".join(map("=".join, labels.items())))
             if isinstance(pods, KubeFailure):
                 return pods

@@ -5,7 +5,7 @@ from typing import Any
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.deletion_guards import Blocked
 from hooks.component.engine.act.dry_run import try_update
@@ -19,7 +19,7 @@ from hooks.component.engine.decide.volume_growth import (
 )
 from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_foreign
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import CLAIM_SIZES, POD_ANNOTATIONS, REPLICAS, requested_size, value_at
+from hooks.component.engine.read.workloads import CLAIM_SIZES, POD_ANNOTATIONS, REPLICAS, requested_size
 from hooks.component.model.kinds import deletes_pvcs
 from hooks.component.model.resources import PVCS
 from hooks.component.model.status import Key
@@ -102,7 +102,7 @@ class VolumeResizer:
             policy = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain"}}
             change = {"metadata": {"resourceVersion": meta["resourceVersion"]}, "spec": policy}
             return await self._client.patch(resource, live, change, self._deadline)
-        if (value_at(live, "status", "observedGeneration") or meta["generation"]) < meta["generation"]:
+        if (dig(live, "status", "observedGeneration") or meta["generation"]) < meta["generation"]:
             return Blocked(f"{Key.of(live)} is replaced as soon as its controller has seen the latest change")
         return await self._client.delete(resource, live, self._deadline, orphan=True)
 
@@ -113,11 +113,11 @@ def size_patch(size: Any) -> Raw:
 
 def _describe_claim_error(pvc: Raw, failure: KubeFailure) -> str:
     key, size = Key.of(pvc), requested_size(pvc)
-    if value_at(pvc, "status", "phase") == "Pending":
+    if dig(pvc, "status", "phase") == "Pending":
         return f"{key} has no volume yet: set the size back to {size} until it is bound"
     if _NO_EXPANSION_ERROR in failure.server_message:
         return (
-            f"the StorageClass {value_at(pvc, 'spec', 'storageClassName') or '(none)'} of {key} does not allow it: "
+            f"the StorageClass {dig(pvc, 'spec', 'storageClassName') or '(none)'} of {key} does not allow it: "
             f"set the size back to {size}, or set allowVolumeExpansion in the class if its driver supports that"
         )
     return f"{key} cannot be expanded: {failure.text}"

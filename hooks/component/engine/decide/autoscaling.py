@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.workloads import REPLICAS, value_at
+from hooks.component.engine.read.workloads import REPLICAS
 from hooks.component.model.kinds import HPA
 from hooks.component.model.status import Key
 
@@ -16,7 +16,7 @@ def scale_targets(objects: Iterable[Raw]) -> frozenset[Key]:
     targets = set()
     for obj in objects:
         if obj["kind"] in (HPA[1], _SCALED_OBJECT[1]) and (key := Key.of(obj))[:2] in (HPA, _SCALED_OBJECT):
-            fields = (value_at(obj, "spec", "scaleTargetRef", name) for name in ("apiVersion", "kind", "name"))
+            fields = (dig(obj, "spec", "scaleTargetRef", name) for name in ("apiVersion", "kind", "name"))
             version, kind, name = fields
             group = str(version or "apps/v1").rpartition("/")[0]  # KEDA's defaults
             targets.add(Key(group, str(kind or "Deployment"), key.namespace, str(name)))
@@ -28,7 +28,7 @@ def changes_replicas(manifest: Raw, live: Raw) -> bool:
 
     Zero replicas switch an autoscaler off, so a manifest may always scale to zero and from zero.
     """
-    wanted, current = value_at(manifest, *REPLICAS), value_at(live, *REPLICAS)
+    wanted, current = dig(manifest, *REPLICAS), dig(live, *REPLICAS)
     return isinstance(current, int) and current > 0 and wanted != 0 and current != (1 if wanted is None else wanted)
 
 

@@ -11,7 +11,7 @@ from itertools import islice, product
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.order import WEBHOOK_KINDS, delete_key
@@ -19,7 +19,7 @@ from hooks.component.engine.decide.protection import DeleteReason, Verdict, lose
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.observe.relations import Relations
-from hooks.component.engine.read.workloads import claim_names, pod_spec, value_at, values_at
+from hooks.component.engine.read.workloads import claim_names, pod_spec, values_at
 from hooks.component.model import remedies
 from hooks.component.model.kinds import DEPLOYMENT, HPA, SERVING_KINDS, is_custom
 from hooks.component.model.messages import about, sentences
@@ -115,11 +115,11 @@ def _may_be_first(item: Item, dropped: Sequence[Item], snapshot: Snapshot) -> bo
 def _may_be_blocked(live: Raw, snapshot: Snapshot) -> bool:
     """Says whether the workload's Pods lack room, or are not made to run beside another copy of themselves."""
     key, pod = Key.of(live), pod_spec(live)
-    conditions = conditions_by_type(value_at(live, "status", "conditions"))
+    conditions = conditions_by_type(dig(live, "status", "conditions"))
     if key in snapshot.related.unschedulable or conditions.get("ReplicaFailure", {}).get("status") == "True":
         return True
-    strategy = value_at(live, "spec", "strategy")
-    no_surge = value_at(strategy, "type") == "Recreate" or value_at(strategy, "rollingUpdate", "maxSurge") in (0, "0%")
+    strategy = dig(live, "spec", "strategy")
+    no_surge = dig(strategy, "type") == "Recreate" or dig(strategy, "rollingUpdate", "maxSurge") in (0, "0%")
     host_ports = values_at(pod, "containers", "*", "ports", "*", "hostPort")
-    is_exclusive = claim_names(live) or value_at(pod, "hostNetwork") or any(host_ports)
+    is_exclusive = claim_names(live) or dig(pod, "hostNetwork") or any(host_ports)
     return bool(key[:2] != DEPLOYMENT or no_surge or is_exclusive)

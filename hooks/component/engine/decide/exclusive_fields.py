@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from functools import reduce
 from typing import Any
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 
 FieldPath = tuple[str, ...]
 """The keys that lead to a field in `fieldsV1`."""
@@ -61,7 +61,7 @@ def _without_path(value: Any, path: FieldPath) -> Any:
 
 
 def _list_key(entry: Any) -> str:
-    name = entry.get("name") if isinstance(entry, dict) else None
+    name = dig(entry, "name")
     return "k:" + json.dumps({"name": str(name)}, separators=(",", ":"))
 
 

@@ -9,11 +9,11 @@ import json
 from functools import reduce
 from typing import Any
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.managed_fields import is_own_entry, merge_fields, reclaim_fields
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import value_at, values_at
+from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.kinds import CRD
 from hooks.component.model.policies import UpdatePolicy
 
@@ -70,7 +70,7 @@ def _matching_item(wanted: list[Any], index: int, live: list[Any]) -> Any:
 
 
 def _item_name(item: Any) -> Any:
-    return value_at(item, "name") or value_at(item, "metadata", "name")
+    return dig(item, "name") or dig(item, "metadata", "name")
 
 
 def _omit_foreign(value: Any, pointer: Pointer, own: Raw, foreign: Raw | None) -> Any:

@@ -7,10 +7,10 @@ matches, cannot add a volume to a Pod, and changes no existing PVC.
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.engine.decide.volume_growth import size_changes
-from hooks.component.engine.read.workloads import value_at, values_at
+from hooks.component.engine.read.workloads import values_at
 
 _TEMPLATES = "spec.volumeClaimTemplates"
 _DEFAULTS = (("serviceName", ""), ("podManagementPolicy", "OrderedReady"))
@@ -29,10 +29,10 @@ def find_immutable_changes(manifest: Raw, live: Raw) -> list[ImmutableChange]:
     changes = [
         ImmutableChange(f"spec.{name}")
         for name, default in _DEFAULTS
-        if (value_at(manifest, "spec", name) or default) != (value_at(live, "spec", name) or default)
+        if (dig(manifest, "spec", name) or default) != (dig(live, "spec", name) or default)
     ]
-    selector = _without_empty(value_at(manifest, "spec", "selector"))
-    if selector != _without_empty(value_at(live, "spec", "selector")):
+    selector = _without_empty(dig(manifest, "spec", "selector"))
+    if selector != _without_empty(dig(live, "spec", "selector")):
         is_lost = not _selects_pods(selector, live)
         changes.append(ImmutableChange("spec.selector", "the new selector does not match the Pods" * is_lost, is_lost))
     return [*changes, *_template_changes(manifest, live)]
@@ -40,9 +40,9 @@ def find_immutable_changes(manifest: Raw, live: Raw) -> list[ImmutableChange]:
 
 def _selects_pods(selector: Any, live: Raw) -> bool:
     """Says whether all Pods are known to match. During a rollout, they have only the labels of the old selector."""
-    is_rolled_out = value_at(live, "status", "updatedReplicas") == value_at(live, "status", "replicas")
+    is_rolled_out = dig(live, "status", "updatedReplicas") == dig(live, "status", "replicas")
     path = ("template", "metadata", "labels") if is_rolled_out else ("selector", "matchLabels")
-    wanted, labels = value_at(selector, "matchLabels"), value_at(live, "spec", *path) or {}
+    wanted, labels = dig(selector, "matchLabels"), dig(live, "spec", *path) or {}
     return isinstance(wanted, dict) and "matchExpressions" not in selector and wanted.items() <= labels.items()
 
 
@@ -69,11 +69,11 @@ def _template_fields(stateful_set: Raw) -> dict[str, Raw]:
     """Returns the fields of each claim template, apart from its size, with the defaults of the API server."""
     found = {}
     for template in values_at(stateful_set, "spec", "volumeClaimTemplates", "*"):
-        spec = _without_empty(value_at(template, "spec"))
+        spec = _without_empty(dig(template, "spec"))
         spec = {"volumeMode": "Filesystem"} | (spec if isinstance(spec, dict) else {})
-        fields = {f"metadata.{part}": value_at(template, "metadata", part) for part in ("labels", "annotations")}
+        fields = {f"metadata.{part}": dig(template, "metadata", part) for part in ("labels", "annotations")}
         fields |= {f"spec.{name}": value for name, value in spec.items() if name != "resources"}
-        found[str(value_at(template, "metadata", "name"))] = _without_empty(fields)
+        found[str(dig(template, "metadata", "name"))] = _without_empty(fields)
     return found
 
 

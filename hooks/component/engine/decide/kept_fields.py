@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.autoscaling import with_scaled_replicas
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.irreversible import keep_irreversible
@@ -20,7 +20,7 @@ from hooks.component.engine.decide.volume_growth import SizeChange, size_changes
 from hooks.component.engine.observe.remains import UNKNOWN_REMAINS
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of, value_at, with_pod_annotations
+from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of, with_pod_annotations
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.helm import annotations_of
@@ -76,7 +76,7 @@ def _with_protected(kept: Dependent, manifest: Dependent, before: Raw, fields: t
 def _as_replacement(manifest: Dependent, item: Item | None, before: Raw) -> Dependent:
     """Keeps what an update would have kept, because the manifest does not set it."""
     carried = item.carried if item else None
-    is_scaled = value_at(manifest.body, *REPLICAS) is None and len(ordinals_of(before)) > 1
+    is_scaled = dig(manifest.body, *REPLICAS) is None and len(ordinals_of(before)) > 1
     ignored = (REPLICAS,) if is_scaled or (carried and carried.replicas is not None) else ()
     body = with_pod_annotations(manifest.body, (carried and carried.podAnnotations) or {})
     return manifest._replace(body=body, ignored=(*manifest.ignored, *ignored))
@@ -89,7 +89,7 @@ def _describe_kept(
     if not fields and not sizes:
         return
     keep = advisor.for_dependent(remedies.KEEP_LIVE_VALUE, key)
-    if REPLICAS in fields and value_at(wanted.body, *REPLICAS) is not None:
+    if REPLICAS in fields and dig(wanted.body, *REPLICAS) is not None:
         yield explain(
             f"{key} keeps its {len(ordinals)} replicas, because Kubernetes would delete the "
             "PersistentVolumeClaims of the others",

@@ -9,7 +9,7 @@ import json
 from collections.abc import Collection, Iterator
 from typing import Any
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.observe.remains import Remains
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
@@ -21,7 +21,6 @@ from hooks.component.engine.read.workloads import (
     ordinals_of,
     quantity_or_zero,
     requested_size,
-    value_at,
     values_at,
 )
 from hooks.component.model.helm import annotations_of
@@ -65,11 +64,11 @@ def reconstruct_predecessor(manifest: Raw, item: Item | None, remains: Remains, 
     if ordinals.start != wanted.start:
         spec["ordinals"] = {"start": ordinals.start}
     if remains.pods is None and remains.claims is None and deletes_pvcs(manifest, "whenScaled"):
-        value_at(before, *WHEN_SCALED[:-1])["whenScaled"] = "Retain"
+        dig(before, *WHEN_SCALED[:-1])["whenScaled"] = "Retain"
     for template in values_at(before, *CLAIM_SIZES[:3]):
         if size := requested_size(template):
-            others = _sizes_in_use(str(value_at(template, "metadata", "name")), item, remains, rolls_back)
-            value_at(template, *CLAIM_SIZES[3:-1])["storage"] = max((size, *others), key=quantity_or_zero)
+            others = _sizes_in_use(str(dig(template, "metadata", "name")), item, remains, rolls_back)
+            dig(template, *CLAIM_SIZES[3:-1])["storage"] = max((size, *others), key=quantity_or_zero)
     return before
 
 
@@ -126,7 +125,7 @@ def find_protected_fields(
         return tuple(fields)
     is_lowered = is_moved = False
     if record and not rolls_back and len(current) <= record.replicas:
-        is_lowered = value_at(manifest, *REPLICAS) is not None and len(wanted) < (record.manifestReplicas or 0)
+        is_lowered = dig(manifest, *REPLICAS) is not None and len(wanted) < (record.manifestReplicas or 0)
         is_moved = record.manifestStart not in (None, wanted.start)
     fields += [FIRST_ORDINAL] if wanted.start != current.start and not is_moved else []
     fields += [REPLICAS] if len(wanted) < len(current) and not is_lowered else []
@@ -137,7 +136,7 @@ def _may_retain_surplus_pods(before: Raw) -> bool:
     """Says whether Pods may still have to be removed under `Retain`. A switch to `Delete` would take their PVCs."""
     status = before.get("status") or {}
     has_surplus = "observedGeneration" not in status or status.get("replicas", 0) > len(ordinals_of(before))
-    return bool(has_surplus and value_at(before, *WHEN_SCALED) == "Retain")
+    return bool(has_surplus and dig(before, *WHEN_SCALED) == "Retain")
 
 
 def _span(ordinals: Collection[int]) -> range:

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from datetime import datetime
 
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.engine.observe.kstatus import (
     CURRENT,
     ReadinessResult,
@@ -32,18 +32,18 @@ ReadinessCheck = Callable[[Raw, datetime], ReadinessResult | HintFault]
 
 def assess_readiness(obj: Raw, now: datetime) -> ReadinessResult | HintFault:
     """Returns the readiness of a live object, and what the object waits for."""
-    text = _dict_at(_dict_at(obj, "metadata"), "annotations").get(STATUS_HINT)
+    text = dict_at(dict_at(obj, "metadata"), "annotations").get(STATUS_HINT)
     hints = read_hints(text) if isinstance(text, str) else StatusHints()
     if isinstance(hints, HintFault):
         return hints
-    if group_kind(obj) == POD and HOOK_RUN in _dict_at(_dict_at(obj, "metadata"), "annotations"):
-        return _assess_hook_pod(_dict_at(obj, "status"))
+    if group_kind(obj) == POD and HOOK_RUN in dict_at(dict_at(obj, "metadata"), "annotations"):
+        return _assess_hook_pod(dict_at(obj, "status"))
     found = compute_readiness(_with_hinted_status(_with_numeric_generation(obj), hints), now)
     if not found.ready and _waits_for_person(obj):
         found = check_generation(obj) or CURRENT
     if not found.ready:
         return found
-    conditions = conditions_by_type(_dict_at(obj, "status").get("conditions"))
+    conditions = conditions_by_type(dict_at(obj, "status").get("conditions"))
     for name in (*REQUIRED_CONDITIONS.get(group_kind(obj), ()), *hints.conditions):
         condition = conditions.get(name)
         if condition is None:
@@ -64,9 +64,9 @@ def _waits_for_person(obj: Raw) -> bool:
 
     Only a pause in the manifest counts. Somebody who pauses a failing rollout does not mean that it has succeeded.
     """
-    spec, kind = _dict_at(obj, "spec"), group_kind(obj)
+    spec, kind = dict_at(obj, "spec"), group_kind(obj)
     if kind == DAEMON_SET:
-        return _dict_at(spec, "updateStrategy").get("type") == "OnDelete"
+        return dict_at(spec, "updateStrategy").get("type") == "OnDelete"
     entries = values_at(obj, "metadata", "managedFields", "*")
     own = [entry for entry in entries if value_at(entry, "manager") == SAP_OPERATOR_NAME]
     is_declared = value_at(own, "*", "fieldsV1", "f:spec", "f:paused") is not None
@@ -75,7 +75,7 @@ def _waits_for_person(obj: Raw) -> bool:
 
 def _with_numeric_generation(obj: Raw) -> Raw:
     """Reads a `status.observedGeneration` that is a text of digits, as Argo Rollouts writes it, as a number."""
-    observed = _dict_at(obj, "status").get("observedGeneration")
+    observed = dict_at(obj, "status").get("observedGeneration")
     if isinstance(observed, str) and re.fullmatch("[0-9]{1,18}", observed):
         return {**obj, "status": obj["status"] | {"observedGeneration": int(observed)}}
     return obj
@@ -101,8 +101,3 @@ def _with_hinted_status(obj: Raw, hints: StatusHints) -> Raw:
     if hints.ready_condition and ready is None:
         status = {**status, "conditions": [*conditions, {"type": "Ready", "status": "Unknown"}]}
     return {**obj, "status": status}
-
-
-def _dict_at(obj: Raw, field: str) -> Raw:
-    value = obj.get(field)
-    return value if isinstance(value, dict) else {}

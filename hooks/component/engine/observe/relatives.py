@@ -8,13 +8,13 @@ from typing import TypeVar
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations, Relatives
 from hooks.component.engine.read.described import content_parents
-from hooks.component.engine.read.workloads import value_at, values_at
+from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import GroupKind, Kinds, target_kind
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.policies import DeletePolicy
@@ -127,7 +127,7 @@ async def add_peers(
     components = await _read_all(names, *access)
     if isinstance(components, KubeFailure):
         return components
-    peers = {Key.of(obj): obj for obj in components if value_at(obj, "status", "state") == State.DELETING}
+    peers = {Key.of(obj): obj for obj in components if dig(obj, "status", "state") == State.DELETING}
     if not peers:
         return relatives
     more = await read_relatives({**candidates, **peers}, kinds, *access)
@@ -171,7 +171,7 @@ async def _read_members(
 
 
 def _deleted_with(component: Raw) -> Iterable[Key]:
-    if value_at(component, "spec", "kubeConfig") or value_at(component, "spec", "deletePolicy") == DeletePolicy.ORPHAN:
+    if dig(component, "spec", "kubeConfig") or dig(component, "spec", "deletePolicy") == DeletePolicy.ORPHAN:
         return ()
     items = values_at(component, "status", "inventory", "*")
     deleted = (item for item in items if item.get("deletePolicy") in _DELETING_POLICIES)

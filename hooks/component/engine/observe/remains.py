@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.workloads import claim_sizes, quantity_or_zero, requested_size, value_at
+from hooks.component.engine.read.workloads import claim_sizes, quantity_or_zero, requested_size
 from hooks.component.model.kinds import POD, STATEFUL_SET
 
 
@@ -47,7 +47,7 @@ def numbered(objects: Iterable[Raw], prefix: str) -> Iterator[tuple[int, Raw]]:
 
 
 def _is_selected(pod: Raw, manifest: Raw) -> bool:
-    wanted = value_at(manifest, "spec", "selector", "matchLabels")
+    wanted = dig(manifest, "spec", "selector", "matchLabels")
     return not isinstance(wanted, dict) or wanted.items() <= (pod["metadata"].get("labels") or {}).items()
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import Any
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.component.model.kinds import CONFIG_MAP, SECRET
 from hooks.component.model.status import Key
 
@@ -48,22 +48,22 @@ def values_at(value: Any, *path: str) -> Iterator[Any]:
 
 
 def value_at(value: Any, *path: str) -> Any:
+    """Like `dig`, for a path that may contain `*`. Returns the first value."""
     return next(values_at(value, *path), None)
 
 
 def pod_spec(obj: Raw) -> Any:
     """Returns the spec of the object's Pods, or None."""
-    return obj.get("spec") if obj.get("kind") == "Pod" else value_at(obj, "spec", "template", "spec")
+    return obj.get("spec") if obj.get("kind") == "Pod" else dig(obj, "spec", "template", "spec")
 
 
 def pod_annotations(workload: Raw) -> Raw:
-    found = value_at(workload, *POD_ANNOTATIONS)
-    return found if isinstance(found, dict) else {}
+    return dict_at(workload, *POD_ANNOTATIONS)
 
 
 def with_pod_annotations(workload: Raw, annotations: Raw) -> Raw:
     """Returns a copy with additional annotations in its Pod template. A workload without a template is unchanged."""
-    template = value_at(workload, "spec", "template")
+    template = dig(workload, "spec", "template")
     if not annotations or not isinstance(template, dict) or not isinstance(template.get("metadata"), dict):
         return workload
     metadata = template["metadata"] | {"annotations": pod_annotations(workload) | annotations}
@@ -75,7 +75,7 @@ def config_sources(workload: Raw) -> dict[Key, bool]:
     sources: dict[Key, bool] = {}
     for kind, path, field in _CONFIG_REFERENCES:
         for reference in values_at(pod_spec(workload), *path):
-            if isinstance(name := value_at(reference, field), str) and name:
+            if isinstance(name := dig(reference, field), str) and name:
                 key = Key(*kind, workload["metadata"].get("namespace", ""), name)
                 sources[key] = sources.get(key, True) and reference.get("optional") is True
     return sources
@@ -89,16 +89,16 @@ def claim_names(workload: Raw) -> set[str]:
 def claim_sizes(stateful_set: Raw) -> dict[str, Any]:
     """Returns the requested size of each entry of `volumeClaimTemplates`, by its name."""
     templates = values_at(stateful_set, *CLAIM_SIZES[:3])
-    return {str(value_at(entry, "metadata", "name")): requested_size(entry) for entry in templates}
+    return {str(dig(entry, "metadata", "name")): requested_size(entry) for entry in templates}
 
 
 def requested_size(claim: Any) -> Any:
-    return value_at(claim, *CLAIM_SIZES[3:])
+    return dig(claim, *CLAIM_SIZES[3:])
 
 
 def ordinals_of(stateful_set: Raw) -> range:
     """Returns the ordinals of the Pods. A number that is missing or invalid counts as its default."""
-    start, replicas = (value_at(stateful_set, *path) for path in (FIRST_ORDINAL, REPLICAS))
+    start, replicas = (dig(stateful_set, *path) for path in (FIRST_ORDINAL, REPLICAS))
     start = int(start) if _is_count(start) else 0
     return range(start, start + (int(replicas) if _is_count(replicas) else 1))
 

@@ -1,6 +1,7 @@
 """The kinds that run Pods."""
 
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from hooks.fakes.kubernetes.kinds.ages import human_duration
@@ -24,7 +25,6 @@ from hooks.fakes.kubernetes.kinds.table import AGE
 from hooks.fakes.kubernetes.kinds.volumes import normalize_stateful_set
 from hooks.fakes.kubernetes.objects import Object
 
-_CATEGORY_ALL = ("all",)
 _POD_FIELDS: dict[str, Any] = {"selector": ATOMIC, "template": POD_TEMPLATE}
 _WIDE_COLUMNS = (
     column("Containers", ".spec.template.spec.containers[*].name", priority=1),
@@ -85,8 +85,9 @@ def _job_duration(job: Object, now: datetime) -> str:
 
 
 def workload_kinds() -> list[Resource]:
+    workload = partial(kind, categories=("all",))
     return [
-        kind(
+        workload(
             "v1",
             "Pod",
             "po",
@@ -101,9 +102,8 @@ def workload_kinds() -> list[Resource]:
             ),
             fields={"status.phase": "status.phase", "spec.nodeName": "spec.nodeName"},
             returns_deleted=True,
-            categories=_CATEGORY_ALL,
         ),
-        kind(
+        workload(
             "apps/v1",
             "Deployment",
             "deploy",
@@ -125,9 +125,8 @@ def workload_kinds() -> list[Resource]:
                 *_WIDE_COLUMNS,
             ),
             frozen="spec.selector",
-            categories=_CATEGORY_ALL,
         ),
-        kind(
+        workload(
             "apps/v1",
             "StatefulSet",
             "sts",
@@ -135,9 +134,8 @@ def workload_kinds() -> list[Resource]:
             (_READY, AGE, *_WIDE_COLUMNS),
             frozen="spec.selector spec.serviceName spec.podManagementPolicy spec.volumeClaimTemplates",
             normalize=normalize_stateful_set,
-            categories=_CATEGORY_ALL,
         ),
-        kind(
+        workload(
             "apps/v1",
             "DaemonSet",
             "ds",
@@ -154,9 +152,8 @@ def workload_kinds() -> list[Resource]:
                 *_WIDE_COLUMNS,
             ),
             frozen="spec.selector",
-            categories=_CATEGORY_ALL,
         ),
-        kind(
+        workload(
             "apps/v1",
             "ReplicaSet",
             "rs",
@@ -169,9 +166,8 @@ def workload_kinds() -> list[Resource]:
                 *_WIDE_COLUMNS,
             ),
             frozen="spec.selector",
-            categories=_CATEGORY_ALL,
         ),
-        kind(
+        workload(
             "batch/v1",
             "Job",
             "",
@@ -184,9 +180,8 @@ def workload_kinds() -> list[Resource]:
                 *_WIDE_COLUMNS,
             ),
             frozen="spec.selector spec.template spec.completions",
-            categories=_CATEGORY_ALL,
         ),
-        kind(
+        workload(
             "batch/v1",
             "CronJob",
             "cj",
@@ -207,6 +202,5 @@ def workload_kinds() -> list[Resource]:
                 column("Last Schedule", ".status.lastScheduleTime"),
                 AGE,
             ),
-            categories=_CATEGORY_ALL,
         ),
     ]
