@@ -16,7 +16,7 @@ from cachetools import TTLCache
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient, Response
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Changes, FencedObject, Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.kube.coalescing import ReadCoalescer
@@ -88,21 +88,12 @@ class KubeClient:
         await self._transport.time.sleep(seconds)
 
     async def patch_metadata(
-        self,
-        plural: str,
-        namespace: str,
-        name: str,
-        *,
-        uid: str,
-        resource_version: str,
-        annotations: Mapping[str, str | None],
-        labels: Mapping[str, str | None],
-        deadline: Deadline,
+        self, target: FencedObject, annotations: Changes, labels: Changes, deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
         """Merges annotations and labels (None removes), if the object still has this uid and resourceVersion."""
         parts = (("annotations", annotations), ("labels", labels))
         changes = {key: dict(changed) for key, changed in parts if changed}
-        return await self._patch((plural, namespace, name), uid, resource_version, changes, deadline)
+        return await self._patch(target, changes, deadline)
 
     async def patch_if_equal(
         self, plural: str, expected_object: Raw, metadata: Raw, deadline: Deadline
@@ -122,31 +113,18 @@ class KubeClient:
         return None if response.status_code in PATCH_TEST_FAILURES else to_failure(response)
 
     async def set_finalizers(
-        self,
-        plural: str,
-        namespace: str,
-        name: str,
-        *,
-        uid: str,
-        resource_version: str,
-        finalizers: list[str],
-        deadline: Deadline,
+        self, target: FencedObject, finalizers: list[str], deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
         """Replaces the finalizers, if the object still has this uid and resourceVersion."""
-        return await self._patch((plural, namespace, name), uid, resource_version, {"finalizers": finalizers}, deadline)
+        return await self._patch(target, {"finalizers": finalizers}, deadline)
 
     async def _patch(
-        self, target: tuple[str, str, str], uid: str, version: str, changes: Mapping[str, Any], deadline: Deadline
+        self, target: FencedObject, changes: Mapping[str, Any], deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
         """Merges into the metadata. The API server checks uid and resourceVersion (protocol §4.3)."""
-        response = await self._request(
-            "PATCH",
-            target,
-            deadline,
-            query={"fieldManager": self._component},
-            content={"metadata": {"uid": uid, "resourceVersion": version, **changes}},
-            media=MERGE_PATCH,
-        )
+        content = {"metadata": {"uid": target.uid, "resourceVersion": target.resource_version, **changes}}
+        query = {"fieldManager": self._component}
+        response = await self._request("PATCH", target[:3], deadline, query=query, content=content, media=MERGE_PATCH)
         if isinstance(response, KubeFailure):
             return response
         if response.status_code == 200:

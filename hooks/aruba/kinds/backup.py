@@ -4,6 +4,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Holder, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live, creation_time
 from hooks.aruba.model.marks import At, Column, ReadBy, Source, To
@@ -62,17 +63,12 @@ BACKUP = Kind(
         ),
     ),
     recreate=False,
-    sample={
-        "volumeReference": {"name": "shop-web1-data", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-    },
+    sample={"volumeReference": {"name": "shop-web1-data", "namespace": "default"}, **PROJECT_FIELD},
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
+        **REGIONAL_FIELDS,
         "volumeReference": {"name": "shop-web1-data", "namespace": "default"},
         "type": "Full",
         "retentionDays": 30,
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **PROJECT_FIELD,
     },
 )

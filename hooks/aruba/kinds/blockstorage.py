@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, used_by
+from hooks.aruba.kinds.samples import PROJECT_FIELD, ZONAL_FIELDS
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, ReadBy, Seed, To, UsedBy
@@ -100,17 +101,14 @@ BLOCK_STORAGE = Kind(
     recreate=False,
     max_job_duration=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.1)
     free_when={name: f"!has(self.spec.{name})" for name in ("snapshotReference", "backupReference")},
-    sample={"sizeGB": 20, "projectReference": {"name": "shop-prod", "namespace": "default"}},
+    sample={"sizeGB": 20, **PROJECT_FIELD},
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "zone": "ITBG-1",
-        "tags": ["shop"],
+        **ZONAL_FIELDS,
         "sizeGB": 40,
         "billingPeriod": "Hour",
         "type": "Performance",
         "bootable": True,
         "image": "LU24-001",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **PROJECT_FIELD,
     },
 )

@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, VPC_FIELD, ZONAL_FIELDS
 from hooks.aruba.model.kind import Action, Check, Collection, Impossible, Kind, Names, ReferenceCheck, Refusal, Switch
 from hooks.aruba.model.live import Ids, Live, last_segment
 from hooks.aruba.model.marks import (
@@ -191,21 +192,18 @@ CLOUD_SERVER = Kind(
     cel=(("!has(self.userData) || !has(self.userDataFrom)", "set either userData or userDataFrom", ".userDataFrom"),),
     sample={
         "flavorName": "CSO2A4",
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
+        **VPC_FIELD,
         "subnetReferences": [{"name": "shop-front", "namespace": "default"}],
         "securityGroupReferences": [{"name": "shop-web", "namespace": "default"}],
         "keyPairReference": {"name": "ops-laptop", "namespace": "default"},
         "bootVolumeReference": {"name": "shop-web1-boot", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **PROJECT_FIELD,
     },
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "zone": "ITBG-1",
-        "tags": ["shop"],
+        **ZONAL_FIELDS,
         "flavorName": "CSO2A4",
         "resizePolicy": "Refuse",
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
+        **VPC_FIELD,
         "subnetReferences": [{"name": "shop-front", "namespace": "default"}],
         "securityGroupReferences": [{"name": "shop-web", "namespace": "default"}],
         "keyPairReference": {"name": "ops-laptop", "namespace": "default"},
@@ -213,6 +211,6 @@ CLOUD_SERVER = Kind(
         "dataVolumeReferences": [{"name": "shop-web1-data", "namespace": "default"}],
         "userData": "#cloud-config\npackages: [nginx]\n",
         "elasticIPReference": {"name": "shop-front-ip", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **PROJECT_FIELD,
     },
 )

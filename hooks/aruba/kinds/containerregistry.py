@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field
 
 from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
 from hooks.aruba.kinds.securityrule import allows_tcp
 from hooks.aruba.model.impossible import matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Prerequisite, Put, ReferenceCheck
@@ -93,12 +94,12 @@ _RULES = (
 )
 _SAMPLE = {
     "adminUsername": "keeper",
-    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    **VPC_FIELD,
     "subnetReference": {"name": "shop-front", "namespace": "default"},
     "securityGroupReference": {"name": "shop-web", "namespace": "default"},
     "elasticIPReference": {"name": "shop-registry-ip", "namespace": "default"},
     "volumeReference": {"name": "shop-registry-data", "namespace": "default"},
-    "projectReference": {"name": "shop-prod", "namespace": "default"},
+    **PROJECT_FIELD,
 }
 
 CONTAINER_REGISTRY = Kind(
@@ -120,12 +121,5 @@ CONTAINER_REGISTRY = Kind(
     privileged=True,
     max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "size": "Small",
-        "billingPeriod": "Hour",
-        **_SAMPLE,
-    },
+    full_sample={**REGIONAL_FIELDS, "size": "Small", "billingPeriod": "Hour", **_SAMPLE},
 )

@@ -6,6 +6,7 @@ from typing import Annotated, Any
 from pydantic import Field
 
 from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.kinds.samples import PROJECT_FIELD, VPC_FIELD, ZONAL_FIELDS
 from hooks.aruba.model.fields import without_none
 from hooks.aruba.model.impossible import has
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put, Refusal, Translation
@@ -124,10 +125,10 @@ _AUTOSCALING = ("autoscaling.enabled", "autoscaling.freeGB", "autoscaling.stepGB
 _SAMPLE = {
     "engine": "mysql-8.0",
     "flavorName": "DBO2A4",
-    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    **VPC_FIELD,
     "subnetReference": {"name": "shop-front", "namespace": "default"},
     "securityGroupReference": {"name": "shop-web", "namespace": "default"},
-    "projectReference": {"name": "shop-prod", "namespace": "default"},
+    **PROJECT_FIELD,
 }
 
 DBAAS = Kind(
@@ -161,10 +162,7 @@ DBAAS = Kind(
     max_job_duration=timedelta(minutes=45),
     sample=_SAMPLE,
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "zone": "ITBG-1",
-        "tags": ["shop"],
+        **ZONAL_FIELDS,
         "sizeGB": 40,
         "autoscaling": {"freeGB": 2, "stepGB": 5},
         "billingPeriod": "Hour",

@@ -3,6 +3,7 @@
 from datetime import timedelta
 from typing import Annotated
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, ZONAL_FIELDS
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.kind import Collection, Kind, Names, Refusal, Translation
 from hooks.aruba.model.live import Live, creation_time
@@ -70,12 +71,9 @@ DBAAS_BACKUP = Kind(
     max_job_duration=timedelta(minutes=60),
     sample={"databaseReference": {"name": "shop", "namespace": "default"}},
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "zone": "ITBG-1",
-        "tags": ["shop"],
+        **ZONAL_FIELDS,
         "databaseReference": {"name": "shop", "namespace": "default"},
         "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **PROJECT_FIELD,
     },
 )

@@ -5,6 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from hooks.aruba.kinds.samples import DBAAS_CHILD_FIELDS
 from hooks.aruba.model.by_name import ByName
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names
 from hooks.aruba.model.live import creation_time
@@ -56,10 +57,5 @@ DBAAS_DATABASE = Kind(
     checks=(Check(("name",), name_fits),),
     impossible=(Impossible(f"!self.name.matches('^{SQL_NAME}$')", f"spec.name {SQL_NAME_RULE}"),),
     sample={"dbaasReference": {"name": "shop-dbaas", "namespace": "default"}, "name": "shop"},
-    full_sample={
-        "tenant": "ARU-000001",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
-        "name": "shop",
-    },
+    full_sample={**DBAAS_CHILD_FIELDS, "name": "shop"},
 )

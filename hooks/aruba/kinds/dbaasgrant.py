@@ -5,6 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from hooks.aruba.kinds.samples import DBAAS_CHILD_FIELDS
 from hooks.aruba.model.by_name import ByName, strip_id_suffix
 from hooks.aruba.model.kind import Collection, Kind, Names
 from hooks.aruba.model.marks import At, CaseInsensitive, Column, Ignored, Inherited, To
@@ -68,9 +69,7 @@ DBAAS_GRANT = Kind(
         "userReference": {"name": "shop", "namespace": "default"},
     },
     full_sample={
-        "tenant": "ARU-000001",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
+        **DBAAS_CHILD_FIELDS,
         "databaseReference": {"name": "shop", "namespace": "default"},
         "userReference": {"name": "shop", "namespace": "default"},
         "role": "liteadmin",

@@ -3,6 +3,7 @@
 from datetime import timedelta
 from typing import Annotated
 
+from hooks.aruba.kinds.samples import DBAAS_CHILD_FIELDS
 from hooks.aruba.model.kind import Collection, Invocation, Kind, Names
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import Column, Ignored, Inherited, Overwrites, To
@@ -54,10 +55,5 @@ DBAAS_RESTORE = Kind(
         "databaseReference": {"name": "scratch"},
         "backupReference": {"databaseReference": _SAMPLE["databaseReference"]},
     },
-    full_sample={
-        "tenant": "ARU-000001",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
-        **_SAMPLE,
-    },
+    full_sample={**DBAAS_CHILD_FIELDS, **_SAMPLE},
 )

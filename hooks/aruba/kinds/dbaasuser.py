@@ -6,6 +6,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from hooks.aruba.kinds.samples import DBAAS_CHILD_FIELDS
 from hooks.aruba.model.by_name import ByName
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Refusal, Rotate
 from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, To
@@ -78,9 +79,7 @@ DBAAS_USER = Kind(
         "passwordFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
     },
     full_sample={
-        "tenant": "ARU-000001",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        "dbaasReference": {"name": "shop-dbaas", "namespace": "default"},
+        **DBAAS_CHILD_FIELDS,
         "username": "shop",
         "passwordFrom": {"secretKeyRef": {"name": "shop-password", "key": "password"}},
     },

@@ -2,6 +2,7 @@
 
 from typing import Annotated, Any, Literal
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import Live, holders
 from hooks.aruba.model.marks import At, Column, ReadBy, UsedBy
@@ -46,12 +47,6 @@ ELASTIC_IP = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Network/elasticIps"),
     changes=(Put(("tags", "billingPeriod"), body=("billingPlan",)),),
     recreate=False,
-    sample={"projectReference": {"name": "shop-prod", "namespace": "default"}},
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "billingPeriod": "Hour",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-    },
+    sample={**PROJECT_FIELD},
+    full_sample={**REGIONAL_FIELDS, "billingPeriod": "Hour", **PROJECT_FIELD},
 )

@@ -7,6 +7,7 @@ from pydantic import Field
 
 from hooks.aruba.kinds import nodepool
 from hooks.aruba.kinds.elasticip import Period, billing_period
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
 from hooks.aruba.model.fields import version_numbers, without_none
 from hooks.aruba.model.impossible import ADDRESS, PREFIX
 from hooks.aruba.model.kind import Collection, Kind, Names, Part, Put, Refusal, Translation
@@ -147,11 +148,11 @@ _MUTABLE_FIELDS = ("kubernetesVersion", "nodePools", "highAvailability", "maxSto
 _POOL = {"name": "main", "flavorName": "K2A4", "zone": "ITBG-1", "nodes": 2}
 _SAMPLE = {
     "kubernetesVersion": "1.33.2",
-    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    **VPC_FIELD,
     "subnetReference": {"name": "shop-front", "namespace": "default"},
     "nodeCIDR": "172.16.0.0/24",
     "nodePools": [_POOL],
-    "projectReference": {"name": "shop-prod", "namespace": "default"},
+    **PROJECT_FIELD,
 }
 
 KAAS = Kind(
@@ -192,9 +193,7 @@ KAAS = Kind(
     max_job_duration=timedelta(minutes=45),
     sample=_SAMPLE,
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
+        **REGIONAL_FIELDS,
         **_SAMPLE,
         "podCIDR": "10.244.0.0/16",
         "nodePools": [_POOL, _POOL | {"name": "jobs", "zone": "ITBG-2", "autoscaling": {"min": 1, "max": 5}}],

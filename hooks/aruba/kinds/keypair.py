@@ -4,6 +4,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Impossible, Kind, Names
 from hooks.aruba.model.marks import At
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
@@ -36,13 +37,11 @@ KEY_PAIR = Kind(
     ),
     sample={
         "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE ops",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **PROJECT_FIELD,
     },
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
+        **REGIONAL_FIELDS,
         "value": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLEEXAMPLE ops",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **PROJECT_FIELD,
     },
 )

@@ -7,6 +7,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Annotated, Any
 
+from hooks.aruba.kinds.samples import CHILD_FIELDS
 from hooks.aruba.model.kind import Collection, Kind, Names
 from hooks.aruba.model.marks import Column, To
 from hooks.aruba.model.output import ConnectedStatus, ConnectionSecret, Download, Output
@@ -59,10 +60,5 @@ KMIP = Kind(
     privileged=True,
     max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
-    full_sample={
-        "tenant": "ARU-000001",
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        **_SAMPLE,
-        "connectionSecret": {"name": "shop-kmip"},
-    },
+    full_sample={**CHILD_FIELDS, **_SAMPLE, "connectionSecret": {"name": "shop-kmip"}},
 )

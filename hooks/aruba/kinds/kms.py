@@ -5,6 +5,7 @@ from typing import Annotated
 
 from hooks.aruba.kinds.blockstorage import billing_period
 from hooks.aruba.kinds.elasticip import Period
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.marks import At, ReadBy
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
@@ -21,7 +22,7 @@ class KMSStatus(CommonStatus):
     """Observed state of a KMS."""
 
 
-_SAMPLE = {"projectReference": {"name": "shop-prod", "namespace": "default"}}
+_SAMPLE = {**PROJECT_FIELD}
 
 KMS = Kind(
     names=Names("KMS", "kmses", "akms", "arukms"),
@@ -37,11 +38,5 @@ KMS = Kind(
     deleted_last=True,
     max_job_duration=timedelta(minutes=20),
     sample=_SAMPLE,
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "billingPeriod": "Hour",
-        **_SAMPLE,
-    },
+    full_sample={**REGIONAL_FIELDS, "billingPeriod": "Hour", **_SAMPLE},
 )

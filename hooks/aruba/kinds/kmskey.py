@@ -2,6 +2,7 @@
 
 from typing import Annotated, Literal
 
+from hooks.aruba.kinds.samples import CHILD_FIELDS
 from hooks.aruba.model.kind import Collection, Kind, Names
 from hooks.aruba.model.marks import At, Column, To
 from hooks.aruba.model.schema import CommonStatus, InKmsSpec, Ref
@@ -40,5 +41,5 @@ KMS_KEY = Kind(
     irreplaceable=True,
     privileged=True,
     sample=_SAMPLE,
-    full_sample={"tenant": "ARU-000001", "projectReference": {"name": "shop-prod", "namespace": "default"}, **_SAMPLE},
+    full_sample={**CHILD_FIELDS, **_SAMPLE},
 )

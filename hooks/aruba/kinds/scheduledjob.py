@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.fields import without_none
 from hooks.aruba.model.impossible import matches
 from hooks.aruba.model.kind import Collection, Kind, Names, Put, ReferenceCheck, Refusal, Replace, Translation
@@ -181,12 +182,5 @@ SCHEDULED_JOB = Kind(
     notes=(disabled_note,),
     privileged=True,  # its author could switch off the server of another Namespace
     sample=_SAMPLE,
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        **_SAMPLE,
-        "enabled": True,
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-    },
+    full_sample={**REGIONAL_FIELDS, **_SAMPLE, "enabled": True, **PROJECT_FIELD},
 )

@@ -2,6 +2,7 @@
 
 from typing import Annotated
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.marks import To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
@@ -27,15 +28,6 @@ SECURITY_GROUP = Kind(
     located=False,
     fixed={"default": False, "preset": False},  # `preset` adds rules that open ports
     changes=(Put(("tags",), body=("default",), metadata=("name", "tags")),),
-    sample={
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-    },
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-    },
+    sample={**VPC_FIELD, **PROJECT_FIELD},
+    full_sample={**REGIONAL_FIELDS, **VPC_FIELD, **PROJECT_FIELD},
 )

@@ -8,6 +8,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BeforeValidator, WithJsonSchema
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
 from hooks.aruba.model.impossible import ADDRESS, PREFIX, has, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Pointer, Put, Replace, Translation
 from hooks.aruba.model.live import Live, last_segment
@@ -232,19 +233,17 @@ SECURITY_RULE = Kind(
         "direction": "Ingress",
         "target": {"type": "Ip", "value": "0.0.0.0/0"},
         "securityGroupReference": {"name": "shop-web", "namespace": "default"},
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **VPC_FIELD,
+        **PROJECT_FIELD,
     },
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
+        **REGIONAL_FIELDS,
         "protocol": "TCP",
         "port": "8000-8100",
         "direction": "Ingress",
         "target": {"type": "Ip", "value": "10.20.0.0/16"},
         "securityGroupReference": {"name": "shop-web", "namespace": "default"},
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **VPC_FIELD,
+        **PROJECT_FIELD,
     },
 )

@@ -2,6 +2,7 @@
 
 from typing import Annotated
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import creation_time
 from hooks.aruba.model.marks import At, Column, ReadBy, Source, To
@@ -35,15 +36,10 @@ SNAPSHOT = Kind(
     changes=(Put(("tags",), body=("billingPeriod",)),),
     fixed={"billingPeriod": "Hour"},
     recreate=False,
-    sample={
-        "volumeReference": {"name": "shop-web1-data", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-    },
+    sample={"volumeReference": {"name": "shop-web1-data", "namespace": "default"}, **PROJECT_FIELD},
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
+        **REGIONAL_FIELDS,
         "volumeReference": {"name": "shop-web1-data", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **PROJECT_FIELD,
     },
 )

@@ -17,6 +17,7 @@ from hooks.aruba.kinds.ranges import (
     range_warnings,
     validate_range,
 )
+from hooks.aruba.kinds.samples import PROJECT_FIELD, VPC_FIELD
 from hooks.aruba.model.impossible import ADDRESS, has, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put, Sibling, Translation
 from hooks.aruba.model.live import Live
@@ -221,11 +222,7 @@ SUBNET = Kind(
     notes=(ignored_settings_note,),
     free_when={"cidr": "(has(oldSelf.spec.type) && oldSelf.spec.type == 'Basic')"},
     siblings=(Sibling(cidr_must_not_overlap),),
-    sample={
-        "cidr": "10.20.1.0/24",
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-    },
+    sample={"cidr": "10.20.1.0/24", **VPC_FIELD, **PROJECT_FIELD},
     full_sample={
         "tenant": "ARU-000001",
         "region": "ITBG-Bergamo",
@@ -238,7 +235,7 @@ SUBNET = Kind(
             "dns": ["10.20.1.53"],
         },
         "tags": ["shop"],
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **VPC_FIELD,
+        **PROJECT_FIELD,
     },
 )

@@ -3,6 +3,7 @@
 from datetime import timedelta
 from typing import Annotated
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.marks import At, Column, Exclusive, Overwrites, To
 from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
@@ -39,11 +40,5 @@ VOLUME_RESTORE = Kind(
     recreate=False,
     max_job_duration=timedelta(minutes=60),
     sample=_SAMPLE,
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        **_SAMPLE,
-    },
+    full_sample={**REGIONAL_FIELDS, **PROJECT_FIELD, **_SAMPLE},
 )

@@ -1,5 +1,6 @@
 """VPC: a private network. Only its subnets have address ranges (api §8.2)."""
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
@@ -21,11 +22,6 @@ VPC = Kind(
     # The API default of `default` is true, and a default VPC is hard to delete (api §8.2).
     fixed={"default": False, "preset": False},
     changes=(Put(("tags",), body=("default", "preset")),),
-    sample={"projectReference": {"name": "shop-prod", "namespace": "default"}},
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-    },
+    sample={**PROJECT_FIELD},
+    full_sample={**REGIONAL_FIELDS, **PROJECT_FIELD},
 )

@@ -2,6 +2,7 @@
 
 from typing import Annotated
 
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Put
 from hooks.aruba.model.marks import At, Column, Remote, To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
@@ -26,10 +27,7 @@ def vpcs_must_differ(spec: VPCPeeringSpec) -> str | None:
     return SAME_VPC if spec.vpcReference == spec.remoteVpcReference else None
 
 
-_SAMPLE = {
-    "vpcReference": {"name": "shop-net", "namespace": "default"},
-    "remoteVpcReference": {"name": "shop-tools", "namespace": "default"},
-}
+_SAMPLE = {**VPC_FIELD, "remoteVpcReference": {"name": "shop-tools", "namespace": "default"}}
 
 VPC_PEERING = Kind(
     names=Names("VPCPeering", "vpcpeerings", "vpcpeer", "aruvpcpeer"),
@@ -44,11 +42,5 @@ VPC_PEERING = Kind(
     impossible=(Impossible("self.vpcReference == self.remoteVpcReference", SAME_VPC),),
     sample=_SAMPLE,
     sample_needs={"remoteVpcReference": {}},
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        **_SAMPLE,
-    },
+    full_sample={**REGIONAL_FIELDS, **PROJECT_FIELD, **_SAMPLE},
 )

@@ -4,6 +4,7 @@ from typing import Annotated
 
 from hooks.aruba.kinds.elasticip import Period, billing_period
 from hooks.aruba.kinds.ranges import IS_RANGE, exactly_one_rule, range_warnings, subnet_range, validate_range
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
 from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Refusal
 from hooks.aruba.model.marks import At, Column, Inherited, ReadBy, Supplies, To, Within
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
@@ -86,13 +87,5 @@ VPC_PEERING_ROUTE = Kind(
             "vpcReference": {"name": "shop-tools", "namespace": "default"},
         }
     },
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        "vpcReference": {"name": "shop-net", "namespace": "default"},
-        **_SAMPLE,
-        "billingPeriod": "Hour",
-    },
+    full_sample={**REGIONAL_FIELDS, **PROJECT_FIELD, **VPC_FIELD, **_SAMPLE, "billingPeriod": "Hour"},
 )

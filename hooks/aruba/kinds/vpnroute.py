@@ -3,6 +3,7 @@
 from typing import Annotated
 
 from hooks.aruba.kinds.ranges import IS_RANGE, exactly_one_rule, range_warnings, subnet_range, validate_range
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Check, Collection, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, Column, Inherited, ReadBy, Supplies, To, Within
@@ -73,11 +74,5 @@ VPN_ROUTE = Kind(
     cel=(exactly_one_rule("subnetReference", "localCIDR"),),
     refusals=(Refusal("CloudSubnet", subnet_advice),),
     sample=_SAMPLE,
-    full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
-        **_SAMPLE,
-    },
+    full_sample={**REGIONAL_FIELDS, **PROJECT_FIELD, **_SAMPLE},
 )

@@ -10,6 +10,7 @@ from hooks.aruba.kinds import ipsec
 from hooks.aruba.kinds.elasticip import Period, billing_period
 from hooks.aruba.kinds.ipsec import CLIENT
 from hooks.aruba.kinds.ranges import IS_RANGE, range_warnings, validate_range
+from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
 from hooks.aruba.model.impossible import ADDRESS, matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Part, Put, Refusal, Rotate, Translation
 from hooks.aruba.model.marks import PASSWORD, At, Column, Confidential, Exclusive, Of, ReadBy, To
@@ -92,7 +93,7 @@ def key_advice(spec: VPNTunnelSpec) -> str | None:
 
 _MUTABLE_FIELDS = ("tags", "peerAddress", "psk.cloudSite", "psk.onPremSite", *ipsec.FIELDS)
 _SAMPLE = {
-    "vpcReference": {"name": "shop-net", "namespace": "default"},
+    **VPC_FIELD,
     "elasticIPReference": {"name": "shop-vpn", "namespace": "default"},
     "cidr": "10.20.255.0/24",
     "peerAddress": "203.0.113.1",
@@ -134,10 +135,8 @@ VPN_TUNNEL = Kind(
     sample=_SAMPLE,
     sample_needs={"elasticIPReference": {}},
     full_sample={
-        "tenant": "ARU-000001",
-        "region": "ITBG-Bergamo",
-        "tags": ["shop"],
-        "projectReference": {"name": "shop-prod", "namespace": "default"},
+        **REGIONAL_FIELDS,
+        **PROJECT_FIELD,
         **_SAMPLE,
         "ike": {"dhGroup": "19"},
         "esp": {"pfs": "dh-group19"},

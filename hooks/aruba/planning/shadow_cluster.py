@@ -19,7 +19,7 @@ from hooks.aruba.model.published import repeats_refused_value
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.labels import selector_matches
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Changes, FencedObject, Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.kube_types.secrets import SecretValue, secret_value_of
 from hooks.common.reconcile.ports import KubePort
@@ -250,39 +250,22 @@ class ShadowObjects(KubePort):
     # The methods of `KubePort`
 
     async def patch_metadata(
-        self,
-        plural: str,
-        namespace: str,
-        name: str,
-        *,
-        uid: str,
-        resource_version: str,
-        annotations: Mapping[str, str | None],
-        labels: Mapping[str, str | None],
-        deadline: Deadline,
+        self, target: FencedObject, annotations: Changes, labels: Changes, deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
-        item = self._items.get((plural, namespace, name))
-        if item is None or item["metadata"].get("resourceVersion") != resource_version:
+        item = self._items.get(target[:3])
+        if item is None or item["metadata"].get("resourceVersion") != target.resource_version:
             return Stale("the object has changed since")
         meta = dict(item["metadata"])
         for part, changes in (("annotations", annotations), ("labels", labels)):
             merged = {**(meta.get(part) or {}), **changes}
             meta[part] = {key: value for key, value in merged.items() if value is not None}
-        self._write((plural, namespace, name), item, meta)
-        return Patched(self._items[plural, namespace, name])
+        self._write(target[:3], item, meta)
+        return Patched(self._items[target[:3]])
 
     async def set_finalizers(
-        self,
-        plural: str,
-        namespace: str,
-        name: str,
-        *,
-        uid: str,
-        resource_version: str,
-        finalizers: list[str],
-        deadline: Deadline,
+        self, target: FencedObject, finalizers: list[str], deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
-        return Patched(self._items[plural, namespace, name])
+        return Patched(self._items[target[:3]])
 
     async def get_object(self, plural: str, namespace: str, name: str, deadline: Deadline) -> Raw | KubeFailure | None:
         return self._items.get((plural, namespace, name))

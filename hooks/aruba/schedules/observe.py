@@ -75,10 +75,6 @@ class CloudCopies(NamedTuple):
     project: str = ""
     is_unread: bool = False
 
-    @property
-    def without_object(self) -> bool:
-        return bool(self.missing or self.others)
-
 
 class ScheduleFacts(NamedTuple):
     """What a pass decides on."""

@@ -104,14 +104,6 @@ def _successor_name(meta: ObjectMeta) -> str:
 async def _mark(
     old: ObjectMeta, successor: str | None, kube: KubePort, deadline: Deadline
 ) -> Stale | KubeFailure | None:
-    outcome = await kube.patch_metadata(
-        SCHEDULE.plural,
-        old.namespace or "",
-        old.name,
-        uid=old.uid,
-        resource_version=old.resourceVersion,
-        annotations={HANDED_OVER: successor and f"{successor} {old.uid}"},
-        labels={},
-        deadline=deadline,
-    )
+    annotations = {HANDED_OVER: successor and f"{successor} {old.uid}"}
+    outcome = await kube.patch_metadata(old.fenced(SCHEDULE.plural), annotations, {}, deadline)
     return None if isinstance(outcome, Patched) else outcome

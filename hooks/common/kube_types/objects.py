@@ -2,11 +2,13 @@
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from pydantic import BaseModel, ConfigDict, Field
 
 Raw = dict[str, Any]
+Changes = Mapping[str, str | None]
+"""Labels or annotations to set. None removes a key."""
 
 
 def dig(item: Any, *steps: str | int) -> Any:
@@ -34,6 +36,16 @@ def raw_at(item: Any, path: str) -> Any:
     return item
 
 
+class FencedObject(NamedTuple):
+    """The target of a write that the API server refuses unless the object still has this UID and version."""
+
+    plural: str
+    namespace: str
+    name: str
+    uid: str
+    resource_version: str
+
+
 class ObjectMeta(BaseModel):
     model_config = ConfigDict(frozen=True, extra="ignore")
 
@@ -56,3 +68,6 @@ class ObjectMeta(BaseModel):
     def path(self) -> str:
         """`namespace/name`, or the name alone."""
         return f"{self.namespace}/{self.name}" if self.namespace else self.name
+
+    def fenced(self, plural: str) -> FencedObject:
+        return FencedObject(plural, self.namespace or "", self.name, self.uid, self.resourceVersion)

@@ -1,10 +1,9 @@
 """Fenced patches of the object that a pass is about, and the check that the webhook call shows its live version."""
 
-from collections.abc import Mapping
 from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Changes, Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent
@@ -25,34 +24,20 @@ async def patch_metadata(
     plural: str,
     parent: Parent,
     deadline: Deadline,
-    annotations: Mapping[str, str | None],
-    labels: Mapping[str, str | None],
+    annotations: Changes,
+    labels: Changes,
     resource_version: str | None = None,
 ) -> Patched | Stale | KubeFailure:
     """Merges annotations and labels, fenced by the UID and the version in the webhook call or a later response."""
-    meta = parent.metadata
-    version = resource_version or meta.resourceVersion
+    version = resource_version or parent.metadata.resourceVersion
     if not version:
         return Stale("the webhook call has no resourceVersion, so the object cannot be written safely")
-    return await kube.patch_metadata(
-        plural,
-        meta.namespace or "",
-        meta.name,
-        uid=meta.uid,
-        resource_version=version,
-        annotations=annotations,
-        labels=labels,
-        deadline=deadline,
-    )
+    target = parent.metadata.fenced(plural)._replace(resource_version=version)
+    return await kube.patch_metadata(target, annotations, labels, deadline)
 
 
 async def patch_if_fresh(
-    kube: KubePort,
-    plural: str,
-    parent: Parent,
-    deadline: Deadline,
-    annotations: Mapping[str, str | None],
-    labels: Mapping[str, str | None],
+    kube: KubePort, plural: str, parent: Parent, deadline: Deadline, annotations: Changes, labels: Changes
 ) -> Patched | Stale | KubeFailure | SchemaChanged:
     """Combines `check_fresh` with `compare_content` and `patch_metadata`, usually in one request."""
     meta = {name: value or None for name, value in parent.metadata.model_dump(mode="json").items()}

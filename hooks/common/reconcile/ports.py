@@ -1,11 +1,11 @@
 """The Kubernetes API and the clock, as an operator's pass uses them."""
 
-from collections.abc import Awaitable, Iterable, Mapping
+from collections.abc import Awaitable, Iterable
 from datetime import datetime
 from typing import Protocol, TypeVar
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Changes, FencedObject, Raw
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.kube_types.secrets import SecretValue
 
@@ -16,16 +16,7 @@ class KubePort(Protocol):
     """The calls to the Kubernetes API that a pass makes. Failures are values, never exceptions."""
 
     async def patch_metadata(
-        self,
-        plural: str,
-        namespace: str,
-        name: str,
-        *,
-        uid: str,
-        resource_version: str,
-        annotations: Mapping[str, str | None],
-        labels: Mapping[str, str | None],
-        deadline: Deadline,
+        self, target: FencedObject, annotations: Changes, labels: Changes, deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
         """Merges annotations and labels; None removes a key. Fenced by UID and resourceVersion (protocol §4.3)."""
 
@@ -67,15 +58,7 @@ class KubePort(Protocol):
         """Deletes an object if it still has this UID. An object that is already gone is no failure."""
 
     async def set_finalizers(
-        self,
-        plural: str,
-        namespace: str,
-        name: str,
-        *,
-        uid: str,
-        resource_version: str,
-        finalizers: list[str],
-        deadline: Deadline,
+        self, target: FencedObject, finalizers: list[str], deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
         """Replaces the finalizers of an object, fenced by UID and resourceVersion."""
 

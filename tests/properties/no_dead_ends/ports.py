@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
 
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.reconcile import reconcile
 from hooks.aruba.model.annotations import DELETE_POLICY, OWNER_LABEL, PROTECTION, USER_LABEL
 from hooks.aruba.model.ports import Ports
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Changes, FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater
@@ -31,26 +31,17 @@ class FakeKubernetes(KubePort):
         self._used = used
 
     async def patch_metadata(
-        self,
-        plural: str,
-        namespace: str,
-        name: str,
-        *,
-        uid: str,
-        resource_version: str,
-        annotations: Mapping[str, str | None],
-        labels: Mapping[str, str | None],
-        deadline: Deadline,
+        self, target: FencedObject, annotations: Changes, labels: Changes, deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
         self._used.add("kube_patch")
         subject = self._state.subject
         if self._results.kube_patch != "ok":
             return _failure(self._results.kube_patch)
-        if name in self._state.others:
-            other = self._state.others[name]["metadata"]
+        if target.name in self._state.others:
+            other = self._state.others[target.name]["metadata"]
             other["annotations"] = {**(other.get("annotations") or {}), **annotations}
-            return Patched(_copy(self._state.others[name]))
-        if subject is None or subject["metadata"]["resourceVersion"] != resource_version:
+            return Patched(_copy(self._state.others[target.name]))
+        if subject is None or subject["metadata"]["resourceVersion"] != target.resource_version:
             return Stale("another version")
         for part, changes in (("annotations", annotations), ("labels", labels)):
             kept = {**subject["metadata"][part], **changes}
@@ -87,15 +78,7 @@ class FakeKubernetes(KubePort):
         return None
 
     async def set_finalizers(
-        self,
-        plural: str,
-        namespace: str,
-        name: str,
-        *,
-        uid: str,
-        resource_version: str,
-        finalizers: list[str],
-        deadline: Deadline,
+        self, target: FencedObject, finalizers: list[str], deadline: Deadline
     ) -> Patched | Stale | KubeFailure:
         raise AssertionError("no object of the search comes from the Go operator")
 

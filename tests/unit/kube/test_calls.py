@@ -5,20 +5,15 @@ import asyncio
 import pytest
 from starlette.responses import JSONResponse, Response
 
+from hooks.common.kube_types.objects import FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale, StatusCause
 from tests.unit.kube.server import PATH, PREFIX, World, status, vpc
 
 
 async def annotate(world, annotations=None, labels=None, uid="u-1", version="41", **more):
+    target = FencedObject("vpcs", "team-blue", "net-a", uid, version)
     return await world.kube.patch_metadata(
-        "vpcs",
-        "team-blue",
-        "net-a",
-        uid=uid,
-        resource_version=version,
-        annotations=annotations or {},
-        labels=labels or {},
-        deadline=more.get("deadline") or world.deadline(),
+        target, annotations or {}, labels or {}, more.get("deadline") or world.deadline()
     )
 
 
@@ -43,8 +38,8 @@ async def test_a_patch_sends_uid_and_version_and_returns_the_live_object():
 
 
 async def replace_finalizers(world, finalizers, version="41"):
-    fence = {"uid": "u-1", "resource_version": version, "deadline": world.deadline()}
-    return await world.kube.set_finalizers("vpcs", "team-blue", "net-a", finalizers=finalizers, **fence)
+    target = FencedObject("vpcs", "team-blue", "net-a", "u-1", version)
+    return await world.kube.set_finalizers(target, finalizers, world.deadline())
 
 
 async def test_finalizers_are_replaced_with_the_same_preconditions():

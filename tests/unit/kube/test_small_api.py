@@ -11,6 +11,7 @@ import yaml
 from hooks.common.clock import seeded_random
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
@@ -57,11 +58,11 @@ async def test_patch_get_list_and_delete():
     made = await _create(client, "net-a", labels={"side": "left"})
     await _create(client, "net-b", labels={"side": "right"})
     meta = made["metadata"]
-    fence = {"uid": meta["uid"], "resource_version": meta["resourceVersion"], "labels": {}, "deadline": soon}
-    patched = await kube.patch_metadata("vpcs", "team-blue", "net-a", annotations={"arubacloud.com/x": "1"}, **fence)
+    target = FencedObject("vpcs", "team-blue", "net-a", meta["uid"], meta["resourceVersion"])
+    patched = await kube.patch_metadata(target, {"arubacloud.com/x": "1"}, {}, soon)
     assert isinstance(patched, Patched)
     assert patched.raw["metadata"]["annotations"] == {"arubacloud.com/x": "1"}
-    again = await kube.patch_metadata("vpcs", "team-blue", "net-a", annotations={"arubacloud.com/x": "2"}, **fence)
+    again = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {}, soon)
     assert isinstance(again, Stale)
     assert await kube.get_object("vpcs", "team-blue", "net-a", soon) == patched.raw
     assert await kube.get_object("vpcs", "team-blue", "net-z", soon) is None
@@ -75,10 +76,8 @@ async def test_patch_get_list_and_delete():
 async def test_a_patch_with_another_uid_is_stale_even_with_the_right_version():
     kube, client, soon = await _world()
     meta = (await _create(client, "net-a"))["metadata"]
-    answer = await kube.patch_metadata(
-        "vpcs", "team-blue", "net-a", uid="another", resource_version=meta["resourceVersion"],
-        annotations={"a": "1"}, labels={}, deadline=soon,
-    )  # fmt: skip
+    target = FencedObject("vpcs", "team-blue", "net-a", "another", meta["resourceVersion"])
+    answer = await kube.patch_metadata(target, {"a": "1"}, {}, soon)
     assert isinstance(answer, Stale)
 
 

@@ -172,9 +172,9 @@ def _external_rival(assessment: Assessment, live: Live) -> Done | None:
     """Returns a rival if the resource may have an owner in another cluster, unless the policy overrides that."""
     foreign = foreign_tag(assessment, live)
     if foreign and assessment.policies.adoption != "always":
-        return Done(live, rival=f"an object outside this cluster (tag {foreign})", rival_unknown=True)
+        return Done(live, rival=f"an object outside this cluster (tag {foreign})")
     if is_copy(assessment.parent.metadata) and assessment.policies.adoption not in ("if-unowned", "always"):
-        return Done(live, rival="the object from which this manifest was copied", rival_unknown=True)
+        return Done(live, rival="the object from which this manifest was copied")
     return None
 
 

@@ -262,12 +262,5 @@ def only_other_finalizers(assessment: Assessment) -> bool:
 async def release(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Removes the Go operator's finalizer. Metacontroller removes its own."""
     meta, finalizer = assessment.parent.metadata, go_finalizer(assessment.kind.names.singular)
-    return await ports.kube.set_finalizers(
-        assessment.kind.names.plural,
-        meta.namespace or "",
-        meta.name,
-        uid=meta.uid,
-        resource_version=meta.resourceVersion,
-        finalizers=[name for name in meta.finalizers if name != finalizer],
-        deadline=deadline,
-    )
+    remaining = [name for name in meta.finalizers if name != finalizer]
+    return await ports.kube.set_finalizers(meta.fenced(assessment.kind.names.plural), remaining, deadline)

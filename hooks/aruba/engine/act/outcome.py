@@ -1,6 +1,5 @@
 """The result of a step, and the fenced patch of the object that several steps use."""
 
-from collections.abc import Mapping
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
@@ -12,6 +11,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Changes, FencedObject
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.fencing import patch_metadata
 from hooks.common.reconcile.ports import KubePort
@@ -28,8 +28,6 @@ class Done(NamedTuple):
     """Another object that owns or is adopting the resource. If it is set, nothing was adopted."""
     rival_yields: bool = False
     """The rival is younger and will withdraw."""
-    rival_unknown: bool = False
-    """The resource carries the tag of an object that is not in this cluster."""
     created: bool = False
     """The adopted resource counts as created by this object."""
     account: str = ""
@@ -44,11 +42,7 @@ Outcome = Done | Patched | Stale | Failure | KubeFailure
 
 
 async def patch_self(
-    assessment: Assessment,
-    ports: Ports,
-    deadline: Deadline,
-    annotations: Mapping[str, str | None],
-    version: str | None = None,
+    assessment: Assessment, ports: Ports, deadline: Deadline, annotations: Changes, version: str | None = None
 ) -> Patched | Stale | KubeFailure:
     """Patches the object's metadata, fenced by the version in the webhook call or in a later response."""
     plural = assessment.kind.names.plural
@@ -56,21 +50,10 @@ async def patch_self(
 
 
 async def patch_other(
-    other: OtherObject,
-    annotations: Mapping[str, str | None],
-    labels: Mapping[str, str | None],
-    kube: KubePort,
-    deadline: Deadline,
+    other: OtherObject, annotations: Changes, labels: Changes, kube: KubePort, deadline: Deadline
 ) -> Stale | KubeFailure | None:
     """Patches the metadata of another object, fenced by the version that was read."""
-    outcome = await kube.patch_metadata(
-        other.kind.names.plural,
-        other.namespace,
-        other.name,
-        uid=other.uid,
-        resource_version=str(other.metadata["resourceVersion"]),
-        annotations=annotations,
-        labels=labels,
-        deadline=deadline,
-    )
+    version = str(other.metadata["resourceVersion"])
+    target = FencedObject(other.kind.names.plural, other.namespace, other.name, other.uid, version)
+    outcome = await kube.patch_metadata(target, annotations, labels, deadline)
     return None if isinstance(outcome, Patched) else outcome

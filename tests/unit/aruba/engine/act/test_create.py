@@ -27,7 +27,7 @@ class Corrected:
         self._live: Raw = {"metadata": {"uid": UID, "resourceVersion": "2"}, "spec": of.parent.spec}
         self._error = error
 
-    async def patch_metadata(self, *place: str, annotations: dict[str, str | None], **fence: Any) -> Patched:
+    async def patch_metadata(self, target: Any, annotations: dict[str, str | None], *rest: Any) -> Patched:
         if CREATE_PENDING in annotations:
             self.marks.append(annotations[CREATE_PENDING])
         return Patched(self._live)
