@@ -85,11 +85,7 @@ def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
     unchanged = reply is RETRY_WHEN_STORED or reply is METADATA_PATCHED or same_status
     if not unchanged or _waits_for_cloud(status):
         return 0.0
-    groups = (group for name, group in call.related.items() if name != "Namespace.v1")
-    related = [item for group in groups for item in group.values()]
-    if not call.finalizing and status.get("phase") != Phase.ACTIVE:  # it does not wait for its own users
-        label = user_label(call.parent.metadata.uid)
-        related = [item for item in related if label not in (item["metadata"].get("labels") or {})]
+    related = _awaited_objects(call, status)
     changing = [item.get("status") or {} for item in related if _is_changing(item, call.finalizing)]
     if not changing:
         return 0.0
@@ -98,6 +94,15 @@ def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
     delay = (SHORT_DELAY if soon and not at_rest else LONG_DELAY) * (BUSY_FACTOR if busy else 1)
     max_delay = min(MAX_DELAY, reply.resyncAfterSeconds / 3) if isinstance(reply, SyncReply) else MAX_DELAY
     return min(max(delay, DELAY_PER_OBJECT * len(related)), max_delay)
+
+
+def _awaited_objects(call: SyncCall, status: Raw) -> list[Raw]:
+    """Returns the related objects without the Namespaces. An object that is not Active does not wait for its users."""
+    related = [item for name, group in call.related.items() if name != "Namespace.v1" for item in group.values()]
+    if call.finalizing or status.get("phase") == Phase.ACTIVE:
+        return related
+    label = user_label(call.parent.metadata.uid)
+    return [item for item in related if label not in (item["metadata"].get("labels") or {})]
 
 
 def _is_changing(item: Raw, finalizing: bool) -> bool:

@@ -45,16 +45,20 @@ def _uncounted_notes(schedule: Schedule, facts: ScheduleFacts, kept_copies: Mapp
     ):
         if names:
             yield Message(f"{text}: {list_first(names)}")
+    yield from _abandoned_notes(schedule, facts, kept)
+    uncounted = (*(copy.object for copy in complete if not copy.of_source), *facts.unmanaged, *facts.abandoned)
+    if expiry := first_expiry(schedule, (copy for copy in uncounted if not copy.lost)):
+        warning = f"The cloud itself deletes the first of these copies at {format_time(expiry)}"
+        yield Message(f"{warning}: if you need their data, create a volume from them before that")
+
+
+def _abandoned_notes(schedule: Schedule, facts: ScheduleFacts, kept: str) -> Iterator[Message]:
     for old in sorted({copy.schedule for copy in facts.abandoned})[:MAX_LISTED]:
         copies = [copy for copy in facts.abandoned if copy.schedule == old]
         can_take = old != schedule.status.get("movedFrom") and any(copy.kind is schedule.kind for copy in copies)
         advice = (remedies.CONTINUE_SCHEDULE.advise(subject_of(schedule.meta), old=old),) if can_take else ()
         listed = list_first([copy.name for copy in copies])
         yield Message(f"These copies are of the deleted schedule {old}, {kept}: {listed}", advice)
-    uncounted = (*(copy.object for copy in complete if not copy.of_source), *facts.unmanaged, *facts.abandoned)
-    if expiry := first_expiry(schedule, (copy for copy in uncounted if not copy.lost)):
-        warning = f"The cloud itself deletes the first of these copies at {format_time(expiry)}"
-        yield Message(f"{warning}: if you need their data, create a volume from them before that")
 
 
 def _cloud_notes(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Message]:

@@ -30,6 +30,16 @@ _AT_RISK = {
 
 async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
     """Returns the setup, or why it cannot be read. Objects outside `namespace` matter as dependents and parents."""
+    if isinstance(objects := await _list_all(cluster, namespace), str):
+        return objects
+    applied = {key: raw for key, raw in objects.items() if key[:2] in APPLIED_KINDS}
+    parents = {key: parent for key, raw in applied.items() if (parent := _parent_of(raw))}
+    optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
+    absent = [key for key in optional if namespace in ("", key.namespace) and await _is_absent(cluster, key)]
+    return FluxSetup(objects, parents, frozenset(absent))
+
+
+async def _list_all(cluster: ApiClient, namespace: str) -> dict[Key, Raw] | str:
     resources = await cluster.discover_resources()
     if isinstance(resources, KubeFailure):
         return f"cannot read the cluster: {resources.text}"
@@ -46,11 +56,7 @@ async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
         if isinstance(listed, KubeFailure) and (kind in _NEEDED or not namespace or listed.code != 403):
             return f"cannot list the objects of the kind {kind[1]}: {listed.text}"
         objects |= {} if isinstance(listed, KubeFailure) else {Key.of(raw): raw for raw in listed}
-    applied = {key: raw for key, raw in objects.items() if key[:2] in APPLIED_KINDS}
-    parents = {key: parent for key, raw in applied.items() if (parent := _parent_of(raw))}
-    optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
-    absent = [key for key in optional if namespace in ("", key.namespace) and await _is_absent(cluster, key)]
-    return FluxSetup(objects, parents, frozenset(absent))
+    return objects
 
 
 def _parent_of(live: Raw) -> Key | None:

@@ -5,7 +5,7 @@ created. The source is deleted last, and its label is all that a later run needs
 """
 
 from argparse import Namespace
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from hooks.cli.plan.cloud import plan_writes, print_cloud_plan
 from hooks.cli.remove import remedies
@@ -55,30 +55,35 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
     neighbours = await list_neighbours(cluster, namespace, name)
     component = _check_removable(live.raw, sources, neighbours) if live else None
     forecasts, obstacles, deleted = await forecast_deletion(cluster, component) if component else Deletion([])
-    if obstacles and component and not component.deleting:
+    to_start = component if component and not component.deleting else None  # a running deletion cannot be refused
+    if obstacles and to_start:
         raise CommandError(f"nothing was deleted, because {obstacles.cause}", *obstacles.advice)
     to_delete, source_forecasts = await plan_sources(cluster, sources, neighbours)
     print_message(f"Component {namespace}/{name} at {cluster.server}{'' if live else ' is already deleted'}")
     if component and has_hooks_to_run(component):
         print_message("The chart's delete hooks will run.")
     _print_forecasts([*forecasts, *([Forecast(live.key, deleted=True)] if live else []), *source_forecasts])
-    for entry in (entry for entry in source_forecasts if entry.advice):
-        print(*wrap_message(for_cluster(Message("", entry.advice), args), ""), sep="\n")
-    for note in note_appliers("creates it again", *(item.raw for item in (live, *to_delete) if item)):
-        print_message(note)
+    _print_notes(source_forecasts, (live, *to_delete), args)
     print_cloud_plan(in_cloud := await plan_writes(cluster, (), deleted, args), args)
-    if in_cloud and not in_cloud.succeeds and component and not component.deleting:
+    if in_cloud and not in_cloud.succeeds and to_start:
         raise CommandError("nothing was deleted, because the deletion of these cloud objects would not finish")
     if args.dry_run:
         print_message("Nothing was deleted, because of --dry-run")
         return 0
-    if component and not component.deleting and not args.delete_data:
-        _refuse_data_loss(component, forecasts)
+    if to_start and not args.delete_data:
+        _refuse_data_loss(to_start, forecasts)
     for item in (*filter(None, [live]), *to_delete):
         await _delete(cluster, item)
         await _wait_until_gone(cluster, item, args)
         print_message(f"{item.key} is deleted")
     return 0
+
+
+def _print_notes(source_forecasts: list[Forecast], deleted: Iterable[LiveObject | None], args: Namespace) -> None:
+    for entry in (entry for entry in source_forecasts if entry.advice):
+        print(*wrap_message(for_cluster(Message("", entry.advice), args), ""), sep="\n")
+    for note in note_appliers("creates it again", *(item.raw for item in deleted if item)):
+        print_message(note)
 
 
 def _parse_name(arguments: Sequence[str]) -> str:

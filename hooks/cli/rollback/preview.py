@@ -1,7 +1,7 @@
 """Says what a rollback will do to each object, from the stored revision, the inventory and the live objects."""
 
 from argparse import Namespace
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from typing import NamedTuple
 
 from hooks.aruba.planning.simulation import PlanVerb
@@ -19,9 +19,10 @@ from hooks.component.engine.decide.stateful_sets import find_protected_fields, r
 from hooks.component.engine.decide.volume_growth import size_changes
 from hooks.component.engine.observe.ownership import has_owner, owner_of
 from hooks.component.engine.observe.remains import UNKNOWN_REMAINS, find_remains
+from hooks.component.engine.read.annotations import AnnotationReader
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import ONCE_DIGEST, digest
-from hooks.component.engine.read.gitops_annotations import is_create_only, is_skipped, update_policy
+from hooks.component.engine.read.gitops_annotations import is_create_only
 from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
@@ -30,8 +31,8 @@ from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import ROLLBACK_EVENTS, annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, POD, PVC, RUN_KINDS, STATEFUL_SET, has_ttl
-from hooks.component.model.names import GROUP, MOVED, UPDATE_POLICY
-from hooks.component.model.policies import UpdatePolicy, read_policy
+from hooks.component.model.names import GROUP
+from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key, Phase
 
@@ -105,16 +106,25 @@ class _Preview:
             if key not in bodies and item.lastAppliedAt and (effect := await self._prune(item, forecast)):
                 yield effect
         for key, body in bodies.items():
-            is_unmanaged = is_skipped(body) or annotations_of(body).get(MOVED, "").lower() == "true"
-            effect = None if is_unmanaged else await self._apply(key, body, items.get(key))
-            if forecast and (left := forecast.manifests.left.get(key)):
-                verb = "skip" if key not in forecast.manifests.dependents else effect.verb if effect else "keep"
-                other = f"; {effect.remark}" if effect and effect.remark and is_secret(body) else ""
-                effect = Effect(verb, str(key), f"it {left}{other}")
-            if effect and (remark := self._version_remarks.get(key)):
-                effect = effect._replace(remark="; ".join(filter(None, (effect.remark, remark))))
-            if effect:
-                yield effect
+            if effect := await self._predict(key, body, items.get(key), forecast):
+                remarks = effect.remark, self._version_remarks.get(key)
+                yield effect._replace(remark="; ".join(filter(None, remarks)))
+        for effect in self._hook_runs(stored):
+            yield effect
+
+    async def _predict(
+        self, key: Key, body: Raw, item: Item | None, forecast: RollbackForecast | None
+    ) -> Effect | None:
+        """Returns the effect of a stored manifest, with what the rollback leaves as it is."""
+        is_unmanaged = AnnotationReader(annotations_of(body)).is_unmanaged(body)
+        effect = None if is_unmanaged else await self._apply(key, body, item)
+        if not (forecast and (left := forecast.manifests.left.get(key))):
+            return effect
+        verb = "skip" if key not in forecast.manifests.dependents else effect.verb if effect else "keep"
+        other = f"; {effect.remark}" if effect and effect.remark and is_secret(body) else ""
+        return Effect(verb, str(key), f"it {left}{other}")
+
+    def _hook_runs(self, stored: StoredManifests) -> Iterator[Effect]:
         runs_hooks = stored.crds is not None and not (self._component.spec and self._component.spec.skipHooks)
         for hook in split_hooks(stored.objects, chart=runs_hooks).hooks:
             if events := [event for event in ROLLBACK_EVENTS if event in events_of(hook)]:
@@ -187,8 +197,8 @@ class _Preview:
 
     def _is_recreated(self, body: Raw) -> bool:
         """The record has the policy of the newer manifest, which does not count."""
-        own, spec = read_policy(UpdatePolicy, annotations_of(body).get(UPDATE_POLICY, "")), self._component.spec
-        return (own or update_policy(body) or (spec and spec.updatePolicy)) == UpdatePolicy.RECREATE
+        default = (self._component.spec and self._component.spec.updatePolicy) or UpdatePolicy.SSA_OVERRIDE
+        return AnnotationReader(annotations_of(body)).update_policy(body, default) is UpdatePolicy.RECREATE
 
     async def _describe_kept(self, key: Key, body: Raw, item: Item | None, live: Raw | None) -> str:
         """Says what a StatefulSet keeps, although the revision has other values."""

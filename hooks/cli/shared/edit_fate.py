@@ -1,4 +1,4 @@
-"""Predicts whether and when the operator reverts a live edit, by the rules of `engine.decide.waves`. No I/O."""
+"""Predicts whether and when the operator reverts a live edit, with the rules of `engine.decide`. No I/O."""
 
 from datetime import datetime, timedelta
 from math import ceil
@@ -7,15 +7,18 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_duration, format_time
 from hooks.component.engine.decide.edits import FieldChange, FieldEdit
+from hooks.component.engine.decide.managed_fields import reclaims_from_kubectl
+from hooks.component.engine.decide.reapply import is_exempt_from_reapply, reapply_time
 from hooks.component.engine.decide.stateful_sets import find_protected_fields
-from hooks.component.engine.read.annotations import AnnotationReader
+from hooks.component.engine.read.annotations import AnnotationReader, applied_digest
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.gitops_annotations import ignores_drift, is_create_only, is_paused
+from hooks.component.engine.read.gitops_annotations import is_create_only, is_paused
 from hooks.component.engine.read.ignore_rules import pointers_for
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.engine.read.workloads import REPLICAS
 from hooks.component.model.faults import Fault
-from hooks.component.model.names import DIGEST, DRIFT, REAPPLY_INTERVAL
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.names import DRIFT, REAPPLY_INTERVAL
 from hooks.component.model.policies import DriftPolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Reason, State
 
@@ -43,9 +46,8 @@ def fate_of_deletion(component: Component, item: Item) -> Fate:
 
 
 def fate_of_edit(component: Component, item: Item, live: Raw, edit: FieldEdit, now: datetime) -> Fate:
-    removes_field = item.updatePolicy is UpdatePolicy.REPLACE or (
-        edit.reclaimed and item.updatePolicy is not UpdatePolicy.SSA_MERGE
-    )
+    policy = item.updatePolicy
+    removes_field = policy is UpdatePolicy.REPLACE or (edit.reclaimed and reclaims_from_kubectl(policy))
     if cause := _reason_to_keep(component, item, live, edit, removes_field):
         return Fate(f"It will not be reverted, because {cause}.")
     if component.spec and component.spec.suspend:
@@ -63,10 +65,11 @@ def _reason_to_keep(component: Component, item: Item, live: Raw, edit: FieldEdit
         return "spec.ignoreFields has these fields"
     if edit.field == "spec.replicas" and _keeps_replicas(item, live):
         return "Kubernetes would delete the PersistentVolumeClaims of the added replicas"
-    if item.reconcilePolicy is ReconcilePolicy.ONCE:
-        return "the object has the reconcile policy once"
-    if is_paused(live) or is_create_only(live) or ignores_drift(live):
-        return "a Flux annotation on the object turns that off"
+    if is_exempt_from_reapply(item.reconcilePolicy, live) or is_paused(live) or is_create_only(live):
+        is_once = item.reconcilePolicy is ReconcilePolicy.ONCE
+        return (
+            "the object has the reconcile policy once" if is_once else "a Flux annotation on the object turns that off"
+        )
     return "the manifest does not have these fields" if edit.change is FieldChange.ADDED and not removes_field else ""
 
 
@@ -81,15 +84,14 @@ def _keeps_replicas(item: Item, live: Raw) -> bool:
 def _revert_time(
     component: Component, item: Item, live: Raw, edit: FieldEdit, now: datetime
 ) -> tuple[str, datetime | None]:
-    annotations = live["metadata"].get("annotations") or {}
     defaults = component.spec and read_defaults(component.spec, component.namespace, "", component.annotations)
-    if annotations.get(DIGEST) != item.digest or item.due or not defaults or isinstance(defaults, Fault):
+    if applied_digest(live) != item.digest or item.due or not defaults or isinstance(defaults, Fault):
         return "when the operator next applies the object", None
-    reader = AnnotationReader(annotations)
+    reader = AnnotationReader(annotations_of(live))
     if reader.policy(DRIFT, defaults.drift) is DriftPolicy.CORRECT and not edit.by_controller:
         return "within seconds (drift: correct)", None
-    due = (item.lastAppliedAt or now) + reader.interval(REAPPLY_INTERVAL, defaults.reapply_interval)
-    if due <= now:
+    due = reapply_time(item, reader.interval(REAPPLY_INTERVAL, defaults.reapply_interval), now)
+    if due is None:
         return f"within {format_duration(component.requeue_interval)}", None
     minutes = ceil((due - now) / timedelta(minutes=1))
     return f"in {minutes} minute{'s' * (minutes > 1)}, at the first reconciliation after {format_time(due)}", due

@@ -41,7 +41,8 @@ WAITING_REASONS = frozenset(
 """Reasons with which `status.details` has the objects that are waited for."""
 
 
-async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
+async def _find_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
+    """Returns the other objects that keep this one from being ready, or from being deleted."""
     causes: dict[ObjectKey, Cause] = {}
     for key in _possible_causes(context.reader.objects.catalog, obj):
         other = await context.reader.get_view(key)
@@ -56,6 +57,11 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     for key in last_copy_of(obj) if obj.key.is_schedule and run_failed else ():
         if isinstance(copy := await context.reader.get_view(key), ObjectView) and not copy.ready:
             causes[key] = Candidate(key, copy.raw)
+    return list(causes.values())
+
+
+async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
+    causes = await _find_causes(context, obj)
     deleter = await find_deleter(context.reader, obj) if obj.deleting else obj
     if deleter.key.is_component:
         obj = obj._replace(message=without_advice(obj.message, UNDELETE_OBJECT, UNDELETE_APPLIED))
@@ -63,7 +69,7 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     if advise_cancellation(deleter) in steps.advice and await is_namespace_deleting(context.reader, obj):
         remark = "Its Namespace is being deleted, so the object cannot be kept. Its resource can be imported elsewhere."
         steps = Message(remark, (KEEP_RESOURCE.advise(obj.subject),))
-    diagnosis = diagnosis_of(obj, steps, list(causes.values()))
+    diagnosis = diagnosis_of(obj, steps, causes)
     is_fine = obj.is_healthy or (obj.reason in IN_PROGRESS_REASONS and not obj.failing)
     if causes or steps or not is_fine:
         return diagnosis

@@ -75,26 +75,32 @@ def summarize_writes(
             wave = min(Wave.of(other) for other in items.values() if other.namespace == key.name)
             remark = "is not in the manifests, and will never be deleted"
             yield ObjectChange(wave, ChangeVerb.CREATE, key, remarks=(remark,))
-            continue
-        before, after = history[0].before, next((entry.after for entry in reversed(history) if entry.after), None)
-        verb = _classify(before, after, created=any(entry.before is None for entry in history))
-        remarks = [f"not checked: {unchecked[key]}"] if key in unchecked else []
-        if remarks and before:
-            remarks.append("fields with default values may appear as removed")
-        if verb is ChangeVerb.ADOPT and before and (owner := _owner_value(before, "annotations")):
-            remarks.append(f"is taken from Component {owner.partition('/')[2]}")
-        effect = _DataEffect.NONE
-        if any(entry.orphans for entry in history):
-            effect = _DataEffect.EXPANDED
-        elif before and key not in renamed:
-            effect = _effect_on_data(verb, before, after, kinds)
-        remarks += filter(None, [effect.value])
-        if after and history[-1].after is None:
-            verb = verb or ChangeVerb.DELETE
-            remarks.append("is deleted after it completes")
-        if verb:
-            is_lost = effect in (_DataEffect.DELETED, _DataEffect.SCALED_AWAY)
-            yield ObjectChange(Wave.of(item), verb, key, before, after, tuple(remarks), is_lost)
+        elif change := _summarize_history(history, item, unchecked.get(key), key in renamed, kinds):
+            yield change
+
+
+def _summarize_history(
+    history: list[ShadowWrite], item: Item, unchecked: str | None, is_renamed: bool, kinds: Kinds
+) -> ObjectChange | None:
+    """Returns the change that the writes of one object make. `unchecked` says why it was not validated."""
+    before, after = history[0].before, next((entry.after for entry in reversed(history) if entry.after), None)
+    verb = _classify(before, after, created=any(entry.before is None for entry in history))
+    remarks = [f"not checked: {unchecked}"] if unchecked else []
+    if remarks and before:
+        remarks.append("fields with default values may appear as removed")
+    if verb is ChangeVerb.ADOPT and before and (owner := _owner_value(before, "annotations")):
+        remarks.append(f"is taken from Component {owner.partition('/')[2]}")
+    effect = _DataEffect.NONE
+    if any(entry.orphans for entry in history):
+        effect = _DataEffect.EXPANDED
+    elif before and not is_renamed:
+        effect = _effect_on_data(verb, before, after, kinds)
+    remarks += filter(None, [effect.value])
+    if after and history[-1].after is None:
+        verb = verb or ChangeVerb.DELETE
+        remarks.append("is deleted after it completes")
+    is_lost = effect in (_DataEffect.DELETED, _DataEffect.SCALED_AWAY)
+    return ObjectChange(Wave.of(item), verb, item.key, before, after, tuple(remarks), is_lost) if verb else None
 
 
 def _effect_on_data(verb: ChangeVerb | None, before: Raw, after: Raw | None, kinds: Kinds) -> _DataEffect:

@@ -1,7 +1,7 @@
 """Renders and validates a Component as a pass does, without a cluster. Wrong input is raised as BadInput."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from difflib import get_close_matches
 from typing import Any, NamedTuple
@@ -18,6 +18,7 @@ from hooks.component.controllers.desired.rendering import build_job
 from hooks.component.engine.decide.operation import next_operation
 from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE, read_hooks, read_objects, split_hooks
 from hooks.component.engine.read.manifest import Manifest, read_manifest
@@ -126,11 +127,6 @@ class OfflineComponent(NamedTuple):
         hooks = read_hooks(parts, () if self.spec.skipHooks else (pre, post, *DELETE_EVENTS), defaults, resources)
         if isinstance(hooks, Fault):
             return hooks
-        wanted_objects = (obj for obj in dependents if not (obj.is_chart_crd and obj.unmanaged))
-        objects = sorted(wanted_objects, key=lambda obj: obj.apply_order)
-        early = [obj for obj in objects if is_within_waves(obj, -HOOK_WAVE - 1)] if pre in hooks else []
-        post_hooks = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
-        ordered = {(obj.key, obj.digest): obj for obj in (*early, *hooks.get(pre, ()), *objects, *post_hooks)}
         advice = "is unknown, and is assumed to be namespaced: add its CRD with -f"
         notes = [
             f"{obj.kind} in {obj.api_version} {advice}"
@@ -139,7 +135,7 @@ class OfflineComponent(NamedTuple):
         ]
         if ("seed",) in result.queries:
             notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
-        return Preview([_tidy_manifest(obj.body) for obj in ordered.values()], notes)
+        return Preview([_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, post)], notes)
 
     async def render(self, renderer: Renderer) -> RenderResult:
         """Returns the objects before validation. The digest does not cover the files: use a new Renderer for others."""
@@ -238,3 +234,14 @@ def _tidy_manifest(body: Raw) -> Raw:
     meta = {key: value for key, value in body["metadata"].items() if value != {}}
     head = {"apiVersion": body["apiVersion"], "kind": body["kind"], "metadata": meta}
     return head | body | head
+
+
+def _in_apply_order(
+    dependents: Iterable[Dependent], hooks: Mapping[str, Sequence[Dependent]], pre: str, post: str
+) -> Iterable[Dependent]:
+    """Returns the objects between the hooks of the events `pre` and `post`, and then the delete hooks; each once."""
+    wanted = (obj for obj in dependents if not (obj.is_chart_crd and obj.unmanaged))
+    objects = sorted(wanted, key=lambda obj: obj.apply_order)
+    early = [obj for obj in objects if is_within_waves(obj, -HOOK_WAVE - 1)] if pre in hooks else []
+    post_hooks = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
+    return {(obj.key, obj.digest): obj for obj in (*early, *hooks.get(pre, ()), *objects, *post_hooks)}.values()

@@ -59,8 +59,9 @@ from hooks.component.planning.ports import (
     RefusedError,
     skip_storing_revision,
 )
-from hooks.component.planning.shadow import ShadowCluster, dry_run_client
+from hooks.component.planning.shadow import ShadowCluster, ShadowState, dry_run_client
 from hooks.component.render.pool import WorkerPool
+from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer
 from hooks.component.settings import Settings
 from hooks.component.sources.resolve import SourceResolver
@@ -179,20 +180,13 @@ class ComponentPlanner:
         objects, plans = await self._overlay(supported, namespace, progress)
         components = [obj for obj in objects if obj["kind"] == COMPONENT.kind]
         if files is not None:
-            if not (components or plans) or any(
-                qualified_source(obj) != qualified_source(components[0]) for obj in components
-            ):
+            has_other_source = any(qualified_source(obj) != qualified_source(components[0]) for obj in components)
+            if has_other_source or not (components or plans):
                 raise NoPlanError("--files replaces a single source: all Components in -f must have the same sourceRef")
             self._steps.files = files
             self._ports = _with_dependency_reader(self._ports, self._read_dependencies_without_sources)
         elif len(components) < len(objects):
-            live = await self._client.list(COMPONENT, self._deadline())
-            if isinstance(live, KubeFailure):
-                self.notes.append(f"other Components may use the objects in the files too: {live.text}")
-            else:
-                keys, refused = {Key.of(obj)[1:] for obj in objects}, {plan.name for plan in plans}
-                users = (obj for obj in live if input_files.refers_to(obj, keys))
-                components += [obj for obj in users if ComponentName.of(obj) not in refused]
+            components += await self._find_live_users(objects, {plan.name for plan in plans})
         ordered = input_files.sort_by_dependencies(components)
         for raw in ordered:
             plans.append(await self._plan_component(raw))
@@ -201,6 +195,14 @@ class ComponentPlanner:
         for planned in plans:  # the list grows, so that children are planned at any depth
             plans += [child async for child in self._plan_children(planned, {other.name for other in plans})]
         return plans
+
+    async def _find_live_users(self, objects: list[Raw], refused: set[ComponentName]) -> list[Raw]:
+        """Returns the Components in the cluster that refer to one of these objects."""
+        live, keys = await self._client.list(COMPONENT, self._deadline()), {Key.of(obj)[1:] for obj in objects}
+        if isinstance(live, KubeFailure):
+            self.notes.append(f"other Components may use the objects in the files too: {live.text}")
+            return []
+        return [obj for obj in live if input_files.refers_to(obj, keys) and ComponentName.of(obj) not in refused]
 
     async def _read_dependencies_without_sources(
         self, component: Component, deadline: Deadline, _subscribe: object
@@ -266,29 +268,22 @@ class ComponentPlanner:
         planned.obstacles += [message.with_cause(f"{effect}: {message.cause}") for effect, message in stops]
         if observed.target is None:
             return planned
-        state = observed.target.state
-        writes, planned.is_local = state.writes[offsets.get(observed.server, 0) :], observed.server == LOCAL
+        writes, planned.is_local = (
+            observed.target.state.writes[offsets.get(observed.server, 0) :],
+            observed.server == LOCAL,
+        )
         planned.children = [key for key, item in items.items() if key[:2] == COMPONENT_KIND and item.is_needed]
-        planned.changes += summarize_writes(writes, items, state.unchecked, await self._read_kinds(observed.target))
+        kinds = await self._read_kinds(observed.target)
+        planned.changes += summarize_writes(writes, items, observed.target.state.unchecked, kinds)
         if outcome.state is State.READY:
-            recorded = {item.key for item in outcome.inventory or ()}
-            dropped = [item for item in items.values() if item.key not in recorded]
-            planned.changes += [change async for change in self._find_orphans(planned.name, dropped, observed.target)]
-        planned.notes += [outcome.kept_data] if outcome.kept_data else []
-        changed = {change.key for change in planned.changes if change.verb is not ChangeVerb.ADOPT or change.differs}
-        if observed.rendered and outcome.state is State.READY and outcome.reason is not Reason.ROLLED_BACK:
-            namespace = raw["spec"].get("namespace") or planned.name.namespace
-            rendered = StoredManifests(observed.rendered.objects, observed.rendered.crds, namespace)
-            bodies = rendered.bodies({key[:2] for key in items if not key.namespace})
-            same = _keys_with_same_digest(raw, items) - {write.key for write in state.writes}
-            planned.unchanged = {key: body for key, body in bodies.items() if key in same}
-        unready = observed.unready
-        waits = (f"{key}, which does not change: {text}" for key, text in unready.items() if key not in changed)
-        planned.obstacles += [Message(f"Would wait for {text}") for text in waits]
+            orphans = self._find_orphans(planned.name, items.values(), outcome, observed.target)
+            planned.changes += [change async for change in orphans]
+            if observed.rendered and outcome.reason is not Reason.ROLLED_BACK:
+                planned.unchanged = _unchanged_manifests(raw, items, observed.rendered, observed.target.state)
+        planned.notes += filter(None, [outcome.kept_data])
+        planned.obstacles += _describe_waits(planned.changes, observed.unready)
         planned.acting_as = self._describe_identity(raw, observed.server)
-        # A takeover keeps the passwords.
-        only_adopts = all(change.verb is ChangeVerb.ADOPT for change in planned.changes)
-        planned.notes += self._random_value_notes(raw, only_adopts) if observed.uses_random else ()
+        planned.notes += self._random_value_notes(raw, planned.changes) if observed.uses_random else ()
         return planned
 
     async def _run_passes(self, raw: Raw, planned: ComponentPlan) -> tuple[Outcome, dict[Key, Item], list[_Obstacle]]:
@@ -338,11 +333,11 @@ class ComponentPlanner:
         return default_kinds() if isinstance(kinds, KubeFailure) else kinds
 
     async def _find_orphans(
-        self, name: ComponentName, items: Iterable[Item], target: ShadowCluster
+        self, name: ComponentName, items: Iterable[Item], outcome: Outcome, target: ShadowCluster
     ) -> AsyncIterator[ObjectChange]:
         """Yields the objects that have left the inventory and still exist, unless another Component has them."""
-        served = await target.resources(self._deadline())
-        for item in items:
+        served, recorded = await target.resources(self._deadline()), {item.key for item in outcome.inventory or ()}
+        for item in (item for item in items if item.key not in recorded):
             if item.since and not isinstance(served, KubeFailure) and (kind := served.find(item.group, item.kind)):
                 live = await target.get(kind, item.namespace, item.name, self._deadline())
                 if isinstance(live, dict) and not is_foreign(live, owner_id(self._cluster_id, *name)):
@@ -358,7 +353,8 @@ class ComponentPlanner:
             else "previewed with your login (the operator may have other permissions)"
         )
 
-    def _random_value_notes(self, raw: Raw, only_adopts: bool) -> Iterator[str]:
+    def _random_value_notes(self, raw: Raw, changes: list[ObjectChange]) -> Iterator[str]:
+        only_adopts = all(change.verb is ChangeVerb.ADOPT for change in changes)  # a takeover keeps the passwords
         if raw["metadata"]["resourceVersion"] == "planned" and not only_adopts:
             yield "the Component is new, so its generated passwords, keys and names will differ from those shown"
         elif self._client.has_fake_key:
@@ -369,11 +365,25 @@ class ComponentPlanner:
         return Deadline(self._kube.monotonic() + PASS_TIMEOUT)
 
 
-def _keys_with_same_digest(raw: Raw, planned: dict[Key, Item]) -> set[Key]:
-    """Returns the objects whose manifests the plan does not change. A paused object is not written even if it does."""
+def _unchanged_manifests(
+    raw: Raw, planned: dict[Key, Item], rendered: RenderResult, state: ShadowState
+) -> dict[Key, Raw]:
+    """Returns the manifests that the plan neither changes nor writes. A paused object may change without a write."""
     component = read_component(raw)
     stored = component.status.inventory if isinstance(component, Component) else ()
-    return {item.key for item in stored if item.key in planned and planned[item.key].digest == item.digest}
+    same = {item.key for item in stored if item.key in planned and planned[item.key].digest == item.digest}
+    same -= {write.key for write in state.writes}
+    manifests = StoredManifests(
+        rendered.objects, rendered.crds, raw["spec"].get("namespace") or ComponentName.of(raw).namespace
+    )
+    bodies = manifests.bodies({key[:2] for key in planned if not key.namespace})
+    return {key: body for key, body in bodies.items() if key in same}
+
+
+def _describe_waits(changes: list[ObjectChange], unready: dict[Key, str]) -> list[Message]:
+    changed = {change.key for change in changes if change.verb is not ChangeVerb.ADOPT or change.differs}
+    waits = ((key, text) for key, text in unready.items() if key not in changed)
+    return [Message(f"Would wait for {key}, which does not change: {text}") for key, text in waits]
 
 
 def _with_consent(component: Component, raw: Raw, value: str) -> Raw:

@@ -87,8 +87,7 @@ async def restore_lost_mark(assessment: Assessment, ports: Ports, deadline: Dead
 
 async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Does all slow preparation first, then makes the fenced write, and sends the POST at once or not at all."""
-    kind = assessment.kind
-    tenant = assessment.tenant
+    kind, tenant = assessment.kind, assessment.tenant
     ids = assessment.references.parent_ids(kind)
     assert ids is not None, "decide creates only if every reference is Active"
     path, meta = kind.collection.at(ids), assessment.parent.metadata
@@ -96,19 +95,15 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if isinstance(values, Failure):
         return values
     call = requests.create_request(kind, meta, assessment.references, path, values.by_path)
-    used_ids = {r.id.lower() for r in assessment.references.objects if not kind.by_name[r.field].attached_later}
-    failure = await _check_before_request(assessment, path, used_ids, ports, deadline)
-    failure = failure or await ports.cloud.reserve(tenant, deadline)
+    failure = await _check_before_request(assessment, path, ports, deadline) or await ports.cloud.reserve(
+        tenant, deadline
+    )
     account = failure or await ports.cloud.account(tenant, deadline)
     if not isinstance(account, str):
         return account
     fenced_at, mark_time = ports.clock.monotonic(), ports.clock.now()
-    annotations = mark_attachments(meta, _initial_attachments(assessment)) | added_items_annotation(assessment, None)
-    name = assessment.references.resource_name(kind)
-    if name or kind.replace.fields:
-        annotations[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
     mark = mark_attempt(meta, mark_time, ResourceLocation(tenant, path, account))
-    fence = await patch_self(assessment, ports, deadline, mark | annotations)
+    fence = await patch_self(assessment, ports, deadline, mark | _describe_request(assessment))
     if not isinstance(fence, Patched):
         return fence
     if _has_clock_jumped(mark_time, fenced_at, ports):
@@ -123,22 +118,37 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if isinstance(response, Failure):
         redacted = confidential.redact_quotes(response, values.by_path.values())
         return await _handle_failure(assessment, ports, deadline, fence, redacted)
-    response = accepted_resource(assessment) if kind.invocation else response
-    if name:
+    created = _identify_created(assessment, response)
+    if created is None:
+        return Done(Live({}))  # later lookups search for the resource
+    # If this patch fails, the status has the ID, and a later pass writes the annotation.
+    await patch_self(assessment, ports, deadline, mark_created(meta, created.id), version=_resource_version(fence))
+    return Done(created, account=account, secret=values.fingerprint(assessment))
+
+
+def _describe_request(assessment: Assessment) -> dict[str, str | None]:
+    """Returns the annotations that record what the create asks for."""
+    kind, meta = assessment.kind, assessment.parent.metadata
+    annotations = mark_attachments(meta, _initial_attachments(assessment)) | added_items_annotation(assessment, None)
+    if (name := assessment.references.resource_name(kind)) or kind.replace.fields:
+        annotations[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
+    return annotations
+
+
+def _identify_created(assessment: Assessment, response: Live) -> Live | None:
+    """Returns the resource of an accepted create, or None if the response names no resource or another one."""
+    if name := assessment.references.resource_name(assessment.kind):
         # The cloud refuses a name that is in use, so this request has created the resource. The suffix of its ID
         # depends on the creation date, which this response may lack, so the next lookup adds the suffix.
-        response = Live({"metadata": {"id": name}})
-    elif not confirms_create(assessment, response):
-        return Done(Live({}))  # the reply names no resource, or another one: later lookups search for it
-    # If this patch fails, the status has the ID, and a later pass writes the annotation.
-    await patch_self(assessment, ports, deadline, mark_created(meta, response.id), version=_resource_version(fence))
-    return Done(response, account=account, secret=values.fingerprint(assessment))
+        return Live({"metadata": {"id": name}})
+    created = accepted_resource(assessment) if assessment.kind.invocation else response
+    return created if confirms_create(assessment, created) else None
 
 
-async def _check_before_request(
-    assessment: Assessment, path: str, used_ids: set[str], ports: Ports, deadline: Deadline
-) -> Outcome | None:
+async def _check_before_request(assessment: Assessment, path: str, ports: Ports, deadline: Deadline) -> Outcome | None:
     """Returns the first reason why the cloud would refuse the create."""
+    fields = assessment.kind.by_name
+    used_ids = {ref.id.lower() for ref in assessment.references.objects if not fields[ref.field].attached_later}
     return (
         await _check_not_in_use(assessment, used_ids, ports, deadline)
         or await check_name_free(assessment, path, ports, deadline)

@@ -146,31 +146,38 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
         body["properties"] = {name: live.get(name) for name in put.repeated if live.get(name) is not None}
     if put.body:
         live = kind.translated(live) if put.translated else live
-        current = {name: kind.fixed.get(name) if live.get(name) in (None, "") else live.get(name) for name in put.body}
-        properties: Raw = {name: value for name, value in current.items() if value is not None}
+        properties = _current_properties(kind, put, live)
         for field in kind.fields:
             requested = field.name in put.if_changed and field.name in fields
             if field.at is None or not (requested or field.at.path.split(".")[0] in put.body):
                 continue
-            is_known = subject.created_by_us or field.name in kind.mutable or field.default is None
-            shown = field.read(live)
-            may_be_hidden = shown is None or (shown == [] and bool(_request_value(field, subject.references)))
-            missing = may_be_hidden and is_known and field.name not in put.only_if_shown
-            changed = field.name in fields or missing
-            if field.to is not None and not changed:
-                continue
-            # Old resources have legacy values, such as `hourly`, which the API no longer accepts. `read` replaces them.
-            value = _request_value(field, subject.references) if changed else plain(shown)
-            if value is None and field.name in fields:  # the translation derives it from other fields
-                value = desired_values(kind, subject.references)[field.name]
-            if changed and field.keyed is not None and (spec := subject.references.spec) is not None:
-                cloud_items = keyed.rows(field, live) or {}
-                value = keyed.request(field, spec, cloud_items, subject.owned_keys.get(field.name, ()))
-            if value is not None:
+            if (value := _put_value(subject, put, field, field.name in fields, live)) is not None:
                 set_at(properties, field.at.path, value)
         _drop_incomplete(kind, put, properties)
         body["properties"] = kind.translation.write(properties) if put.translated and kind.translation else properties
     return body
+
+
+def _current_properties(kind: Kind, put: Put, live: Live) -> Raw:
+    current = {name: kind.fixed.get(name) if live.get(name) in (None, "") else live.get(name) for name in put.body}
+    return {name: value for name, value in current.items() if value is not None}
+
+
+def _put_value(subject: PutSubject, put: Put, field: FieldSpec, is_changed: bool, live: Live) -> Any:
+    """Returns the value of a field in a PUT, or None if the cloud's member is repeated as it is."""
+    kind, references, shown = subject.kind, subject.references, field.read(live)
+    is_known = subject.created_by_us or field.name in kind.mutable or field.default is None
+    may_be_hidden = shown is None or (shown == [] and bool(_request_value(field, references)))
+    is_missing = may_be_hidden and is_known and field.name not in put.only_if_shown
+    if not (is_changed or is_missing):
+        # Old resources have legacy values, such as `hourly`, which the API no longer accepts. `read` replaces them.
+        return plain(shown) if field.to is None else None
+    if field.keyed is not None and references.spec is not None:
+        owned_keys = subject.owned_keys.get(field.name, ())
+        return keyed.request(field, references.spec, keyed.rows(field, live) or {}, owned_keys)
+    value = _request_value(field, references)
+    is_derived = value is None and is_changed  # the translation derives it from other fields
+    return desired_values(kind, references)[field.name] if is_derived else value
 
 
 def _drop_incomplete(kind: Kind, put: Put, properties: Raw) -> None:

@@ -40,32 +40,41 @@ async def observe_deletion(
     ctx: Context, observation: Observation, cache: CandidateCache, ports: Ports, deadline: Deadline
 ) -> DeletionState:
     """Returns the dependents and the facts. Whatever cannot be read makes the dependents unknown."""
-    previous = ctx.previous
     if ctx.goal not in (Goal.DELETE, Goal.ORPHAN) or ctx.history is History.DELETED:
         return DeletionState()
     state, kube = observation.state, ports.kube
-    is_only_record = ctx.kind.invocation and previous.resource_id  # a renamed object may still need it
-    absent = state in (ResourceState.GONE, ResourceState.NOT_OURS) and not is_only_record
-    may_exist = not absent and bool(previous.resource_id or ctx.attempt.at or observation.live)
-    may_exist = may_exist or ctx.as_object.still_in_effect is not None
+    may_exist = _may_exist(ctx, observation)
     facts = DeletionFacts(ctx.goal is Goal.DELETE and state is not ResourceState.NOT_OURS, False, may_exist)
     if state is ResourceState.GONE and ctx.goal is Goal.DELETE:
         facts = facts._replace(leftovers=await find_leftovers(ctx, ports.cloud, kube, deadline))
-    if previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
+    if ctx.previous.delete_accepted or (ctx.tenant_violations and ctx.goal is Goal.DELETE and may_exist):
         return DeletionState(facts=facts)
     if ctx.policy_failure is not None:
         return DeletionState(Dependents(failure=ctx.policy_failure))
     is_delayed = ctx.now < deletion_requested_at(ctx) + ctx.settings.deletion_delay
     if may_exist and (is_delayed or (facts.deletes_resource and awaited_owner(ctx))):
         return DeletionState(facts=facts)  # what is read now would have to be read again
+    return await _read_dependents(ctx, observation, facts, ObjectLister(cache, kube, deadline), ports, deadline)
+
+
+def _may_exist(ctx: Context, observation: Observation) -> bool:
+    is_only_record = ctx.kind.invocation and ctx.previous.resource_id  # a renamed object may still need it
+    absent = observation.state in (ResourceState.GONE, ResourceState.NOT_OURS) and not is_only_record
+    was_created = bool(ctx.previous.resource_id or ctx.attempt.at or observation.live)
+    return (was_created and not absent) or ctx.as_object.still_in_effect is not None
+
+
+async def _read_dependents(
+    ctx: Context, observation: Observation, facts: DeletionFacts, lister: ObjectLister, ports: Ports, deadline: Deadline
+) -> DeletionState:
+    kube, orphans = ports.kube, ctx.policies.deletion == "orphan"
     dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube, deadline), kube, deadline)
     if dependents.failure is not None:
         return DeletionState(dependents)
-    if ctx.policies.deletion == "orphan":  # the way out of every deadlock: users do not stop it
+    if orphans:  # the way out of every deadlock: users do not stop it
         dependents = Dependents(children=dependents.children)
-    cascades = bool(dependents.children) and not has_cascade_started(previous.raw) and ctx.policies.deletion != "orphan"
-    facts, lister = facts._replace(deletes_children=cascades), ObjectLister(cache, kube, deadline)
-    found = await read_tree(ctx, observation, facts, dependents, lister)
+    cascades = bool(dependents.children) and not has_cascade_started(ctx.previous.raw) and not orphans
+    found = await read_tree(ctx, observation, facts._replace(deletes_children=cascades), dependents, lister)
     if isinstance(found, KubeFailure):
         return DeletionState(Dependents(failure=found))
     return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, lister))

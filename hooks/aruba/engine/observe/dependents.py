@@ -11,6 +11,7 @@ from hooks.aruba.engine.read.relative_search import RelativeSearch
 from hooks.aruba.engine.read.status import is_reconcile_requested
 from hooks.aruba.engine.read.users import objects_of
 from hooks.aruba.model.catalog import refers
+from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import GROUP
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
@@ -65,18 +66,10 @@ class Dependents(NamedTuple):
         return tuple(user for user in self.outside_users if user.kind.source)
 
     def deletable_children(self) -> tuple[OtherObject, ...]:
-        """Returns the children to delete now: a child waits while a sibling of another kind may use it.
-
-        Copies wait for the servers too: if a server cannot be deleted, its volumes remain and need their copies. But
-        they go before a resource with which the cloud may delete their source, such as a registry.
-        """
+        """Returns the children to delete now: a child waits while a sibling of another kind may use it."""
         kinds = {child.kind.names.kind: child.kind for child in self.children}
         deferred = {name for name in kinds if any(refers(kind, name) for other, kind in kinds.items() if other != name)}
-        non_copies = [kind for kind in kinds.values() if kind.source is None and not kind.may_delete]
-        sources = {name: kind.source.to.kind for name, kind in kinds.items() if kind.source and kind.source.to}
-        deferred |= {name for name, source in sources.items() if any(refers(kind, source) for kind in non_copies)}
-        endangering = (kind for kind in kinds.values() if kind.may_delete)
-        deferred |= {str(kind) for kind in endangering if any(refers(kind, source) for source in sources.values())}
+        deferred |= _deferred_for_copies(kinds)
         if not all(kind.deleted_last for kind in kinds.values()):
             deferred |= {name for name, kind in kinds.items() if kind.deleted_last}
         remaining = (child for child in self.children if not child.deleting)
@@ -90,6 +83,19 @@ class Dependents(NamedTuple):
     def need_writes(self) -> bool:
         """Whether a child must be deleted or woken now."""
         return bool(self.deletable_children() or self.waiting_children())
+
+
+def _deferred_for_copies(kinds: dict[str, Kind]) -> set[str]:
+    """Returns the kinds among the children whose deletion waits because of copies.
+
+    Copies wait for the servers: if a server cannot be deleted, its volumes remain and need their copies. But they are
+    deleted before a resource with which the cloud may delete their source, such as a registry.
+    """
+    non_copies = [kind for kind in kinds.values() if kind.source is None and not kind.may_delete]
+    sources = {name: kind.source.to.kind for name, kind in kinds.items() if kind.source and kind.source.to}
+    copies = {name for name, source in sources.items() if any(refers(kind, source) for kind in non_copies)}
+    endangering = (kind for kind in kinds.values() if kind.may_delete)
+    return copies | {str(kind) for kind in endangering if any(refers(kind, source) for source in sources.values())}
 
 
 def _has_finalizer(child: OtherObject) -> bool:

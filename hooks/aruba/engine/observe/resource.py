@@ -91,13 +91,17 @@ async def _look_up(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Observ
     if ctx.path is None:
         return Observation(ResourceState.GONE if ctx.create_mark is CreateMark.INTENT else ResourceState.NOT_CHECKED)
     found = await (_look_up_by_id if ctx.previous.resource_id else _look_up_by_tag)(ctx, ctx.path, cloud, deadline)
-    missing = ctx.goal is Goal.KEEP and found.state is ResourceState.GONE
-    names_other_id = ctx.annotated_id.lower() not in ("", ctx.previous.resource_id.lower())
-    taken = ctx.goal is Goal.KEEP and found.state is ResourceState.NOT_OURS and not ctx.previous.resource_id
-    if names_other_id and (missing or taken or found.state is ResourceState.AMBIGUOUS):
-        # A person said which resource it is.
+    if _prefers_annotated_id(ctx, found.state):
         return await find_annotated_id(ctx, ctx.path, ctx.annotated_id, cloud, deadline)
     return found
+
+
+def _prefers_annotated_id(ctx: Context, state: ResourceState) -> bool:
+    """Whether a person has said which resource it is, after the lookup has found none or several."""
+    missing = ctx.goal is Goal.KEEP and state is ResourceState.GONE
+    taken = ctx.goal is Goal.KEEP and state is ResourceState.NOT_OURS and not ctx.previous.resource_id
+    names_other_id = ctx.annotated_id.lower() not in ("", ctx.previous.resource_id.lower())
+    return names_other_id and (missing or taken or state is ResourceState.AMBIGUOUS)
 
 
 async def _confirm_absent_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: Deadline) -> Observation:
@@ -311,19 +315,26 @@ async def _look_up_by_tag(ctx: Context, path: str, cloud: CloudPort, deadline: D
         since = max(since, ctx.now - MaxAge.TO_CONFIRM)
         listing = await cloud.list_resources(ctx.tenant, path, since, deadline, proof=proof)
     listing = await _fetch_missing_tags(ctx, path, listing, cloud, deadline)
-    if isinstance(listing, Failure) and in_backoff:
-        return Observation(ResourceState.NOT_CHECKED)
     if isinstance(listing, Failure):
-        never_sent = ctx.goal is Goal.DELETE and ctx.create_mark is CreateMark.INTENT
-        return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, listing)
+        return Observation(ResourceState.NOT_CHECKED) if in_backoff else _observe_failed_listing(ctx, listing)
     rows = [row for row in candidate_rows(ctx, listing) if state_of(ctx, row) is not StateClass.GONE]
     found = _check_identified(ctx, path, rows) or _match_by_tag(ctx, rows) or _match_by_name(ctx, rows)
     if found is not None:
         return found._replace(account=listing.account)
-    if in_backoff:
-        return Observation(ResourceState.NOT_CHECKED)
-    if not proof or not listing.complete:
-        return Observation(ResourceState.NOT_FOUND)
+    if in_backoff or not (proof and listing.complete):
+        return Observation(ResourceState.NOT_CHECKED if in_backoff else ResourceState.NOT_FOUND)
+    return await _confirm_absence(ctx, path, listing, tried, cloud, deadline)
+
+
+def _observe_failed_listing(ctx: Context, failure: Failure) -> Observation:
+    never_sent = ctx.goal is Goal.DELETE and ctx.create_mark is CreateMark.INTENT
+    return Observation(ResourceState.GONE) if never_sent else Observation(ResourceState.UNREACHABLE, None, failure)
+
+
+async def _confirm_absence(
+    ctx: Context, path: str, listing: Listing, tried: bool, cloud: CloudPort, deadline: Deadline
+) -> Observation:
+    """Returns `GONE` for a complete listing without the resource, unless it proves nothing or a create must wait."""
     if tried and not (listing.rows and ctx.kind.collection.placeholders):
         failure = await confirm_not_found(ctx, cloud, "", listing.started, deadline)
         if failure is not None:

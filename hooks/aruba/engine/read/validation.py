@@ -104,16 +104,28 @@ def _check_consistency(
         own = spec.get(field.name)
         if field.many or field.overwrites or not isinstance(own, dict):  # a backup fits another volume too
             continue
-        comparable = (o for o in others if not (kind.by_name[o.field].remote or kind.by_name[o.field].within))
-        wrong = [o for o in comparable if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name))]
-        wrong = [o for o in wrong if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))]
-        if wrong:
+        if wrong := _with_other_parent(kind, field, own, others, references):
             text = _describe_mismatch(field.name, _ref_key(own), wrong)
             backups = (o for o in wrong if kind.invocation and o.field == kind.invocation.reference)
             advice = tuple(remedies.DOWNLOAD_BACKUP.advise(backup.subject) for backup in backups)
             yield Violation(_mismatch_rule(kind, _rule_stem(field), wrong), text, advice=advice)
             others = [other for other in others if other not in wrong]
-    for name in must_match:
+    yield from _check_shared_values(kind, spec, others, must_match)
+
+
+def _with_other_parent(
+    kind: Kind, field: FieldSpec, own: Raw, others: list[OtherObject], references: ResolvedRefs
+) -> list[OtherObject]:
+    """Returns the referenced objects whose reference `field` leads to another object than this object's does."""
+    comparable = (o for o in others if not (kind.by_name[o.field].remote or kind.by_name[o.field].within))
+    wrong = (o for o in comparable if o.field != field.name and _leads_elsewhere(own, o.spec.get(field.name)))
+    return [o for o in wrong if not any(_leads_to(o, field, ref) for ref in references.for_field(field.name))]
+
+
+def _check_shared_values(
+    kind: Kind, spec: Raw, others: list[OtherObject], names: Collection[str]
+) -> Iterator[Violation]:
+    for name in names:
         own = spec.get(name)
         wrong = [o for o in others if own and o.spec.get(name) and o.spec[name] != own]
         if name == "tenant" and any(o.kind.owner is None and o.spec.get(name) == own for o in others):

@@ -53,13 +53,9 @@ async def check_takeover(
     `losses` need a confirmation too, but they change no object.
     """
     first_apply = not component.status.inventory
-    tool_managed = {key: live for key, live in existing.live.items() if is_managed_by_other_tool(live)}
-    is_upgrade = first_apply and operation.takeover is not None and operation.takeover.otherChart
-    compares = bool(tool_managed) and not is_upgrade
-    # In the first operation, all objects belong to the takeover. Helm does not mark those in `crds`, for example.
-    compared = (existing.live if first_apply else tool_managed) if compares else {}
+    compared = _objects_to_compare(first_apply, operation, existing)
     # A release that has failed to install, or was uninstalled, has left only some objects.
-    expects_all = compares and first_apply and (operation.takeover is not None or rendered.crds is None)
+    expects_all = compared and first_apply and (operation.takeover is not None or rendered.crds is None)
     missing = [dependent for key, dependent in existing.new.items() if expects_all and key not in existing.live]
     updates = (_diff_update(existing.new[key], live, existing, rollout) for key, live in compared.items())
     differences = await gather_or_fail(updates)
@@ -71,13 +67,26 @@ async def check_takeover(
         if not confirmation.is_given(component):
             return _blocked_outcome(component, losses, differences, confirmation, is_chart=rendered.crds is not None)
     if not any(differences):
-        return _with_finished_jobs(component, missing) if compares and _is_unchanged(operation) else component
-    if operation.takeover and first_apply and operation.stage is OperationStage.DONE:
-        # The release changes after all, so its upgrade hooks must run. The next pass renders for that upgrade.
-        takeover = Takeover(offset=operation.takeover.offset + 1, chartVersion=operation.takeover.chartVersion)
-        upgrade = {"stage": OperationStage.PRE_HOOKS, "startedAt": None, "takeover": takeover}
-        return MUST_STORE._replace(operation=operation.model_copy(update=upgrade))
-    return component
+        return _with_finished_jobs(component, missing) if compared and _is_unchanged(operation) else component
+    return (_restart_as_upgrade(operation) if first_apply else None) or component
+
+
+def _objects_to_compare(first_apply: bool, operation: Operation, existing: NewDependents) -> Mapping[Key, Raw]:
+    """Returns the live objects that a takeover must not change. An upgrade to another chart has none."""
+    tool_managed = {key: live for key, live in existing.live.items() if is_managed_by_other_tool(live)}
+    if not tool_managed or (first_apply and operation.takeover is not None and operation.takeover.otherChart):
+        return {}
+    # In the first operation, all objects belong to the takeover. Helm does not mark those in `crds`, for example.
+    return existing.live if first_apply else tool_managed
+
+
+def _restart_as_upgrade(operation: Operation) -> Result | None:
+    """The release changes after all, so its upgrade hooks must run. The next pass renders for that upgrade."""
+    if not operation.takeover or operation.stage is not OperationStage.DONE:
+        return None
+    takeover = Takeover(offset=operation.takeover.offset + 1, chartVersion=operation.takeover.chartVersion)
+    upgrade = {"stage": OperationStage.PRE_HOOKS, "startedAt": None, "takeover": takeover}
+    return MUST_STORE._replace(operation=operation.model_copy(update=upgrade))
 
 
 async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout) -> str | KubeFailure:

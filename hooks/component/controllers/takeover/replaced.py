@@ -139,9 +139,14 @@ def _lost_settings(
     secret = spec.kubeConfig and spec.kubeConfig.secretRef.name
     if flux.get("kubeConfig") and not (secret and same_namespace and secret == flux.get("kubeConfig.secretRef.name")):
         yield f"not use the kubeconfig of {key} (set spec.kubeConfig)"
+    yield from _other_target(flux, component, spec, is_chart)
+
+
+def _other_target(flux: FluxObject, component: Component, spec: ComponentSpec, is_chart: bool) -> Iterator[str]:
+    """Yields a phrase if the Component has another Namespace or release name than the object of Flux."""
     namespace = (spec.postBuild or PostBuild()).targetNamespace or spec.namespace or component.namespace
     if (flux.kind is HELM_RELEASE or flux.get("targetNamespace")) and namespace != flux.target_namespace:
         field = "spec.namespace" if is_chart else "spec.postBuild.targetNamespace"
-        yield f"use the Namespace {namespace}, but {key} uses {flux.target_namespace} (set {field})"
+        yield f"use the Namespace {namespace}, but {flux.key} uses {flux.target_namespace} (set {field})"
     if flux.kind is HELM_RELEASE and is_chart and (spec.name or component.name) != flux.release_name:
-        yield f"install another release than {flux.release_name} of {key} (set spec.name)"
+        yield f"install another release than {flux.release_name} of {flux.key} (set spec.name)"

@@ -20,7 +20,7 @@ from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import GROUP, OWNER_ID
 from hooks.component.model.own_cluster import OwnCluster
-from hooks.component.model.status import Key
+from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import ClusterClient
 
 
@@ -57,8 +57,7 @@ async def find_foreign_instance(
     if isinstance(owner_and_kinds, KubeFailure):
         return owner_and_kinds
     owner, resources = owner_and_kinds
-    inventory = component.status.inventory
-    crds = [item for item in inventory if item.managedTypes]
+    crds = [item for item in component.status.inventory if item.managedTypes]
     live = await read_live_objects(crds, {}, owner, resources, client, deadline)
     if isinstance(live, KubeFailure):
         return live
@@ -70,7 +69,21 @@ async def find_foreign_instance(
         if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
             cause = f"the server behind {item.key} cannot list its objects"
             return about(item.key, f"{cause}: repair the server, or delete {item.key}")
-    advisor, selector = component.advisor, f"{OWNER_ID}!={owner.label}"
+    return await _describe_foreign_instance(
+        component, deleted, f"{OWNER_ID}!={owner.label}", resources, client, deadline
+    )
+
+
+async def _describe_foreign_instance(
+    component: Component,
+    deleted: list[Item],
+    selector: str,
+    resources: ApiResources,
+    client: ClusterClient,
+    deadline: Deadline,
+) -> Message | KubeFailure | None:
+    """Searches the kinds that the `deleted` objects define, and then those of `spec.additionalManagedTypes`."""
+    advisor = component.advisor
     types = [managed for item in deleted for managed in item.managedTypes]
     found = await find_instance(types, resources, client, deadline, selector)
     if isinstance(found, Key):

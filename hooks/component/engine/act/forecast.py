@@ -21,11 +21,11 @@ from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by, refuses_adoption
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.relatives import read_relatives
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.gitops_annotations import is_paused
-from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key, Phase
 from hooks.kube.dynamic import ClusterClient
 
@@ -120,7 +120,7 @@ def _predict_verb(
         return ""
     if not is_owned_by(live, owner):
         return "refuse to adopt" if refuses_adoption(live, owner, dependent.adoption) else "adopt"
-    if (live["metadata"].get("annotations") or {}).get(DIGEST) != dependent.digest:
+    if applied_digest(live) != dependent.digest:
         recreates = item and may_recreate(dependent, item, live, owner, policies) is Verdict.YES
         return "re-create" if recreates else "update"
     return "" if dependent.digest == ONCE_DIGEST or dependent.tracks_result else _IN_SYNC

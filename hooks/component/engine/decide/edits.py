@@ -27,9 +27,10 @@ from hooks.component.engine.decide.managed_fields import (
     PROTECTION_MANAGER,
     foreign_metadata,
 )
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.model.names import DIGEST, SAP_OPERATOR_NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME
 
 _EXEMPT_MANAGERS = frozenset(
     (SAP_OPERATOR_NAME, PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER, "kubectl-rollout", "aruba-hooks", "kubectl-aruba")
@@ -104,7 +105,7 @@ def find_edits(
 
 def find_overwritten(before: Raw, after: Raw, dependent: Dependent, applied_at: datetime | None) -> list[FieldEdit]:
     """Returns the edits that an update has ended. `before` may have only its metadata."""
-    digests = {(obj["metadata"].get("annotations") or {}).get(DIGEST) for obj in (before, after)}
+    digests = {applied_digest(obj) for obj in (before, after)}
     applied = dependent.body if len(digests) == 1 else None
     remaining = {edit.path for edit in find_edits(after, applied, applied_at, dependent.instructions)}
     ended = (

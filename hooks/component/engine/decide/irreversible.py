@@ -20,6 +20,7 @@ from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.readiness import assess_readiness
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import (
     external_key,
@@ -36,7 +37,6 @@ from hooks.component.model.descriptions import Kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD, SECRET, is_custom
 from hooks.component.model.messages import about
-from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key, Readiness
 
 _AT_ONCE = timedelta(seconds=1)
@@ -129,7 +129,7 @@ def _is_refused(
     if not isinstance(found, ReadinessResult) or found.ready:
         return False
     is_reference = any(reference.field == field.field for reference in (*description.partOf, *description.uses))
-    waits = is_reference and annotations_of(live).get(DIGEST) != dependent.digest
+    waits = is_reference and applied_digest(live) != dependent.digest
     return waits or found.readiness is Readiness.FAILED
 
 

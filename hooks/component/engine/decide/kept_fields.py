@@ -18,15 +18,15 @@ from hooks.component.engine.decide.stateful_sets import (
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.decide.volume_growth import SizeChange, size_changes
 from hooks.component.engine.observe.remains import UNKNOWN_REMAINS
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of, with_pod_annotations
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import STATEFUL_SET
 from hooks.component.model.messages import explain
-from hooks.component.model.names import DIGEST, WANTED_REPLICAS
+from hooks.component.model.names import WANTED_REPLICAS
 from hooks.component.model.status import Item
 
 
@@ -49,7 +49,7 @@ def with_kept_fields(dependent: Dependent, item: Item | None, snapshot: Snapshot
         before = reconstruct_predecessor(manifest.body, item, remains, rolls_back)
         manifest = _as_replacement(manifest, item, before)
     wanted = with_live_values(with_scaled_replicas(manifest, before, snapshot.related.scale_targets), before)
-    is_unchanged = live is None or annotations_of(live).get(DIGEST) == manifest.digest
+    is_unchanged = live is None or applied_digest(live) == manifest.digest
     kept = _with_grown_fields(wanted, before, snapshot) if is_unchanged else wanted
     if not is_stateful_set:
         return KeptManifest(kept)

@@ -170,24 +170,28 @@ def reclaim_fields(live: Raw, dependent: Dependent) -> list[Raw] | None:
     if not reclaimed:
         return None
     own = next((entry for entry in entries if is_own_entry(entry)), None)
-    fields: Raw = (own or {}).get("fieldsV1") or {}
+    fields = _fields_at(own or {})
     for entry in reclaimed:
-        fields = merge_fields(fields, without_empty_metadata(entry.get("fieldsV1") or {}))
+        fields = merge_fields(fields, without_empty_metadata(_fields_at(entry)))
     if live.get("kind") == "Secret" and "f:stringData" in fields:  # what an apply has put there is stored in `data`
         string_data = fields["f:stringData"]
         other_fields = {name: value for name, value in fields.items() if value is not string_data}
         fields = merge_fields(other_fields, {"f:data": string_data})
     merged = {**(own or reclaimed[-1]), "manager": SAP_OPERATOR_NAME, "operation": "Apply", "fieldsV1": fields}
     others = [entry for entry in entries if entry is not own and entry not in reclaimed]
-    # An apply removes no field that another manager shares.
+    return [merged, *_with_protection(others, reclaimed[-1], live, dependent)]
+
+
+def _with_protection(entries: list[Raw], template: Raw, live: Raw, dependent: Dependent) -> list[Raw]:
+    """Gives foreign labels and annotations a second manager, because an apply removes no field that is shared."""
     kept = {f"f:{part}": foreign_metadata(live, part, dependent.instructions, dependent.body) for part in _PARTS}
     protected: Raw = {part: {f"f:{name}": {} for name in names} for part, names in kept.items() if names}
-    if protected:
-        earlier = [entry for entry in others if entry.get("manager") == PROTECTION_MANAGER]
-        owned = reduce(merge_fields, (entry.get("fieldsV1") or {} for entry in earlier), {"f:metadata": protected})
-        protecting = {**reclaimed[-1], "manager": PROTECTION_MANAGER, "operation": "Update", "fieldsV1": owned}
-        others = [*(entry for entry in others if entry not in earlier), protecting]
-    return [merged, *others]
+    if not protected:
+        return entries
+    earlier = [entry for entry in entries if entry.get("manager") == PROTECTION_MANAGER]
+    owned = reduce(merge_fields, map(_fields_at, earlier), {"f:metadata": protected})
+    protecting = {**template, "manager": PROTECTION_MANAGER, "operation": "Update", "fieldsV1": owned}
+    return [*(entry for entry in entries if entry not in earlier), protecting]
 
 
 def _preserve_scale_and_restart(entries: list[Raw], live: Raw) -> list[Raw]:
@@ -232,7 +236,12 @@ def _should_reclaim(entry: Raw, policy: UpdatePolicy, live: Raw) -> bool:
         return False
     if manager == SAP_OPERATOR_NAME or _is_of_other_tool(entry, live):
         return True
-    return policy is not UpdatePolicy.SSA_MERGE and manager.startswith(KUBECTL_PREFIX)
+    return reclaims_from_kubectl(policy) and manager.startswith(KUBECTL_PREFIX)
+
+
+def reclaims_from_kubectl(policy: UpdatePolicy | None) -> bool:
+    """Says whether an apply takes over the fields of kubectl, and so removes those that the manifest lacks."""
+    return policy is not UpdatePolicy.SSA_MERGE
 
 
 def merge_fields(left: Raw, right: Raw) -> Raw:

@@ -11,6 +11,7 @@ from typing import Any
 
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.observe.remains import Remains
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.engine.read.workloads import (
@@ -23,9 +24,7 @@ from hooks.component.engine.read.workloads import (
     requested_size,
     values_at,
 )
-from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import STATEFUL_SET, deletes_pvcs
-from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, StatefulSetRecord
 
 WHEN_SCALED = ("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
@@ -40,7 +39,7 @@ def record_stateful_set(
     if live is None or dependent.key[:2] != STATEFUL_SET:
         return last
     replicas, start = (last.manifestReplicas, last.manifestStart) if last else (None, None)
-    if annotations_of(live).get(DIGEST) == dependent.digest:
+    if applied_digest(live) == dependent.digest:
         wanted = ordinals_of(dependent.body)
         replicas = min(replicas or 0, len(wanted)) if rolls_back else len(wanted)
         start = None if rolls_back and start != wanted.start else wanted.start

@@ -14,6 +14,7 @@ from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import merge_fields, without_path
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.remains import numbered
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.engine.read.workloads import (
@@ -25,8 +26,7 @@ from hooks.component.engine.read.workloads import (
     quantity_or_zero,
     requested_size,
 )
-from hooks.component.model.helm import annotations_of
-from hooks.component.model.names import DIGEST, RESTARTED_FOR, SAP_OPERATOR_NAME
+from hooks.component.model.names import RESTARTED_FOR, SAP_OPERATOR_NAME
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import CarriedFields, Key
 
@@ -64,7 +64,7 @@ def size_changes(manifest: Raw, live: Raw) -> list[SizeChange]:
 
 def needs_growth_check(dependent: Dependent, live: Raw) -> bool:
     """Says whether the next update of a StatefulSet changes a size. With the policy Recreate, it is simply deleted."""
-    is_updated = annotations_of(live).get(DIGEST) != dependent.digest and not (dependent.create_only or is_paused(live))
+    is_updated = applied_digest(live) != dependent.digest and not (dependent.create_only or is_paused(live))
     if not is_updated or is_deleting(live) or dependent.update is UpdatePolicy.RECREATE:
         return False
     return bool(size_changes(with_live_values(dependent, live).body, live))

@@ -29,6 +29,7 @@ from hooks.component.engine.decide.protection import (
     may_delete,
 )
 from hooks.component.engine.decide.pruning import PrunePlanner
+from hooks.component.engine.decide.reapply import is_exempt_from_reapply, reapply_time
 from hooks.component.engine.decide.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.restarts import has_new_config
@@ -50,7 +51,7 @@ from hooks.component.engine.observe.ownership import (
     refuses_adoption,
 )
 from hooks.component.engine.observe.readiness import without_deletion
-from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.annotations import applied_digest, own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import ignores_drift, is_paused
 from hooks.component.engine.read.status_hints import HintFault
@@ -58,8 +59,8 @@ from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model import remedies
 from hooks.component.model.kinds import STATEFUL_SET, has_ttl
 from hooks.component.model.messages import about, explain, object_wait
-from hooks.component.model.names import DIGEST, OWNER_ID
-from hooks.component.model.policies import DeletePolicy, ReconcilePolicy, UpdatePolicy
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
 _UNREADY = (Readiness.IN_PROGRESS, Readiness.FAILED)
@@ -70,12 +71,7 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     """Returns the next steps. An object is only created if the stored inventory already had a record that needs it."""
     recorded = {item.key for item in inventory if item.is_needed}
     new = [dependent for key, dependent in snapshot.dependents.items() if key not in recorded]
-    live, owner = snapshot.live, snapshot.owner
-    existing = (obj for obj in new if obj.key in live and not uses_shared_crd(obj, live[obj.key], owner))
-    conflicts = (live[obj.key] for obj in existing if refuses_adoption(live[obj.key], owner, obj.adoption))
-    if faults := describe_conflicts(conflicts, owner, snapshot.advisor):
-        return Plan(tuple(inventory), faults=faults)
-    if faults := tuple(about(key, growth.refusal) for key, growth in snapshot.related.growth.items() if growth.refusal):
+    if faults := _find_faults(new, snapshot):
         return Plan(tuple(inventory), faults=faults)
     records = update_records(inventory, snapshot)
     planner = _WavePlanner(records, snapshot)
@@ -92,6 +88,15 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     pruner = PrunePlanner(records if snapshot.policies.rolls_back else without_rollback_marks(records), snapshot)
     pruner.remarks += planner.remarks
     return pruner.plan_pruning()._replace(waves_ready=True)
+
+
+def _find_faults(new: Sequence[Dependent], snapshot: Snapshot) -> tuple[Message, ...]:
+    """Returns what prevents every write: new objects that must not be adopted, or else volumes that cannot grow."""
+    live, owner = snapshot.live, snapshot.owner
+    existing = (obj for obj in new if obj.key in live and not uses_shared_crd(obj, live[obj.key], owner))
+    conflicts = (live[obj.key] for obj in existing if refuses_adoption(live[obj.key], owner, obj.adoption))
+    refusals = (about(key, growth.refusal) for key, growth in snapshot.related.growth.items() if growth.refusal)
+    return describe_conflicts(conflicts, owner, snapshot.advisor) or tuple(refusals)
 
 
 class _WavePlanner(PlanBuilder):
@@ -148,7 +153,7 @@ class _WavePlanner(PlanBuilder):
         recorded = False
         for job in self._in_scope:
             item, live = self._records[job.key], self._snapshot.live.get(job.key)
-            if job.tracks_result and live and not _has_run(item) and _live_digest(live) == job.digest:
+            if job.tracks_result and live and not _has_run(item) and applied_digest(live) == job.digest:
                 found = self._snapshot.readiness(without_deletion(live), self._snapshot.now)
                 if not isinstance(found, HintFault) and (found.ready or found.readiness is Readiness.FAILED):
                     result = {"phase": Phase.READY} if found.ready else {"failedIn": self._snapshot.attempt_id}
@@ -244,7 +249,7 @@ class _WavePlanner(PlanBuilder):
             self._write(WriteAction.DELETE, Phase.UPDATING, dependent, live)
             self._carry_in_last_step(dependent.body, dependent.body)
             return
-        if _live_digest(live) == dependent.digest or is_managed_by_other_tool(live):
+        if applied_digest(live) == dependent.digest or is_managed_by_other_tool(live):
             dependent = without_fields_of_controllers(dependent, live)
         self._write(WriteAction.UPDATE, Phase.UPDATING, dependent, live)
         if verdict is Verdict.AFTER_CONSENT:
@@ -299,16 +304,20 @@ class _WavePlanner(PlanBuilder):
 
     def _is_in_sync(self, dependent: Dependent, item: Item, live: Raw) -> bool:
         """Says whether the object has the wanted manifest, and whether it is not yet time to apply it again."""
-        if _live_digest(live) != dependent.digest or has_new_config(dependent, live):
+        if applied_digest(live) != dependent.digest or has_new_config(dependent, live):
             return False
         if item.lastAppliedAt is None:  # the reply of the pass that wrote the object was lost
             if is_owned_by(live, self._snapshot.owner):
                 self._update_record(dependent.key, lastAppliedAt=self._snapshot.now)
                 return True
             return False
-        no_reapply = dependent.reconcile is ReconcilePolicy.ONCE or dependent.tracks_result or ignores_drift(live)
-        no_reapply = no_reapply or drops_stored_version(dependent, live)
-        return no_reapply or (not item.due and self._snapshot.now < item.lastAppliedAt + dependent.reapply_interval)
+        if (
+            is_exempt_from_reapply(dependent.reconcile, live)
+            or dependent.tracks_result
+            or drops_stored_version(dependent, live)
+        ):
+            return True
+        return reapply_time(item, dependent.reapply_interval, self._snapshot.now) is not None
 
     def _needs_adoption(self, item: Item, live: Raw) -> bool:
         """Says whether the adoption policy applies: always for another owner, and without one until our first write."""
@@ -360,7 +369,7 @@ def may_recreate(
     A finished Job with a TTL is re-created, because Kubernetes would soon delete it anyway.
     """
     recreates = dependent.update is UpdatePolicy.RECREATE or (has_ttl(live) and _has_ended(live))
-    unchanged = _live_digest(live) == dependent.digest
+    unchanged = applied_digest(live) == dependent.digest
     if not recreates or unchanged or not is_owned_by(live, owner) or is_managed_by_other_tool(live):
         return Verdict.NO
     verdict = may_delete(DeleteReason.RECREATE, item, live, policies, dependent.body, pvcs)
@@ -376,7 +385,3 @@ def _has_run(item: Item) -> bool:
 def _has_ended(job: Raw) -> bool:
     conditions = conditions_by_type((job.get("status") or {}).get("conditions"))
     return any(conditions.get(name, {}).get("status") == "True" for name in ("Complete", "Failed"))
-
-
-def _live_digest(live: Raw) -> object:
-    return (live["metadata"].get("annotations") or {}).get(DIGEST)

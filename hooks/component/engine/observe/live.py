@@ -16,6 +16,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.kinds import CRD, covers_kind
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key, ManagedType, Phase
@@ -57,19 +58,12 @@ async def read_live_objects(
     """
     versions = {(item.group, item.kind): item.version for item in inventory}
     versions |= {(key.group, key.kind): obj.version for key, obj in dependents.items()}
-    served: dict[tuple[str, str], ApiResource] = {}
-    for (group, kind), version in versions.items():
-        resource = resources.find_any_version(group, kind, version)
-        if resource is not None:
-            served[group, kind] = resource
-    recorded: dict[tuple[str, str], list[Key]] = {}
-    for item in inventory:
-        recorded.setdefault((item.group, item.kind), []).append(item.key)
+    found_kinds = ((kind, resources.find_any_version(*kind, version)) for kind, version in versions.items())
+    served = {kind: resource for kind, resource in found_kinds if resource is not None}
     full_kinds = {key[:2] for key, obj in dependents.items() if obj.corrects_drift or obj.ignored} | {*custom_kinds}
     reader = _LiveReader(client, owner, full_kinds, deadline)
-    unwritten = {item.key for item in filter(_is_unwritten, inventory) if item.key in absent and item.key in dependents}
-    to_list = [kind for kind, keys in recorded.items() if kind in served and not unwritten.issuperset(keys)]
-    lists = await gather_or_fail(reader.list_owned(served[kind], recorded[kind]) for kind in to_list)
+    to_list = _keys_to_list(inventory, dependents, absent).items()
+    lists = await gather_or_fail(reader.list_owned(served[kind], keys) for kind, keys in to_list if kind in served)
     if isinstance(lists, KubeFailure):
         return lists
     live = {Key.of(found): found for listing in lists for found in listing}
@@ -78,12 +72,30 @@ async def read_live_objects(
     if isinstance(by_name, KubeFailure):
         return by_name
     live |= by_name
+    unserved = {kind: version for kind, version in versions.items() if kind not in served}
+    return _check_discovery(unserved, resources, inventory, live) or live
+
+
+def _keys_to_list(
+    inventory: Sequence[Item], dependents: Container[Key], absent: Container[Key]
+) -> dict[GroupKind, list[Key]]:
+    """Returns the recorded objects by kind, without the kinds whose objects are all still to be created."""
+    recorded: dict[GroupKind, list[Key]] = {}
+    for item in inventory:
+        recorded.setdefault(item.key[:2], []).append(item.key)
+    unwritten = {item.key for item in filter(_is_unwritten, inventory) if item.key in absent and item.key in dependents}
+    return {kind: keys for kind, keys in recorded.items() if not unwritten.issuperset(keys)}
+
+
+def _check_discovery(
+    unserved: Mapping[GroupKind, str], resources: ApiResources, inventory: Sequence[Item], live: Mapping[Key, Raw]
+) -> KubeFailure | None:
+    """Returns a failure if a kind may only seem to be unserved, because its API is down."""
     gone_types = [entry for item in inventory if _is_deleted(item, live.get(item.key)) for entry in item.managedTypes]
-    for (group, kind), version in versions.items():
-        api_down = group in resources.unavailable and (group, kind) not in served
-        if api_down and not covers_kind(gone_types, group, version, kind):
+    for (group, kind), version in unserved.items():
+        if group in resources.unavailable and not covers_kind(gone_types, group, version, kind):
             return KubeFailure(f"API discovery is currently unavailable for {kind} in {group}")
-    return live
+    return None
 
 
 def _is_deleted(item: Item, live: Raw | None) -> bool:

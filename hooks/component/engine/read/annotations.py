@@ -8,10 +8,11 @@ from typing import TypeVar
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_duration
-from hooks.component.engine.read.gitops_annotations import forbids_deletion
+from hooks.component.engine.read.gitops_annotations import forbids_deletion, is_skipped, update_policy
 from hooks.component.model.faults import format_value
-from hooks.component.model.names import DELETE_POLICY
-from hooks.component.model.policies import DeletePolicy, P, read_policy
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.names import DELETE_POLICY, DIGEST, MOVED, UPDATE_POLICY
+from hooks.component.model.policies import DeletePolicy, P, UpdatePolicy, read_policy
 
 MIN_WAVE, MAX_WAVE = -32768, 32767
 """Range of waves."""
@@ -38,6 +39,13 @@ class AnnotationReader:
 
     def interval(self, name: str, default: timedelta) -> timedelta:
         return self._read(name, read_interval, default)
+
+    def is_unmanaged(self, manifest: Raw) -> bool:
+        return self.flag(MOVED) or is_skipped(manifest)
+
+    def update_policy(self, manifest: Raw, default: UpdatePolicy) -> UpdatePolicy:
+        """Our annotation wins over those of other tools."""
+        return self.policy(UPDATE_POLICY, update_policy(manifest) or default)
 
     def _read(self, name: str, parse: Callable[[str], T | None], default: T) -> T:
         text = self._values.get(name, "").strip()
@@ -71,6 +79,11 @@ def own_delete_policy(obj: Raw) -> DeletePolicy | None:
     if on_apply:
         return DeletePolicy.ORPHAN if on_delete else DeletePolicy.ORPHAN_ON_APPLY
     return DeletePolicy.ORPHAN_ON_DELETE if on_delete else own
+
+
+def applied_digest(live: Raw) -> object:
+    """Returns the digest of the manifest that was last applied to a live object."""
+    return annotations_of(live).get(DIGEST)
 
 
 def _parse_order(text: str) -> int:

@@ -13,7 +13,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.read.annotations import AnnotationReader, own_delete_policy, read_interval
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
-from hooks.component.engine.read.gitops_annotations import ARGO_HOOK, is_create_only, is_skipped, update_policy
+from hooks.component.engine.read.gitops_annotations import ARGO_HOOK, is_create_only
 from hooks.component.engine.read.ignore_rules import pointers_for
 from hooks.component.engine.read.known_kinds import KindDefinition, KnownKinds, Scope, UnknownKind, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest, read_manifest
@@ -242,7 +242,7 @@ def _build_dependent(
         digest=digest,
         adoption=reader.policy(names.ADOPTION_POLICY, defaults.adoption),
         reconcile=reconcile,
-        update=reader.policy(names.UPDATE_POLICY, update_policy(body) or defaults.update),
+        update=reader.update_policy(body, defaults.update),
         delete=own_delete_policy(body) or delete,
         apply_order=reader.order(names.APPLY_ORDER) or 0,
         delete_order=reader.order(names.DELETE_ORDER) or 0,
@@ -250,7 +250,7 @@ def _build_dependent(
         reapply_interval=reader.interval(names.REAPPLY_INTERVAL, defaults.reapply_interval),
         managed_types=(definition.managed,) if definition else (),
         corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not tracks_result,
-        unmanaged=reader.flag(names.MOVED) or is_skipped(body),
+        unmanaged=reader.is_unmanaged(body),
         tracks_result=tracks_result,
         ignored=pointers_for(key, defaults.ignored),
         create_only=is_create_only(body),
