@@ -1,5 +1,7 @@
 """The values that the charts of all operators have. The shared templates read them."""
 
+from collections.abc import Callable
+
 from hooks.common.kube_types.objects import Raw
 from hooks.manifests.chart_values_files import ChartValue
 from hooks.manifests.controllers import RESYNC_PERIOD
@@ -37,6 +39,19 @@ def one_of(*choices: str) -> Schema:
     return {"type": "string", "enum": list(choices)}
 
 
+def flag_value(path: str, default: bool, description: str) -> ChartValue:
+    return ChartValue(path, default, BOOLEAN, description)
+
+
+def _empty_value(schema: Schema, empty: Callable[[], object]) -> Callable[[str, str], ChartValue]:
+    """Returns a function that declares a value which is empty by default, from its path and its description."""
+    return lambda path, description: ChartValue(path, empty(), schema, description)
+
+
+name_value, text_value = _empty_value(NAME, str), _empty_value(STRING, str)
+list_value, text_map_value = _empty_value(_LIST, list), _empty_value(STRING_MAP, dict)
+
+
 def probe_values(section: str, subject: str) -> tuple[ChartValue, ...]:
     """The defaults are in the templates, so that `helm upgrade --reuse-values` from an older chart gets them too."""
     return tuple(
@@ -52,25 +67,19 @@ def probe_values(section: str, subject: str) -> tuple[ChartValue, ...]:
 def image_and_name_values(chart: str) -> tuple[ChartValue, ...]:
     sample = f"registry.example/team/{chart}"
     return (
-        ChartValue("enabled", True, BOOLEAN, "for the `condition` of a parent chart; this chart ignores it"),
-        ChartValue(
+        flag_value("enabled", True, "for the `condition` of a parent chart; this chart ignores it"),
+        text_value(
             "image.registry",
-            "",
-            STRING,
             "registry, if `repository` has none, or a mirror that replaces the host of the released image; "
             "`global.imageRegistry` overrides it",
         ),
-        ChartValue(
+        text_value(
             "image.repository",
-            "",
-            STRING,
             f"image that you built with `make image`, such as `{sample}`. **Required**, unless the chart is from a "
             "release: its default is the annotation `image` in Chart.yaml",
         ),
-        ChartValue(
+        text_value(
             "image.tag",
-            "",
-            STRING,
             "tag of the image; default: the chart's appVersion, or without `repository` the released digest",
         ),
         ChartValue(
@@ -83,15 +92,12 @@ def image_and_name_values(chart: str) -> tuple[ChartValue, ...]:
         ChartValue(
             "image.pullPolicy", "IfNotPresent", one_of("Always", "IfNotPresent", "Never"), "pull policy of the image"
         ),
-        ChartValue(
-            "image.pullSecrets",
-            [],
-            _LIST,
-            "Secrets for pulling the image, each as `{name: …}`; adds to `global.imagePullSecrets`",
+        list_value(
+            "image.pullSecrets", "Secrets for pulling the image, each as `{name: …}`; adds to `global.imagePullSecrets`"
         ),
-        ChartValue("nameOverride", "", NAME, f"name of the chart's objects; default: `{chart}-hooks`"),
-        ChartValue("fullnameOverride", "", NAME, "like `nameOverride`, and takes precedence"),
-        ChartValue("commonLabels", {}, STRING_MAP, "additional labels of all objects, except CRDs and `extraObjects`"),
+        name_value("nameOverride", f"name of the chart's objects; default: `{chart}-hooks`"),
+        name_value("fullnameOverride", "like `nameOverride`, and takes precedence"),
+        text_map_value("commonLabels", "additional labels of all objects, except CRDs and `extraObjects`"),
         ChartValue(
             "extraObjects",
             [],
@@ -115,10 +121,8 @@ AUTH_VALUES = (
         "`none`: the webhooks accept calls without authentication. If empty, a token or client certificates are "
         "**required**",
     ),
-    ChartValue(
+    name_value(
         "hookAuth.token.existingSecret",
-        "",
-        NAME,
         "Secret in the release's namespace with the bearer token that Metacontroller sends",
     ),
     ChartValue("hookAuth.token.key", "token", {**KEY, "minLength": 1}, "key in that Secret; it holds a single token"),
@@ -128,14 +132,12 @@ AUTH_VALUES = (
         KEY,
         "key in that Secret with all tokens that the webhooks accept, one per line; needed to replace a token",
     ),
-    ChartValue(
+    name_value(
         "hookAuth.clientCertificate.existingSecret",
-        "",
-        NAME,
         "Secret with Metacontroller's client certificate, `tls.crt` and `tls.key`; requires `tls.existingSecret`",
     ),
-    ChartValue("hookAuth.clientCertificate.ca.configMap", "", NAME, "ConfigMap with the CA of the client certificate"),
-    ChartValue("hookAuth.clientCertificate.ca.secret", "", NAME, "Secret with that CA, instead of a ConfigMap"),
+    name_value("hookAuth.clientCertificate.ca.configMap", "ConfigMap with the CA of the client certificate"),
+    name_value("hookAuth.clientCertificate.ca.secret", "Secret with that CA, instead of a ConfigMap"),
     ChartValue(
         "hookAuth.clientCertificate.ca.key", "ca.crt", {**KEY, "minLength": 1}, "key in that ConfigMap or Secret"
     ),
@@ -145,23 +147,17 @@ AUTH_VALUES = (
         {"type": ["string", "integer"], "pattern": r"^[-._a-zA-Z0-9]*$"},
         "any string; change it after you replace a token or certificate, so that Metacontroller reads the new one",
     ),
-    ChartValue(
-        "tls.existingSecret",
-        "",
-        NAME,
-        "Secret with the webhooks' certificate, `tls.crt` and `tls.key`; enables TLS on port 8443",
+    name_value(
+        "tls.existingSecret", "Secret with the webhooks' certificate, `tls.crt` and `tls.key`; enables TLS on port 8443"
     ),
-    ChartValue(
-        "tls.ca", "", STRING, "CA of that certificate, in PEM, for Metacontroller; if empty, it trusts only public CAs"
-    ),
-    ChartValue("tls.certManager.enabled", False, BOOLEAN, "get that certificate from cert-manager; requires `tls.ca`"),
-    ChartValue("tls.certManager.issuerRef.name", "", NAME, "issuer that signs it"),
+    text_value("tls.ca", "CA of that certificate, in PEM, for Metacontroller; if empty, it trusts only public CAs"),
+    flag_value("tls.certManager.enabled", False, "get that certificate from cert-manager; requires `tls.ca`"),
+    name_value("tls.certManager.issuerRef.name", "issuer that signs it"),
     ChartValue("tls.certManager.issuerRef.kind", "Issuer", STRING, "kind of the issuer, such as `ClusterIssuer`"),
     ChartValue("tls.certManager.issuerRef.group", "cert-manager.io", STRING, "API group of the issuer"),
-    ChartValue(
+    flag_value(
         "compositeControllers.enabled",
         True,
-        BOOLEAN,
         "create a CompositeController for each kind, so that Metacontroller calls the webhooks",
     ),
     ChartValue(
@@ -196,78 +192,62 @@ def pod_values(resources: Raw, replicas_note: str) -> tuple[ChartValue, ...]:
             "security context of the Pods; the default satisfies Pod Security `restricted`",
         ),
         *probe_values("controller", "the container's"),
-        ChartValue("controller.nodeSelector", {}, STRING_MAP, "node selector of the Pods"),
-        ChartValue("controller.tolerations", [], _LIST, "tolerations of the Pods"),
+        text_map_value("controller.nodeSelector", "node selector of the Pods"),
+        list_value("controller.tolerations", "tolerations of the Pods"),
         ChartValue("controller.affinity", {}, _MAP, "affinity of the Pods"),
-        ChartValue(
+        list_value(
             "controller.topologySpreadConstraints",
-            [],
-            _LIST,
             "topology spread constraints of the Pods; default: on different nodes if possible",
         ),
-        ChartValue("controller.priorityClassName", "", NAME, "priority class of the Pods"),
-        ChartValue("controller.runtimeClassName", "", NAME, "runtime class of the Pods"),
+        name_value("controller.priorityClassName", "priority class of the Pods"),
+        name_value("controller.runtimeClassName", "runtime class of the Pods"),
         ChartValue("controller.dnsPolicy", "", one_of("", "ClusterFirst", "Default", "None"), "DNS policy of the Pods"),
         ChartValue("controller.dnsConfig", {}, _MAP, "DNS configuration of the Pods"),
-        ChartValue("controller.hostAliases", [], _LIST, "additional entries in /etc/hosts of the Pods"),
+        list_value("controller.hostAliases", "additional entries in /etc/hosts of the Pods"),
         ChartValue("controller.revisionHistoryLimit", 10, integer(0, 1000), "number of old ReplicaSets to retain"),
-        ChartValue("controller.deploymentAnnotations", {}, STRING_MAP, "annotations of the Deployment"),
-        ChartValue(
-            "controller.podAnnotations", {}, STRING_MAP, "annotations of the Pods, for example for a Vault agent"
-        ),
-        ChartValue("controller.podLabels", {}, STRING_MAP, "additional labels of the Pods"),
-        ChartValue(
+        text_map_value("controller.deploymentAnnotations", "annotations of the Deployment"),
+        text_map_value("controller.podAnnotations", "annotations of the Pods, for example for a Vault agent"),
+        text_map_value("controller.podLabels", "additional labels of the Pods"),
+        list_value(
             "controller.extraEnv",
-            [],
-            _LIST,
             "additional environment variables; settings in the ConfigMap and Secrets override them",
         ),
-        ChartValue("controller.extraVolumes", [], _LIST, "additional volumes of the Pods"),
-        ChartValue("controller.extraVolumeMounts", [], _LIST, "additional volume mounts of the container"),
-        ChartValue(
+        list_value("controller.extraVolumes", "additional volumes of the Pods"),
+        list_value("controller.extraVolumeMounts", "additional volume mounts of the container"),
+        flag_value(
             "podDisruptionBudget.enabled",
             True,
-            BOOLEAN,
             "create a PodDisruptionBudget, so that only one Pod is evicted at a time",
         ),
     )
 
 
 ACCOUNT_VALUES = (
-    ChartValue("serviceAccount.create", True, BOOLEAN, "create the operator's ServiceAccount"),
-    ChartValue(
+    flag_value("serviceAccount.create", True, "create the operator's ServiceAccount"),
+    name_value(
         "serviceAccount.name",
-        "",
-        NAME,
         "name of the ServiceAccount; default: the name of the chart's objects, or `default` if `create` is false",
     ),
-    ChartValue("serviceAccount.annotations", {}, STRING_MAP, "annotations of the ServiceAccount"),
-    ChartValue(
+    text_map_value("serviceAccount.annotations", "annotations of the ServiceAccount"),
+    flag_value(
         "serviceAccount.automount",
         True,
-        BOOLEAN,
         "mount the ServiceAccount's token; the operator needs it to call the Kubernetes API",
     ),
-    ChartValue(
-        "rbac.create",
-        True,
-        BOOLEAN,
-        "create the ClusterRoles of the operator and of Metacontroller, and bind the operator's",
+    flag_value(
+        "rbac.create", True, "create the ClusterRoles of the operator and of Metacontroller, and bind the operator's"
     ),
 )
 
 NETWORK_VALUES = (
-    ChartValue(
+    flag_value(
         "networkPolicy.enabled",
         True,
-        BOOLEAN,
         "create a NetworkPolicy that allows webhook calls only from Metacontroller's Namespace",
     ),
-    ChartValue("networkPolicy.hooksFrom", [], _LIST, "additional NetworkPolicy peers that may call the webhooks"),
-    ChartValue(
+    list_value("networkPolicy.hooksFrom", "additional NetworkPolicy peers that may call the webhooks"),
+    list_value(
         "networkPolicy.metricsFrom",
-        [],
-        _LIST,
         "NetworkPolicy peers that may read metrics and health; if empty, only the kubelet's probes get through",
     ),
     ChartValue(
@@ -276,26 +256,23 @@ NETWORK_VALUES = (
         one_of("ClusterIP", "NodePort", "LoadBalancer"),
         "type of the Service for metrics",
     ),
-    ChartValue("serviceMonitor.enabled", False, BOOLEAN, "create a ServiceMonitor for the Prometheus operator"),
+    flag_value("serviceMonitor.enabled", False, "create a ServiceMonitor for the Prometheus operator"),
     ChartValue("serviceMonitor.interval", "30s", STRING, "scrape interval"),
-    ChartValue(
-        "serviceMonitor.labels",
-        {},
-        STRING_MAP,
-        "additional labels of the ServiceMonitor, if your Prometheus selects by label",
+    text_map_value(
+        "serviceMonitor.labels", "additional labels of the ServiceMonitor, if your Prometheus selects by label"
     ),
 )
 
 ALERTING_VALUES = (
-    ChartValue("prometheusRule.enabled", False, BOOLEAN, "create a PrometheusRule with the alerts"),
-    ChartValue("prometheusRule.labels", {}, STRING_MAP, "additional labels of the PrometheusRule"),
+    flag_value("prometheusRule.enabled", False, "create a PrometheusRule with the alerts"),
+    text_map_value("prometheusRule.labels", "additional labels of the PrometheusRule"),
     ChartValue(
         "prometheusRule.docsURL",
         "",
         URL,
         "address at which your copy of the folder `docs` can be browsed; each alert's `runbook_url` then links to it",
     ),
-    ChartValue("dashboard.enabled", False, BOOLEAN, "create a ConfigMap with the dashboard for Grafana"),
+    flag_value("dashboard.enabled", False, "create a ConfigMap with the dashboard for Grafana"),
     ChartValue(
         "dashboard.labels", {"grafana_dashboard": "1"}, STRING_MAP, "labels by which Grafana finds that ConfigMap"
     ),

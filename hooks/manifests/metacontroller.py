@@ -5,7 +5,7 @@ and only that of a subchart can be switched off.
 """
 
 from hooks.common.kube_types.objects import Raw
-from hooks.manifests.chart_values import BOOLEAN, NAME, STRING, probe_values
+from hooks.manifests.chart_values import NAME, STRING, flag_value, name_value, probe_values
 from hooks.manifests.chart_values_files import ChartValue
 from hooks.manifests.yaml_writer import banner, render_manifest
 
@@ -16,10 +16,9 @@ _SCOPES = (("CompositeController", "Cluster"), ("DecoratorController", "Cluster"
 """Metacontroller watches all three kinds, even if there are no objects of them."""
 
 METACONTROLLER_VALUES = (
-    ChartValue(
+    flag_value(
         "metacontroller.enabled",
         False,
-        BOOLEAN,
         "install Metacontroller in the release's namespace; only for a cluster that has none",
     ),
     ChartValue("metacontroller.image.registry", "ghcr.io", STRING, "registry of Metacontroller's image"),
@@ -69,10 +68,8 @@ METACONTROLLER_VALUES = (
         {**NAME, "minLength": 1},
         "Namespace of a Metacontroller that this chart does not install",
     ),
-    ChartValue(
+    name_value(
         "metacontroller.serviceAccount",
-        "",
-        NAME,
         "ServiceAccount of that Metacontroller, if the chart must grant it permissions; usually not needed",
     ),
     ChartValue("metacontroller.global", None, {"type": "object"}, "set by Helm; ignored", in_values_file=False),

@@ -23,23 +23,25 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
         kubectl = Kubectl(endpoints.kubeconfig)
         file = write_shuffled(folder, seed)
         view.announce(f"kubectl apply -f {MANIFESTS} (one apply, random order)")
-        start = clock.monotonic()
-        view.print_output(await kubectl("apply", "-f", str(file)))
-        active = await view.wait_until(kubectl, all_active(_count_manifests()), start, "not all objects became Active")
+        active, create_time = await view.run_step(
+            kubectl, ("apply", "-f", str(file)), all_active(_count_manifests()), "not all objects became Active"
+        )
         view.print_values(resource_ids(active))
-        create_time = clock.monotonic() - start
 
         view.announce("kubectl delete projects.arubacloud.com shop (deletes everything that belongs to it)")
-        start = clock.monotonic()
-        view.print_output(await kubectl("delete", "projects.arubacloud.com", "shop", "--wait=false"))
-        await view.wait_until(kubectl, all_deleted(endpoints), start, "not everything was deleted")
-        delete_time = clock.monotonic() - start
+        delete_time = await delete_all(view, kubectl, endpoints, "projects.arubacloud.com")
         stats = await fetch_statistics(endpoints)
         view.announce("Summary")
         view.print_values(format_summary(create_time, delete_time, stats), width=18)
     check_statistics(stats, _count_manifests())
     view.announce("demo: everything went as expected, and no process is left running")
     return 0
+
+
+async def delete_all(view: DemoView, kubectl: Kubectl, endpoints: StackEndpoints, kind: str) -> float:
+    """Deletes the object `shop` of this kind. Returns the seconds until no object and no cloud resource is left."""
+    words = ("delete", kind, "shop", "--wait=false")
+    return (await view.run_step(kubectl, words, all_deleted(endpoints), "not everything was deleted"))[1]
 
 
 def write_shuffled(folder: Path, seed: int) -> Path:

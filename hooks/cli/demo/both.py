@@ -24,17 +24,13 @@ async def run_demo(folder: Path, timings: str, seed: int, clock: Clock) -> int:
         view.announce(
             "kubectl apply -f environment.yaml (one Component; its chart has cloud resources and an application)"
         )
-        start = clock.monotonic()
-        view.print_output(await kubectl("apply", "-f", str(MANIFESTS)))
-        objects = await view.wait_until(kubectl, _is_ready, start, "the Component did not become Ready")
-        create_time = clock.monotonic() - start
+        objects, create_time = await view.run_step(
+            kubectl, ("apply", "-f", str(MANIFESTS)), _is_ready, "the Component did not become Ready"
+        )
         view.print_output(await _check_ready(objects))
 
         view.announce("kubectl delete component shop (first the application, then the server, and the Project last)")
-        start = clock.monotonic()
-        view.print_output(await kubectl("delete", "component", "shop", "--wait=false"))
-        await view.wait_until(kubectl, aruba.all_deleted(endpoints), start, "not everything was deleted")
-        delete_time = clock.monotonic() - start
+        delete_time = await aruba.delete_all(view, kubectl, endpoints, "component")
         stats = await fetch_statistics(endpoints)
         view.announce("Summary")
         view.print_values(aruba.format_summary(create_time, delete_time, stats), width=18)

@@ -33,17 +33,21 @@ async def run_demo(folder: Path, _timings: str, _seed: int, clock: Clock) -> int
         view.announce(
             "kubectl apply -f blueprint.json -f component.yaml (a Helm chart, a Secret with values, a Component)"
         )
-        start = clock.monotonic()
-        view.print_output(await kubectl("apply", "-f", _write_blueprint(folder, 1), "-f", str(MANIFESTS)))
-        await view.wait_until(kubectl, _ready_at_revision(1), start, "the Component did not become Ready")
-        seconds["ready after"] = clock.monotonic() - start
+        _, seconds["ready after"] = await view.run_step(
+            kubectl,
+            ("apply", "-f", _write_blueprint(folder, 1), "-f", str(MANIFESTS)),
+            _ready_at_revision(1),
+            "the Component did not become Ready",
+        )
         view.print_output(await _check_cluster(kubectl, 1))
 
         view.announce("kubectl apply -f blueprint.json (now with appVersion 2 in Chart.yaml)")
-        start = clock.monotonic()
-        view.print_output(await kubectl("apply", "-f", _write_blueprint(folder, 2)))
-        await view.wait_until(kubectl, _ready_at_revision(2), start, "the new version did not become Ready")
-        seconds["new version ready after"] = clock.monotonic() - start
+        _, seconds["new version ready after"] = await view.run_step(
+            kubectl,
+            ("apply", "-f", _write_blueprint(folder, 2)),
+            _ready_at_revision(2),
+            "the new version did not become Ready",
+        )
         view.print_output(await _check_cluster(kubectl, 2))
 
         view.announce("kubectl delete component shop (and then the Blueprint and the Secret)")

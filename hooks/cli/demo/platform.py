@@ -46,10 +46,9 @@ async def run_scenario(
     view.announce(
         "kubectl apply -f platform.yaml (one Component: network, cluster, database, and then the application)"
     )
-    start = clock.monotonic()
-    view.print_output(await kubectl("apply", "-f", str(MANIFESTS)))
-    objects = await view.wait_until(kubectl, _is_ready, start, "the Component did not become Ready")
-    create_time = clock.monotonic() - start
+    objects, create_time = await view.run_step(
+        kubectl, ("apply", "-f", str(MANIFESTS)), _is_ready, "the Component did not become Ready"
+    )
     remote = await _connect_to_new_cluster(kubectl, folder)
     view.print_output(await _check_ready(objects, kubectl, remote, endpoints))
 
@@ -61,10 +60,7 @@ async def run_scenario(
     view.print_output(f"checked: after {delay:.1f} s, the database and the application have the new password")
 
     view.announce("kubectl delete component shop (first the application, then the cloud resources, the Project last)")
-    start = clock.monotonic()
-    view.print_output(await kubectl("delete", "component", "shop", "--wait=false"))
-    await view.wait_until(kubectl, aruba.all_deleted(endpoints), start, "not everything was deleted")
-    delete_time = clock.monotonic() - start
+    delete_time = await aruba.delete_all(view, kubectl, endpoints, "component")
     await _wait_until_deleted(remote, APP_OBJECTS, clock)
     await _wait_until_deleted(kubectl, WRITTEN_SECRETS, clock)
     stats = await fetch_statistics(endpoints)

@@ -76,6 +76,14 @@ class DemoView:
         for name, value in values.items():
             self._console.print(Text(f"  {name:<{width}} {value}".rstrip()))
 
+    async def run_step(
+        self, kubectl: Kubectl, words: tuple[str, ...], predicate: Predicate, failure: str
+    ) -> tuple[list[Raw], float]:
+        """Runs kubectl and waits until the predicate is true. Returns the objects, and the seconds that it all took."""
+        start = self._clock.monotonic()
+        self.print_output(await kubectl(*words))
+        return await self.wait_until(kubectl, predicate, start, failure), self._clock.monotonic() - start
+
     async def wait_until(self, kubectl: Kubectl, predicate: Predicate, start: float, failure: str) -> list[Raw]:
         """Shows the phases until the predicate is true, and returns the objects."""
         with self._live_table():

@@ -37,7 +37,7 @@ from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster import ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
-from hooks.cli.shared.formatting import print_message, print_stderr
+from hooks.cli.shared.formatting import print_message, print_stderr, report_failure
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.remedies import EXPLAIN, RUN_TESTS
@@ -69,27 +69,26 @@ def uses_cluster(args: Namespace) -> bool:
 def run(args: Namespace) -> int:
     """Returns 0 if the Component is Ready, 1 if it fails, 2 if the input is wrong, and 3 after the timeout."""
     if problem := check_installed("component"):
-        _print_stderr(problem)
-        return 2
+        return report_failure("deploy", problem)
     try:
         inputs = _read_inputs(args)
     except (BadInput, InvalidFileError) as error:
-        _print_stderr(*error.args)
-        return 2
+        return report_failure("deploy", *error.args)
     except CommandError as error:
-        _print_stderr(error.message)
-        return 2
+        return report_failure("deploy", error.message)
     except KeyboardInterrupt:
-        _print_stderr("interrupted. Nothing was applied")
-        return 130
+        return report_failure("deploy", "interrupted. Nothing was applied", code=130)
     if not uses_cluster(args):
         _print_manifests(inputs, args.namespace)
         return 0
     try:
         return with_cluster("deploy", args, partial(deploy_inputs, inputs, args))
     except KeyboardInterrupt:
-        _print_stderr("interrupted. The operator continues with what was applied; run the command again to follow it")
-        return 130
+        return report_failure(
+            "deploy",
+            "interrupted. The operator continues with what was applied; run the command again to follow it",
+            code=130,
+        )
 
 
 def _read_inputs(args: Namespace) -> DeployInputs:
@@ -166,11 +165,9 @@ async def deploy_inputs(
             return await _print_plan(preview_bundle(bundle, live), args)
         component = await _apply(bundle, live, args, cluster, new_worker)
     except DeployError as error:
-        _print_stderr(for_cluster(error.message, args))
-        return 1
+        return report_failure("deploy", for_cluster(error.message, args), code=1)
     except BadInput as error:
-        _print_stderr(*error.args)
-        return 2
+        return report_failure("deploy", *error.args)
     return 0 if args.timeout == timedelta(0) else await _follow(bundle, component, args, cluster)
 
 
@@ -213,8 +210,7 @@ async def _print_plan(objects: list[Raw], args: Namespace) -> int:
     try:
         report, rendered = await components.plan_components([(args.name, item) for item in objects], [], options)
     except manifests.CannotPlan as error:
-        _print_stderr(*error.args)
-        return 1
+        return report_failure("deploy", *error.args, code=1)
     reports = [*([await cloud.check_rendered(rendered, options)] if rendered else []), report]
     colour = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
     print(*(output.as_text(output.with_cluster_flags(item, args), colour=colour) for item in reports), sep="\n\n")

@@ -12,7 +12,7 @@ from hooks.cli.deploy.writes import collection_path
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deployed import GIT_REPOSITORY
 from hooks.common.advice import Message, Subject
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render.fault import BadInput
@@ -81,7 +81,7 @@ async def read_fetched(cluster: ApiClient, namespace: str, name: str) -> SourceS
         resume = remedies.RESUME_SOURCE.advise(Subject.of(GIT_REPOSITORY.group, GIT_REPOSITORY.kind, live["metadata"]))
         return SourceState(message=Message(f"{source} is suspended", (resume,)), failed=True)
     request = dig(live, "metadata", "annotations", FETCH_REQUEST)
-    ready = conditions_by_type(dig(live, "status", "conditions")).get("Ready", {})
+    ready = ready_condition(live)
     if dig(live, "status", "lastHandledReconcileAt") != request or ready.get("status") not in ("True", "False"):
         return SourceState(message=Message(f"Flux's source controller has not fetched {source} yet"))
     if ready["status"] == "False":

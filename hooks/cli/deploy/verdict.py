@@ -5,17 +5,13 @@ It reads only reasons and fields, never the message: the operator may be of anot
 
 from datetime import timedelta
 
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_undo, is_upgrading
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.status import Readiness, Reason, State
 
 DEFAULT_WAIT = timedelta(minutes=5)
-
-
-def ready_condition(live: Raw) -> Raw:
-    return conditions_by_type(dig(live, "status", "conditions")).get("Ready", {})
 
 
 def default_timeout(applied: Raw) -> timedelta:

@@ -4,13 +4,14 @@ from collections.abc import Awaitable, Callable, Iterator
 from datetime import timedelta
 from typing import NamedTuple
 
-from hooks.cli.deploy.verdict import has_failed, ready_condition, rollback_is_next
+from hooks.cli.deploy.verdict import has_failed, rollback_is_next
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.formatting import print_line, print_message
 from hooks.cli.shared.views import message_of, parse_component
 from hooks.common.advice import Message
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line

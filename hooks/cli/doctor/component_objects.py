@@ -10,7 +10,7 @@ from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.setup.steps import scale
 from hooks.cli.shared.workloads import Workload, find_predecessors
 from hooks.common.advice import Subject
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import MAX_LISTED, list_first, one_line
@@ -35,7 +35,7 @@ def check_components(items: list[Raw], now: datetime) -> list[Finding]:
 
 def _check_stuck(item: Raw, now: datetime) -> Finding | None:
     name, state = f"Component {path_name(item)}", dig(item, "status", "state")
-    ready = conditions_by_type(dig(item, "status", "conditions")).get("Ready", {})
+    ready = ready_condition(item)
     deleted_at = parse_time(meta(item).get("deletionTimestamp"))
     if dig(item, "status", "observedGeneration") != meta(item).get("generation"):
         return None

@@ -10,11 +10,12 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.model.redaction import is_secret
 from hooks.kube.transport import path_of
 
 
 def is_password_secret(item: Raw) -> bool:
-    return _is_secret(item) and item.get("type") == PASSWORD
+    return is_secret(item) and item.get("type") == PASSWORD
 
 
 def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretName, Raw]:
@@ -22,7 +23,7 @@ def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretNam
     return {
         (str(dig(item, "metadata", "namespace") or namespace), str(dig(item, "metadata", "name"))): item
         for item in items
-        if _is_secret(item)
+        if is_secret(item)
     }
 
 
@@ -48,10 +49,6 @@ async def load_secrets(
         else:
             objects.add_secret(name, secret, watchers)
     return [f"the plan {reason} {list_first(names)}" for reason, names in unknown.items()]
-
-
-def _is_secret(item: Raw) -> bool:
-    return (item.get("apiVersion"), item.get("kind")) == ("v1", "Secret")
 
 
 def _merge_string_data(name: SecretName, manifest: Raw) -> Raw:

@@ -14,22 +14,20 @@ from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient, path_name
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.components import is_component_kind
+from hooks.cli.shared.components import parse_component_name
 from hooks.cli.shared.deployed import note_appliers, source_kind
 from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.views import component_key, message_of, parse_component
-from hooks.cli.usage.options import COMPONENT_NAME_FORMS
 from hooks.common.advice import Message, Tool
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.engine.decide.dependencies import dependency_names
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.remedies import DELETE_OBJECT
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason
@@ -46,7 +44,7 @@ def run(args: Namespace) -> int:
 
 
 async def remove_component(objects: ObjectClient, namespace: str, args: Namespace) -> int:
-    cluster, name = objects.cluster, _parse_name(args.names)
+    cluster, name = objects.cluster, parse_component_name(args.names, must_be_valid=True)
     live = await LiveObject.read(cluster, COMPONENT, namespace, name)
     sources = await find_sources(cluster, namespace, name, live and source_kind(live.raw, namespace, name))
     if live is None and not sources:
@@ -84,15 +82,6 @@ def _print_notes(source_forecasts: list[Forecast], deleted: Iterable[LiveObject 
         print(*wrap_message(for_cluster(Message("", entry.advice), args), ""), sep="\n")
     for note in note_appliers("creates it again", *(item.raw for item in deleted if item)):
         print_message(note)
-
-
-def _parse_name(arguments: Sequence[str]) -> str:
-    kind, _, name = "/".join(arguments).rpartition("/")
-    if (kind and not is_component_kind(kind)) or not OBJECT_NAME.fullmatch(name):
-        raise CommandError(
-            f"{' '.join(arguments)!r} is not a Component name: use {COMPONENT_NAME_FORMS}, and -n for the namespace"
-        )
-    return name
 
 
 def _check_removable(raw: Raw, sources: Sequence[LiveObject], neighbours: Neighbours) -> Component:
@@ -159,7 +148,7 @@ async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace
         if not isinstance(live, KubeFailure) and live["metadata"]["uid"] != item.raw["metadata"]["uid"]:
             raise CommandError(f"{item.key} was deleted, but somebody has created it again, so the rest is kept")
         now = clock.monotonic()
-        if isinstance(live, KubeFailure) or _ready_condition(live).get("reason") != Reason.DELETION_BLOCKED:
+        if isinstance(live, KubeFailure) or ready_condition(live).get("reason") != Reason.DELETION_BLOCKED:
             unblocked_at = now
         progress.print(Message(live.text) if isinstance(live, KubeFailure) else for_cluster(message_of(live), args))
         if now >= min(started + args.timeout, unblocked_at + BLOCKED_LIMIT):
@@ -168,7 +157,3 @@ async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace
                 raise CommandError(f"{cause}. Check that its controller runs")
             raise CommandError(cause, component_key(item.key.namespace, item.key.name).advise(EXPLAIN))
         await clock.sleep(POLL_INTERVAL)
-
-
-def _ready_condition(live: Raw) -> Raw:
-    return conditions_by_type(dig(live, "status", "conditions")).get("Ready", {})

@@ -27,13 +27,17 @@ def component_path(namespace: str, name: str | None = None) -> str:
     return path_of(COMPONENT_API, COMPONENT.plural, namespace, name)
 
 
+def parse_component_name(arguments: Sequence[str], *, must_be_valid: bool = False) -> str:
+    kind, _, name = "/".join(arguments).rpartition("/")
+    if (kind and not is_component_kind(kind)) or (must_be_valid and not OBJECT_NAME.fullmatch(name)):
+        advice = f"use {COMPONENT_NAME_FORMS}, and -n for the namespace"
+        raise CommandError(f"{' '.join(arguments)!r} is not a Component name: {advice}")
+    return name
+
+
 async def find_component(cluster: ApiClient, arguments: Sequence[str], namespace: str) -> Raw:
     """Returns the one Component that the arguments name. An empty namespace means all. Raises `CommandError`."""
-    kind, _, name = "/".join(arguments).rpartition("/")
-    if kind and not is_component_kind(kind):
-        raise CommandError(
-            f"{' '.join(arguments)!r} is not a Component name: use {COMPONENT_NAME_FORMS}, and -n for the namespace"
-        )
+    name = parse_component_name(arguments)
     if namespace and OBJECT_NAME.fullmatch(name):  # the permission to list is not needed
         found = require(await cluster.get(component_path(namespace, name)), f"cannot read Component {namespace}/{name}")
         if found is not None:

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import one_line
 
 MAX_CONDITION_MESSAGE = 1024
@@ -46,6 +47,11 @@ def conditions_by_type(conditions: Any) -> dict[str, dict[str, Any]]:
         if isinstance(item, dict) and isinstance(item.get("type"), str):
             found[item["type"]] = item
     return found
+
+
+def ready_condition(live: Raw) -> Raw:
+    """Returns the condition `Ready` of an object, or an empty dict."""
+    return conditions_by_type(dig(live, "status", "conditions")).get("Ready", {})
 
 
 def condition_of(status: dict[str, Any] | None, name: object) -> dict[str, Any]:

@@ -12,8 +12,10 @@ from hooks.manifests.chart_values import (
     NAME,
     NETWORK_VALUES,
     STRING,
+    flag_value,
     image_and_name_values,
     integer,
+    name_value,
     one_of,
     pod_values,
 )
@@ -65,9 +67,7 @@ OPTIONS = (
     _option(
         "render_timeout", integer(1, MAX_RENDER_TIMEOUT), "seconds for one render; raise it if the Pods have little CPU"
     ),
-    ChartValue(
-        "options.namespace", "", NAME, f"Namespace of the Secret `{names.KEY_SECRET}`; default: the release's namespace"
-    ),
+    name_value("options.namespace", f"Namespace of the Secret `{names.KEY_SECRET}`; default: the release's namespace"),
     _option("body_limit", integer(1, 2**40), "maximum size of a webhook request, in bytes"),
     _option("in_flight", integer(1, 100_000), "maximum concurrent webhook calls per Pod"),
     _option("log_level", one_of("trace", "debug", "info", "warn", "error"), "lowest level that is logged"),
@@ -76,7 +76,7 @@ OPTIONS = (
 
 VALUES = (
     *image_and_name_values(names.NAME),
-    ChartValue("crds.install", True, BOOLEAN, "install and upgrade the three CRDs; `helm uninstall` keeps them"),
+    flag_value("crds.install", True, "install and upgrade the three CRDs; `helm uninstall` keeps them"),
     *OPTIONS,
     *AUTH_VALUES,
     *METACONTROLLER_VALUES,
@@ -92,16 +92,13 @@ VALUES = (
         "existing Namespaces in which the operator may impersonate ServiceAccounts and read Secrets; requires "
         "`options.defaultServiceAccount`. If empty, the operator has **all permissions in the cluster**",
     ),
-    ChartValue(
+    flag_value(
         "rbac.aggregate",
         False,
-        BOOLEAN,
         "add Components and Blueprints to the default roles `view`, `edit` and `admin`; requires "
         "`options.defaultServiceAccount`",
     ),
     *NETWORK_VALUES,
-    ChartValue(
-        "uninstallCheck.enabled", True, BOOLEAN, "block `helm uninstall` while objects have the operator's finalizer"
-    ),
+    flag_value("uninstallCheck.enabled", True, "block `helm uninstall` while objects have the operator's finalizer"),
     *ALERTING_VALUES,
 )

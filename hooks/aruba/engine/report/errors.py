@@ -2,6 +2,7 @@
 
 import re
 from datetime import timedelta
+from functools import partial
 
 from hooks.aruba.engine.act.attach import ALREADY_APPLIED_CAUSES
 from hooks.aruba.engine.decide import failures
@@ -58,36 +59,20 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
         rule = rule._replace(advice=advice)
     text = rule.append_advice(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
     unknown = creating and failure.sent
+    report = partial(
+        PassReport, failure=failure, refused_since=refused_since, show_retry_time=True, advice=failure.remedies
+    )
     if failure.cause is Cause.SEMANTIC and not unknown:  # an existing resource stays, so that dependents can continue
-        return PassReport(
-            Phase.FAILED if creating else Phase.ACTIVE,
-            Reason.VALIDATION_FAILED,
-            text,
-            rule.reason,
-            stalled=True,
-            failure=failure,
-            requeue_after=min(wait, requeue.MAX_WAIT),
-            backoff=wait,
-            refused_since=refused_since,
-            show_retry_time=True,
-            advice=failure.remedies,
+        phase, after = Phase.FAILED if creating else Phase.ACTIVE, min(wait, requeue.MAX_WAIT)
+        return report(
+            phase, Reason.VALIDATION_FAILED, text, rule.reason, stalled=True, requeue_after=after, backoff=wait
         )
+    phase = Phase.CREATING if creating else (Phase.UPDATING if assessment.previous.was_active else Phase.WAITING)
+    report = partial(report, restart_clock=assessment.edited, requeue_after=min(wait + 0.1, requeue.MAX_WAIT))
     if unknown:
         text = f"{CREATE_FAILED}{failure.text}. {describe_retry(assessment, assessment.now)}"
-    return PassReport(
-        Phase.CREATING if creating else (Phase.UPDATING if assessment.previous.was_active else Phase.WAITING),
-        Reason.SYNCHRONIZING if unknown else Reason.SHALL_SYNCHRONIZE,
-        text,
-        "CreateOutcomeUnknown" if unknown else rule.reason,
-        stalled=rule.stalled and not unknown,
-        failure=failure,
-        restart_clock=assessment.edited,
-        requeue_after=min(wait + 0.1, requeue.MAX_WAIT),
-        backoff=None if unknown else wait,
-        refused_since=refused_since,
-        show_retry_time=True,
-        advice=failure.remedies,
-    )
+        return report(phase, Reason.SYNCHRONIZING, text, "CreateOutcomeUnknown", stalled=False, backoff=None)
+    return report(phase, Reason.SHALL_SYNCHRONIZE, text, rule.reason, stalled=rule.stalled, backoff=wait)
 
 
 def _explain_refusal(assessment: Assessment, failure: Failure) -> tuple[Failure, str, bool]:

@@ -29,7 +29,7 @@ from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED,
 from hooks.aruba.engine.report.conditions import build_conditions
 from hooks.aruba.engine.report.hand_over import inherited_status
 from hooks.aruba.engine.report.messages import failure_digest
-from hooks.aruba.engine.report.progress import PassReport, has_progressed, next_attempt
+from hooks.aruba.engine.report.progress import CHANGING_PHASES, PassReport, has_progressed, next_attempt
 from hooks.aruba.engine.report.resizing import resize_fields
 from hooks.aruba.model.annotations import NOTHING_PENDING
 from hooks.aruba.model.by_name import strip_id_suffix
@@ -49,7 +49,6 @@ TICK = timedelta(milliseconds=1)
 """Times in the status are cut to milliseconds."""
 FAILURE_MESSAGE_TTL = timedelta(minutes=2)
 """How long the message of a failed lookup is kept although the response differs."""
-_CHANGING_PHASES = (Phase.UPDATING, Phase.WAITING, Phase.FAILED)
 
 
 def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport, ended: datetime) -> Raw:
@@ -369,7 +368,7 @@ def _time_fields(assessment: Assessment, report: PassReport, ended: datetime, ch
             phase_start = last_progress
     due = next_attempt(report, ended)
     lookup_failed = report.failure is not None and not assessment.retry_due
-    change_waits = assessment.previous.last_change and report.phase in _CHANGING_PHASES and not changed
+    change_waits = assessment.previous.last_change and report.phase in CHANGING_PHASES and not changed
     if due is None and (lookup_failed or change_waits or report.reason is Reason.FAILED):
         due = before.get("nextAttemptTime")
     return {

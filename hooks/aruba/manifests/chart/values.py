@@ -11,15 +11,16 @@ from hooks.manifests.chart_values import (
     ACCOUNT_VALUES,
     ALERTING_VALUES,
     AUTH_VALUES,
-    BOOLEAN,
     KEY,
-    NAME,
     NETWORK_VALUES,
     STRING,
     URL,
+    flag_value,
     image_and_name_values,
+    name_value,
     one_of,
     pod_values,
+    text_value,
 )
 from hooks.manifests.chart_values_files import ChartValue
 from hooks.manifests.metacontroller import METACONTROLLER_VALUES
@@ -33,23 +34,19 @@ def _secret_key_ref(path: str, content: str) -> tuple[ChartValue, ChartValue]:
     """Returns the two values that refer to a key in an existing Secret."""
     prefix = f"{path}.secretKeyRef"
     return (
-        ChartValue(f"{prefix}.name", "", NAME, f"existing Secret with {content}"),
+        name_value(f"{prefix}.name", f"existing Secret with {content}"),
         ChartValue(f"{prefix}.key", "", KEY, "key in that Secret; required with `name`"),
     )
 
 
 _CONFIG = (
-    ChartValue(
+    name_value(
         "config.existingConfigMap",
-        "",
-        NAME,
         "existing ConfigMap with the settings; the chart then creates none and uses only the credentials below "
         "`config`",
     ),
-    ChartValue(
+    name_value(
         "config.existingSecret",
-        "",
-        NAME,
         "existing Secret with `client-id` and `client-secret`, or `role-id` and `role-secret`; safer than credentials "
         "in the values",
     ),
@@ -64,10 +61,8 @@ _CONFIG = (
         one_of("single", "multi"),
         "`single`: one API key for all tenants; `multi`: one for each tenant, from Vault",
     ),
-    ChartValue("config.auth.single.clientId", "", STRING, "setting `client-id`; the chart stores it in a Secret"),
-    ChartValue(
-        "config.auth.single.clientSecret", "", STRING, "setting `client-secret`; the chart stores it in a Secret"
-    ),
+    text_value("config.auth.single.clientId", "setting `client-id`; the chart stores it in a Secret"),
+    text_value("config.auth.single.clientSecret", "setting `client-secret`; the chart stores it in a Secret"),
     ChartValue(
         "config.auth.multi.setup",
         "manual",
@@ -81,7 +76,7 @@ _CONFIG = (
         one_of("approle", "kubernetes", "token"),
         "setting `vault-auth`: how the operator logs in to Vault",
     ),
-    ChartValue(f"{_VAULT}.role", "", STRING, "setting `vault-role`: role in Vault; required with auth `kubernetes`"),
+    text_value(f"{_VAULT}.role", "setting `vault-role`: role in Vault; required with auth `kubernetes`"),
     ChartValue(
         f"{_VAULT}.tokenFile",
         "",
@@ -91,19 +86,15 @@ _CONFIG = (
     ChartValue(
         f"{_VAULT}.kvMount", _DEFAULTS.kv_mount, STRING, "setting `kv-mount`: mount path of the KV secrets engine"
     ),
-    ChartValue(
-        f"{_VAULT}.kvPrefix", "", STRING, "setting `kv-prefix`: path of the tenants' secrets below the mount path"
-    ),
+    text_value(f"{_VAULT}.kvPrefix", "setting `kv-prefix`: path of the tenants' secrets below the mount path"),
     ChartValue(f"{_VAULT}.rolePath", _DEFAULTS.role_path, STRING, "setting `role-path`: mount path of the auth method"),
-    ChartValue(f"{_VAULT}.roleNamespace", "", STRING, "setting `role-namespace`: Vault namespace"),
-    ChartValue(f"{_VAULT}.roleId", "", STRING, "setting `role-id`; the chart stores it in a Secret"),
-    ChartValue(f"{_VAULT}.roleSecret", "", STRING, "setting `role-secret`; the chart stores it in a Secret"),
+    text_value(f"{_VAULT}.roleNamespace", "setting `role-namespace`: Vault namespace"),
+    text_value(f"{_VAULT}.roleId", "setting `role-id`; the chart stores it in a Secret"),
+    text_value(f"{_VAULT}.roleSecret", "setting `role-secret`; the chart stores it in a Secret"),
     *_secret_key_ref(f"{_VAULT}.roleIdFrom", "the role_id; used instead of `roleId`"),
     *_secret_key_ref(f"{_VAULT}.roleSecretFrom", "the secret_id; used instead of `roleSecret`"),
-    ChartValue(
-        f"{_VAULT}.ca.configMap", "", NAME, "ConfigMap with the CA of Vault's certificate, for setting `vault-ca-file`"
-    ),
-    ChartValue(f"{_VAULT}.ca.secret", "", NAME, "Secret with that CA, instead of a ConfigMap"),
+    name_value(f"{_VAULT}.ca.configMap", "ConfigMap with the CA of Vault's certificate, for setting `vault-ca-file`"),
+    name_value(f"{_VAULT}.ca.secret", "Secret with that CA, instead of a ConfigMap"),
     ChartValue(f"{_VAULT}.ca.key", "ca.crt", KEY, "key in that ConfigMap or Secret"),
     ChartValue(
         "settings",
@@ -119,9 +110,7 @@ _CONFIG = (
 
 _CLUSTER_INTEGRATION = (
     *ACCOUNT_VALUES,
-    ChartValue(
-        "rbac.aggregate", True, BOOLEAN, "add the kinds to the cluster's default roles `view`, `edit` and `admin`"
-    ),
+    flag_value("rbac.aggregate", True, "add the kinds to the cluster's default roles `view`, `edit` and `admin`"),
     ChartValue(
         "rbac.userDataSecrets",
         {},
@@ -130,22 +119,17 @@ _CLUSTER_INTEGRATION = (
     ),
     *NETWORK_VALUES,
     *ALERTING_VALUES,
-    ChartValue(
-        "kubeStateMetrics.enabled",
-        True,
-        BOOLEAN,
-        "create a ConfigMap that makes kube-state-metrics count objects by phase",
+    flag_value(
+        "kubeStateMetrics.enabled", True, "create a ConfigMap that makes kube-state-metrics count objects by phase"
     ),
-    ChartValue(
+    flag_value(
         "admission.deletionProtection.enabled",
         True,
-        BOOLEAN,
         'the API server rejects the deletion of objects that `arubacloud.com/deletion-protection: "true"` protects',
     ),
-    ChartValue(
+    flag_value(
         "admission.inUse.enabled",
         True,
-        BOOLEAN,
         "the API server warns about or rejects the deletion of volumes and addresses that a server uses",
     ),
     ChartValue(
@@ -154,35 +138,29 @@ _CLUSTER_INTEGRATION = (
         one_of("Warn", "Deny"),
         "`Warn`: the deletion is accepted and waits for the server; `Deny`: it is rejected",
     ),
-    ChartValue(
+    flag_value(
         "admission.cascadeOrphan.enabled",
         True,
-        BOOLEAN,
         "the API server rejects `kubectl delete --cascade=orphan`, which would delete the dependents, too",
     ),
-    ChartValue(
-        "admission.names.enabled",
-        True,
-        BOOLEAN,
-        "`kubectl apply` warns about names, tags and values that the cloud rejects",
+    flag_value(
+        "admission.names.enabled", True, "`kubectl apply` warns about names, tags and values that the cloud rejects"
     ),
-    ChartValue(
+    flag_value(
         "admission.connectionSecrets.enabled",
         True,
-        BOOLEAN,
         "if a group of kinds is enabled, the operator may only write connection Secrets",
     ),
-    ChartValue(
+    flag_value(
         "admission.tenants.enabled",
         False,
-        BOOLEAN,
         "the API server rejects tenants that the Namespace's annotation `arubacloud.com/tenants` does not list",
     ),
 )
 
 VALUES = (
     *image_and_name_values("aruba-cloud-operator"),
-    ChartValue("crds.enabled", True, BOOLEAN, "install and upgrade the CRDs; they are kept after `helm uninstall`"),
+    flag_value("crds.enabled", True, "install and upgrade the CRDs; they are kept after `helm uninstall`"),
     ChartValue(
         "kindGroups",
         [],
@@ -191,11 +169,8 @@ VALUES = (
         f"{', '.join(f'`{group}`' for group in GROUPS)}. A new list replaces the old one",
     ),
     *(
-        ChartValue(
-            f"enableGroups.{group}",
-            False,
-            BOOLEAN,
-            f"adds `{group}` to `kindGroups`, and leaves the other groups as they are",
+        flag_value(
+            f"enableGroups.{group}", False, f"adds `{group}` to `kindGroups`, and leaves the other groups as they are"
         )
         for group in GROUPS
     ),

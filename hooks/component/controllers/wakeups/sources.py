@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from math import inf
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import parse_time
@@ -38,7 +38,7 @@ async def wake_flux_users(
     """
     meta, now = source["metadata"], ports.clock.now()
     version = flux.read_version(flux.FluxSource(meta["namespace"], meta["name"], kind.name), source)
-    has_failed = conditions_by_type(dig(source, "status", "conditions")).get("Ready", {}).get("status") == "False"
+    has_failed = ready_condition(source).get("status") == "False"
     times = filter(None, map(parse_time, values_at(meta, "managedFields", "*", "time")))
     unchanged_for = min((abs((now - time).total_seconds()) for time in times), default=inf)
     if not (isinstance(version, SourceStatus) or has_failed or is_deleting(source)) and unchanged_for < FETCH_TIME:

@@ -1,12 +1,45 @@
-"""Keeps one default VPC per region, and one default subnet and security group per VPC (api §9.3)."""
+"""What the kinds of the network provider share.
+
+The cloud keeps one default VPC per region, and one default subnet and security group per VPC (api §9.3).
+"""
 
 from collections.abc import Mapping
+from typing import ClassVar
 
 from hooks.fakes.aruba_cloud.errors import dependency
 from hooks.fakes.aruba_cloud.network.errors import default_not_deletable
 from hooks.fakes.aruba_cloud.resource import Resource
+from hooks.fakes.aruba_cloud.rules import KindRules
 from hooks.fakes.aruba_cloud.validation import last_segment
 from hooks.fakes.aruba_cloud.world import World
+
+
+class NetworkRules(KindRules):
+    supports_filter = False
+    deleted_flag = "ignoreDeletedStatus"
+
+
+class RulesWithDefault(NetworkRules):
+    """A kind of which one resource among its siblings is the default."""
+
+    successor_parameter: ClassVar[str]  # the query parameter of a DELETE that names the new default
+
+    def may_delete_last(self, world: World) -> bool:
+        """Whether a default without siblings can be deleted. Otherwise no VPC could be emptied."""
+        return True
+
+    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        """Rejects the deletion of a default if the query names no new one."""
+        successor = query.get(self.successor_parameter)
+        lacks_successor = resource.properties.get("default") and find_new_default(world, resource, successor) is None
+        if lacks_successor and (siblings(world, resource) or not self.may_delete_last(world)):
+            raise default_not_deletable(resource.kind.name if resource.kind.name == "VPC" else resource.kind.typology)
+        super().check_deletable(world, resource, query)
+
+    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
+        if new_default := find_new_default(world, resource, query.get(self.successor_parameter)):
+            new_default.properties["default"] = True
+            resource.properties["default"] = False
 
 
 def siblings(world: World, resource: Resource) -> list[Resource]:
@@ -32,19 +65,3 @@ def find_new_default(world: World, resource: Resource, uri: str | None) -> Resou
         if other.id == last_segment(uri):
             return other
     raise dependency(f"new default {resource.kind.typology} not found")
-
-
-def check_delete(world: World, resource: Resource, query: Mapping[str, str], flag: str, *, allow_last: bool) -> None:
-    """Rejects the deletion of a default if the query names no new one."""
-    if not resource.properties.get("default") or find_new_default(world, resource, query.get(flag)) is not None:
-        return
-    if not (allow_last and not siblings(world, resource)):
-        raise default_not_deletable(resource.kind.name if resource.kind.name == "VPC" else resource.kind.typology)
-
-
-def move_default(world: World, resource: Resource, uri: str | None) -> None:
-    """Makes the named resource the new default, after the deletion was accepted."""
-    new_default = find_new_default(world, resource, uri)
-    if new_default is not None:
-        new_default.properties["default"] = True
-        resource.properties["default"] = False

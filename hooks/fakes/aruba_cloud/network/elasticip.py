@@ -2,21 +2,19 @@
 
 from datetime import datetime
 
-from hooks.fakes.aruba_cloud.network import responses
+from hooks.fakes.aruba_cloud.network import defaults, responses
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
-from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.validation import BodyReader, read_billing_plan
 from hooks.fakes.aruba_cloud.world import World
 
 ELASTIC_IP = Kind("ElasticIP", "elasticIps", "elasticIp", PROJECT, "Aruba.Network", settled_state="NotUsed")
 
 
-class ElasticIpRules(KindRules):
+class ElasticIpRules(defaults.NetworkRules):
     kind = ELASTIC_IP
     regional = True
-    supports_filter = False
-    deleted_flag = "ignoreDeletedStatus"
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         return {"address": None, "billingPlan": read_billing_plan(request.properties)}

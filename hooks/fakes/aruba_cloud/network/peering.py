@@ -5,10 +5,11 @@ from datetime import datetime
 from hooks.fakes.aruba_cloud import bodies
 from hooks.fakes.aruba_cloud.compute.references import require_ready
 from hooks.fakes.aruba_cloud.errors import dependency
+from hooks.fakes.aruba_cloud.network import defaults
 from hooks.fakes.aruba_cloud.network.addresses import find_subnet
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
-from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.validation import last_segment, read_billing_plan
 from hooks.fakes.aruba_cloud.world import World
 
@@ -17,10 +18,7 @@ PEERING_ROUTE = Kind("VPCPeeringRoute", "vpcPeeringRoutes", "vpcPeeringRoute", P
 LOCAL, REMOTE = "localNetworkAddress", "remoteNetworkAddress"
 
 
-class _MirroredRules(KindRules):
-    supports_filter = False
-    deleted_flag = "ignoreDeletedStatus"
-
+class _MirroredRules(defaults.NetworkRules):
     def on_created(self, world: World, resource: Resource, when: datetime) -> None:
         _counterpart(resource).enter("Active", when)
 

@@ -8,7 +8,7 @@ from hooks.fakes.aruba_cloud.network import addresses, defaults, responses
 from hooks.fakes.aruba_cloud.network.errors import location_invalid, unremovable
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
-from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.validation import BodyReader, last_segment
 from hooks.fakes.aruba_cloud.world import World
 
@@ -23,10 +23,9 @@ _PRESET_RULES: tuple[Json, ...] = (
 )
 
 
-class SecurityGroupRules(KindRules):
+class SecurityGroupRules(defaults.RulesWithDefault):
     kind = SECURITY_GROUP
-    supports_filter = False
-    deleted_flag = "ignoreDeletedStatus"
+    successor_parameter = "newDefaultSecurityGroup"
     blocking_kinds = ("SecurityRule",)
     unsafe_flags = ("default", "preset")
 
@@ -54,26 +53,16 @@ class SecurityGroupRules(KindRules):
             resource.properties["default"] = default
             defaults.clear_other_defaults(world, resource)
 
-    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """The last group of a VPC can be deleted although it is the default."""
-        defaults.check_delete(world, resource, query, "newDefaultSecurityGroup", allow_last=True)
-        super().check_deletable(world, resource, query)
-
     def blocks_deletion(self, child: Resource) -> bool:
         """Unremovable rules are deleted with their group."""
         return not child.hidden.get("unremovable")
-
-    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.move_default(world, resource, query.get("newDefaultSecurityGroup"))
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.security_group(world, resource)
 
 
-class SecurityRuleRules(KindRules):
+class SecurityRuleRules(defaults.NetworkRules):
     kind = SECURITY_RULE
-    supports_filter = False
-    deleted_flag = "ignoreDeletedStatus"
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         properties = request.properties

@@ -1,22 +1,20 @@
 """Subnets (api §8.3). An Advanced subnet needs a network; for a Basic one, the platform chooses all settings."""
 
-from collections.abc import Mapping
 from ipaddress import IPv4Network
 
 from hooks.fakes.aruba_cloud.network import addresses, defaults, responses
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
-from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
 SUBNET = Kind("Subnet", "subnets", "subnet", VPC, "Aruba.Network")
 
 
-class SubnetRules(KindRules):
+class SubnetRules(defaults.RulesWithDefault):
     kind = SUBNET
-    supports_filter = False
-    deleted_flag = "ignoreDeletedStatus"
+    successor_parameter = "newDefaultSubnet"
     unsafe_flags = ("default",)
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
@@ -49,14 +47,6 @@ class SubnetRules(KindRules):
         platform_managed = resource.properties["type"] == "Basic" and not world.quirks.basic_keeps_range
         if dhcp is not None and not platform_managed and not world.quirks.put_ignores_dhcp:
             resource.properties["dhcp"] = dhcp
-
-    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        """The last subnet of a VPC can be deleted although it is the default. Otherwise no VPC could be emptied."""
-        defaults.check_delete(world, resource, query, "newDefaultSubnet", allow_last=True)
-        super().check_deletable(world, resource, query)
-
-    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.move_default(world, resource, query.get("newDefaultSubnet"))
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.subnet(world, resource)

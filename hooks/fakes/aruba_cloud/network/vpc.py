@@ -1,12 +1,10 @@
 """VPCs (api §8.2). With `preset`, a new VPC contains a subnet and a security group."""
 
-from collections.abc import Mapping
-
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.network import defaults, responses
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource
-from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
 
@@ -14,11 +12,10 @@ VPC = Kind("VPC", "vpcs", "vpc", PROJECT, "Aruba.Network")
 _PRESET: Json = {"metadata": {"name": "default"}}
 
 
-class VpcRules(KindRules):
+class VpcRules(defaults.RulesWithDefault):
     kind = VPC
+    successor_parameter = "newDefaultVpc"
     regional = True
-    supports_filter = False
-    deleted_flag = "ignoreDeletedStatus"
     blocking_kinds = ("Subnet", "SecurityGroup", "VPCPeering")
     unsafe_flags = ("default", "preset")
 
@@ -50,12 +47,8 @@ class VpcRules(KindRules):
             resource.properties["default"] = default
             defaults.clear_other_defaults(world, resource)
 
-    def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.check_delete(world, resource, query, "newDefaultVpc", allow_last=world.quirks.last_default_vpc_goes)
-        super().check_deletable(world, resource, query)
-
-    def on_delete(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
-        defaults.move_default(world, resource, query.get("newDefaultVpc"))
+    def may_delete_last(self, world: World) -> bool:
+        return world.quirks.last_default_vpc_goes
 
     def properties(self, world: World, resource: Resource) -> Json:
         return responses.vpc(world, resource)

@@ -12,12 +12,12 @@ from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.compute.references import check_unused, require_ready, require_resource
 from hooks.fakes.aruba_cloud.compute.server import bind_resource
 from hooks.fakes.aruba_cloud.errors import in_use
-from hooks.fakes.aruba_cloud.network import addresses
+from hooks.fakes.aruba_cloud.network import addresses, defaults
 from hooks.fakes.aruba_cloud.network.elasticip import ELASTIC_IP
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
 from hooks.fakes.aruba_cloud.resource import Json, Kind, Resource, link
-from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
+from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.validation import BodyReader, read_billing_plan
 from hooks.fakes.aruba_cloud.world import World
 
@@ -45,11 +45,9 @@ class TunnelCollection(Collection):
         return JSONResponse(self.body(self.find(request)) | {"properties": state})
 
 
-class TunnelRules(KindRules):
+class TunnelRules(defaults.NetworkRules):
     kind = TUNNEL
     regional = True
-    supports_filter = False
-    deleted_flag = "ignoreDeletedStatus"
     put_status = 202
 
     def __init__(self, subnets: Collection) -> None:
@@ -107,10 +105,8 @@ class TunnelRules(KindRules):
         return {"ipConfigurations": ip_config, "routesNumber": routes} | resource.properties
 
 
-class VpnRouteRules(KindRules):
+class VpnRouteRules(defaults.NetworkRules):
     kind = VPN_ROUTE
-    supports_filter = False
-    deleted_flag = "ignoreDeletedStatus"
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         reader = request.properties

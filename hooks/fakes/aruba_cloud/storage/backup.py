@@ -9,7 +9,7 @@ from hooks.fakes.aruba_cloud import lifecycle
 from hooks.fakes.aruba_cloud.resource import Json, OnDone, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.storage import responses
-from hooks.fakes.aruba_cloud.storage.copies import CopyRules
+from hooks.fakes.aruba_cloud.storage.copies import CopyRules, require_volume
 from hooks.fakes.aruba_cloud.storage.volume import BACKUP
 from hooks.fakes.aruba_cloud.validation import PERIODS, BodyReader
 from hooks.fakes.aruba_cloud.world import World
@@ -33,7 +33,7 @@ class BackupRules(CopyRules):
         backup_type = request.properties.choice("type", TYPES, "Full")
         period = request.properties.choice("billingPeriod", self.periods, "Hour")
         properties = {"type": backup_type, "retentionDays": days, "billingPeriod": period}
-        backups = responses.copies_of(world, self.require_volume(world, request), "Backup")
+        backups = responses.copies_of(world, require_volume(world, request, self.source), "Backup")
         has_full = any(backup.settled and backup.properties["type"] == "Full" for backup in backups)
         if world.quirks.incremental_needs_full and properties["type"] == "Incremental" and not has_full:
             request.properties.add_error("type", "invalid")

@@ -18,17 +18,8 @@ class CopyRules(KindRules):
     put_status = 202
     delete_has_body = True
 
-    def require_volume(self, world: World, request: CreateRequest) -> Resource:
-        """Returns the volume of a create. Raises an error if the request is invalid or the volume is not ready."""
-        uri = request.properties.uri(self.source, required=True)
-        request.check()
-        volume = resolve_uri(world, request.project, VOLUME, uri, self.source)
-        if volume is None or not volume.settled:
-            raise not_settled(self.source)
-        return volume
-
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
-        resource.hidden["volume"] = self.require_volume(world, request)
+        resource.hidden["volume"] = require_volume(world, request, self.source)
 
     def failure_reason(self, world: World, resource: Resource) -> str | None:
         return "" if world.quirks.copy_fails else None
@@ -37,3 +28,13 @@ class CopyRules(KindRules):
         period = properties.choice("billingPeriod", self.periods, resource.properties["billingPeriod"])
         properties.check()
         resource.properties["billingPeriod"] = period
+
+
+def require_volume(world: World, request: CreateRequest, member: str) -> Resource:
+    """Returns the volume that a create names. Raises an error if the request is invalid or the volume is not ready."""
+    uri = request.properties.uri(member, required=True)
+    request.check()
+    volume = resolve_uri(world, request.project, VOLUME, uri, member)
+    if volume is None or not volume.settled:
+        raise not_settled(member)
+    return volume

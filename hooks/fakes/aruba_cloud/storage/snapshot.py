@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from hooks.fakes.aruba_cloud.resource import Json, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest
 from hooks.fakes.aruba_cloud.storage import responses
-from hooks.fakes.aruba_cloud.storage.copies import CopyRules
+from hooks.fakes.aruba_cloud.storage.copies import CopyRules, require_volume
 from hooks.fakes.aruba_cloud.storage.errors import orphan_snapshot
 from hooks.fakes.aruba_cloud.storage.volume import SNAPSHOT
 from hooks.fakes.aruba_cloud.validation import PERIODS
@@ -18,7 +18,7 @@ class SnapshotRules(CopyRules):
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         period = request.properties.choice("billingPeriod", PERIODS)
-        volume = self.require_volume(world, request)
+        volume = require_volume(world, request, self.source)
         copied = {name: volume.properties[name] for name in ("sizeGb", "dataCenter", "type", "bootable")}
         return {"billingPeriod": period, **copied}
 

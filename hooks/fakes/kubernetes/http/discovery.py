@@ -60,14 +60,14 @@ def resource_list(catalog: ResourceCatalog, group_name: str, version: str) -> Ob
 def _entries(resource: Resource) -> list[Object]:
     entry: Object = {"name": resource.plural, "singularName": resource.singular, "namespaced": resource.namespaced}
     entry |= {"kind": resource.kind, "verbs": list(resource.verbs)}
-    if resource.short_names:
-        entry["shortNames"] = list(resource.short_names)
-    if resource.categories:
-        entry["categories"] = list(resource.categories)
-    status = {**entry, "name": f"{resource.plural}/status", "singularName": "", "verbs": _STATUS_VERBS}
-    return [entry, {name: status[name] for name in ("name", "singularName", "namespaced", "kind", "verbs")}][
-        : 2 if resource.status else 1
-    ]
+    entry |= _aliases(resource)
+    status = {"name": f"{resource.plural}/status", "singularName": "", "namespaced": resource.namespaced}
+    return [entry, status | {"kind": resource.kind, "verbs": _STATUS_VERBS}] if resource.status else [entry]
+
+
+def _aliases(resource: Resource) -> Object:
+    aliases = {"shortNames": resource.short_names, "categories": resource.categories}
+    return {name: list(values) for name, values in aliases.items() if values}
 
 
 def aggregated_discovery(catalog: ResourceCatalog, core: bool) -> Object:
@@ -105,10 +105,7 @@ def _aggregated_entry(plural: str, response: Object, singular: str, namespaced: 
 def _aggregated_resource(resource: Resource) -> Object:
     response = _response_kind(resource.group, resource.version, resource.kind)
     entry = _aggregated_entry(resource.plural, response, resource.singular, resource.namespaced, list(resource.verbs))
-    if resource.short_names:
-        entry["shortNames"] = list(resource.short_names)
-    if resource.categories:
-        entry["categories"] = list(resource.categories)
+    entry |= _aliases(resource)
     if resource.status:
         entry["subresources"] = [{"subresource": "status", "responseKind": response, "verbs": _STATUS_VERBS}]
     return entry

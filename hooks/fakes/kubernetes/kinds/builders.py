@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable
 from datetime import datetime
 from typing import Any
@@ -102,7 +103,7 @@ def kind(
     return Resource(
         group=group,
         version=version,
-        plural=plural or f"{name.lower()}s",
+        plural=plural or re.sub("y$", "ie", re.sub("ss$", "sse", name.lower())) + "s",
         singular=name.lower(),
         kind=name,
         schema=Schema(schema),

@@ -79,14 +79,13 @@ def _network_kinds() -> list[Resource]:
             plural="endpoints",
             generations=False,
         ),
-        kind(group, "Ingress", "ing", record(spec=ingress, status=STATUS), ingress_columns, plural="ingresses"),
+        kind(group, "Ingress", "ing", record(spec=ingress, status=STATUS), ingress_columns),
         kind(
             group,
             "IngressClass",
             "",
             record(spec=fields("controller", untyped="parameters")),
             (column("Controller", ".spec.controller"), AGE),
-            plural="ingressclasses",
             namespaced=False,
         ),
         kind(
@@ -95,7 +94,6 @@ def _network_kinds() -> list[Resource]:
             "netpol",
             record(spec=fields(untyped="egress ingress policyTypes", podSelector=ATOMIC)),
             (column("Pod-Selector", ".spec.podSelector.matchLabels"), AGE),
-            plural="networkpolicies",
         ),
     ]
 
@@ -168,7 +166,6 @@ def _storage_kinds() -> list[Resource]:
             "sc",
             storage_class,
             class_columns,
-            plural="storageclasses",
             frozen="provisioner parameters reclaimPolicy volumeBindingMode",
             generations=False,
             namespaced=False,
@@ -232,7 +229,6 @@ def _policy_kinds() -> list[Resource]:
             "pc",
             priority,
             (sum_column("Value", ".value"), column("Global-Default", ".globalDefault", "false"), AGE),
-            plural="priorityclasses",
             frozen="value",
             namespaced=False,
         ),
@@ -242,7 +238,6 @@ def _policy_kinds() -> list[Resource]:
             "",
             fields("handler", untyped="overhead scheduling"),
             (column("Handler", ".handler"), AGE),
-            plural="runtimeclasses",
             frozen="handler",
             generations=False,
             namespaced=False,
