@@ -32,7 +32,7 @@ from hooks.cli.shared.arguments import report_errors
 from hooks.cli.shared.backup_link import ReceivedFile, fetch_backup
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import ApiClient, with_cluster
-from hooks.cli.shared.formatting import print_line, print_stderr
+from hooks.cli.shared.formatting import print_line, print_stderr, report_failure
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.progress import transfer_bar
 from hooks.common.clock import Clock, SystemClock
@@ -46,8 +46,7 @@ _FILE_NAME = re.compile(r"\w[\w.-]{0,199}", re.ASCII)
 def run(args: Namespace) -> int:
     """Returns 0; 1 if nothing was saved, or the list is incomplete; 2 for invalid arguments or settings."""
     if problem := _check_arguments(args):
-        _log(problem)
-        return 2
+        return report_failure("download", problem)
     watcher = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
     if (settings := watcher.current) is None or watcher.faults:
         for line in watcher.faults:

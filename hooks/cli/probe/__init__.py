@@ -29,7 +29,7 @@ from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.remedies import CLEAN_UP
 from hooks.cli.probe.session import ProbeSession
 from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.formatting import print_stderr, report_failure
 from hooks.cli.usage.probe import MAX_PROJECTS
 from hooks.common.advice import Message
 from hooks.common.clock import Clock, SystemClock
@@ -44,8 +44,9 @@ def run(args: Namespace) -> int:
     A missing need always gives 1, because it is itself the reason why the probe could not finish.
     """
     if ProbeScope.of(args).network and (args.project or args.cleanup):
-        _log("--project and --cleanup create nothing: remove them, or the options that create resources")
-        return 2
+        return report_failure(
+            "probe", "--project and --cleanup create nothing: remove them, or the options that create resources"
+        )
     watcher = SettingsWatcher(Settings, args.config_dir, args.secret_dir, os.environ)
     if watcher.current is None or watcher.faults:
         print(*watcher.faults, sep="\n", file=sys.stderr)
@@ -105,8 +106,7 @@ async def run_probe(
     try:
         args.report.write_text(json.dumps(findings.as_json(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
     except OSError as error:
-        _log(f"--report cannot be written: {error}")
-        return 2
+        return report_failure("probe", f"--report cannot be written: {error}")
     _log(f"the report is in {args.report}. It contains no keys, names, IDs or addresses")
     return int(findings.is_contradicted) if finished or findings.needs.is_contradicted else 2
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from dataclasses import dataclass
 
 from hooks.fakes.metacontroller.api import KubeApi, Object, key_of
 from hooks.fakes.metacontroller.composite import Composite
@@ -25,54 +26,45 @@ from hooks.fakes.metacontroller.webhook_client import WebhookClient
 __all__ = ["ParentSyncer"]
 
 
+@dataclass(eq=False)
 class ParentSyncer:
-    def __init__(
-        self,
-        composite: Composite,
-        parents: Informer,
-        related: RelatedObjects,
-        hooks: dict[str, WebhookClient],
-        api: KubeApi,
-        queue: WorkQueue,
-        events: EventRecorder,
-    ) -> None:
-        self._composite = composite
-        self._parents = parents
-        self._related = related
-        self._hooks = hooks
-        self._api = api
-        self._queue = queue
-        self._events = events
+    composite: Composite
+    parents: Informer
+    related: RelatedObjects
+    hooks: dict[str, WebhookClient]
+    api: KubeApi
+    queue: WorkQueue
+    events: EventRecorder
 
     async def run(self, key: str) -> None:
         """Runs a pass. A `SyncError` emits an Event and is re-raised; `RetryLater` and `NotSyncedError` emit none."""
-        parent = self._parents.get(key)
+        parent = self.parents.get(key)
         if parent is None:
             return
         try:
             await self._sync(key, parent)
         except SyncError as failure:
-            self._events.warn(parent, "SyncError", f"Sync error: {failure}")
+            self.events.warn(parent, "SyncError", f"Sync error: {failure}")
             raise
 
     async def _sync(self, key: str, parent: Object) -> None:
-        if not self._composite.handles(parent):
+        if not self.composite.handles(parent):
             return
         parent = await self._sync_finalizer(parent)
-        if not self._composite.handles(parent):
+        if not self.composite.handles(parent):
             return
-        related = await self._related.collect(parent)
+        related = await self.related.collect(parent)
         reply = await self._call_webhook(parent, related)
         if reply.resync_after > 0:
-            self._queue.add_after(key, reply.resync_after)
+            self.queue.add_after(key, reply.resync_after)
         if reply.finalized:
             parent = await self._update("can't remove finalizer for", parent, self._remove_finalizer)
         await self._write_status(parent, reply.status)
 
     async def _sync_finalizer(self, parent: Object) -> Object:
         """Adds the finalizer before the first webhook call, but never to an object that is being deleted."""
-        needs_finalizer = "finalize" in self._hooks
-        if (self._composite.finalizer in _finalizers(parent)) == needs_finalizer:
+        needs_finalizer = "finalize" in self.hooks
+        if (self.composite.finalizer in _finalizers(parent)) == needs_finalizer:
             return parent
         if not needs_finalizer:
             return await self._update("can't sync finalizer for", parent, self._remove_finalizer)
@@ -81,24 +73,24 @@ class ParentSyncer:
         return await self._update("can't sync finalizer for", parent, self._add_finalizer)
 
     def _add_finalizer(self, live: Object) -> bool:
-        if self._composite.finalizer in _finalizers(live):
+        if self.composite.finalizer in _finalizers(live):
             return False
-        live["metadata"]["finalizers"] = [*_finalizers(live), self._composite.finalizer]
+        live["metadata"]["finalizers"] = [*_finalizers(live), self.composite.finalizer]
         return True
 
     def _remove_finalizer(self, live: Object) -> bool:
-        if self._composite.finalizer not in _finalizers(live):
+        if self.composite.finalizer not in _finalizers(live):
             return False
-        live["metadata"]["finalizers"] = [name for name in _finalizers(live) if name != self._composite.finalizer]
+        live["metadata"]["finalizers"] = [name for name in _finalizers(live) if name != self.composite.finalizer]
         return True
 
     async def _call_webhook(self, parent: Object, related: dict[str, dict[str, Object]]) -> Reply:
-        finalizing = bool(parent["metadata"].get("deletionTimestamp")) or not self._composite.selects(parent)
-        hook = "finalize" if finalizing and "finalize" in self._hooks else "sync"
-        body: Object = {"controller": self._composite.raw, "parent": parent, "children": {}, "related": related}
+        finalizing = bool(parent["metadata"].get("deletionTimestamp")) or not self.composite.selects(parent)
+        hook = "finalize" if finalizing and "finalize" in self.hooks else "sync"
+        body: Object = {"controller": self.composite.raw, "parent": parent, "children": {}, "related": related}
         body["finalizing"] = hook == "finalize"
         try:
-            return parse_composite_reply(await self._hooks[hook].call(body))
+            return parse_composite_reply(await self.hooks[hook].call(body))
         except WebhookError as failure:
             message = f"sync hook failed for {self._name_of(parent)}: {hook} hook failed (version=v2): {failure}"
             raise WebhookError(message) from failure
@@ -123,12 +115,12 @@ class ParentSyncer:
         self, error_prefix: str, parent: Object, change: Callable[[Object], bool], *, status: bool = False
     ) -> Object:
         try:
-            return await self._api.update(self._parents.resource, parent, change, status=status)
+            return await self.api.update(self.parents.resource, parent, change, status=status)
         except ApiError as error:
             raise ApiError(error.code, f"{error_prefix} {self._name_of(parent)}: {error}") from error
 
     def _name_of(self, parent: Object) -> str:
-        return f"{self._parents.resource.kind} {key_of(parent)}"
+        return f"{self.parents.resource.kind} {key_of(parent)}"
 
 
 def _finalizers(item: Object) -> list[str]:

@@ -70,30 +70,19 @@ class ApplyListener(Protocol):
     def on_keep(self, step: Step, reason: str) -> None: ...
 
 
+@dataclass(eq=False)
 class DependentWriter:
     """Writes the dependents of one Component during one pass."""
 
-    def __init__(
-        self,
-        client: ClusterClient,
-        resources: ApiResources,
-        owner: OwnerId,
-        create_namespaces: bool,
-        clock: PassClock,
-        deadline: Deadline,
-        advisor: Advisor,
-        kinds: Kinds,
-    ) -> None:
-        self._kinds = kinds
-        self._advisor = advisor
-        self._client = client
-        self._clock = clock
-        self._resources = resources
-        self._owner = owner
-        self._create_namespaces = create_namespaces
-        self._deadline = deadline
-        self.throttled: KubeFailure | None = None
-        """The 429 after which the pass makes no further step."""
+    client: ClusterClient
+    resources: ApiResources
+    owner: OwnerId
+    create_namespaces: bool
+    clock: PassClock
+    deadline: Deadline
+    advisor: Advisor
+    kinds: Kinds
+    throttled: KubeFailure | None = None
 
     async def apply(self, steps: Sequence[Step], listener: ApplyListener | None = None) -> ApplyResult:
         """Executes the steps, concurrently within each priority. Stops after a priority with a wait or a fault."""
@@ -121,27 +110,27 @@ class DependentWriter:
         return THROTTLED
 
     async def _execute(self, step: Step) -> StepResult:
-        if self._deadline.remaining(self._clock.monotonic()) < RESERVED_SECONDS:
+        if self.deadline.remaining(self.clock.monotonic()) < RESERVED_SECONDS:
             return OUT_OF_TIME
         key = step.item.key
-        resource = _find_resource(step, self._resources) or await self._rediscover(step)
+        resource = _find_resource(step, self.resources) or await self._rediscover(step)
         if not isinstance(resource, ApiResource):
             return resource
         result = await self._write(step, resource)
         if isinstance(result, KubeFailure) and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-            explainer = RefusalExplainer(self._advisor, self._owner, self._kinds, self._client, self._deadline)
+            explainer = RefusalExplainer(self.advisor, self.owner, self.kinds, self.client, self.deadline)
             return await explainer.explain(result, step, resource)
         if not isinstance(result, Stale):
             return result
-        found = await self._client.get(resource, key.namespace, key.name, self._deadline)
+        found = await self.client.get(resource, key.namespace, key.name, self.deadline)
         return found if isinstance(found, KubeFailure) else StaleObject(found)
 
     async def _rediscover(self, step: Step) -> ApiResource | Blocked | KubeFailure:
         """Asks the API server again for a kind that it did not serve a moment ago."""
-        resources = await self._client.resources(self._deadline, fresh=True)
+        resources = await self.client.resources(self.deadline, fresh=True)
         if isinstance(resources, KubeFailure):
             return resources
-        self._resources = resources
+        self.resources = resources
         found, item = _find_resource(step, resources), step.item
         return found or Blocked(f"{item.key}: the API server does not serve {item.kind} in {item.api_version} yet")
 
@@ -153,9 +142,7 @@ class DependentWriter:
         if step.action is WriteAction.KEEP:
             return await self._keep(step, step.live, resource)
         if step.growth:
-            return await VolumeResizer(self._client, self._owner, self._deadline).replace(
-                step.growth, step.live, resource
-            )
+            return await VolumeResizer(self.client, self.owner, self.deadline).replace(step.growth, step.live, resource)
         if step.action is WriteAction.UPDATE:
             assert step.dependent is not None
             result = await self._update(step.dependent, step.live, resource)
@@ -174,34 +161,34 @@ class DependentWriter:
         result, namespace = await self._send_create(dependent, resource), dependent.key.namespace
         if not isinstance(result, KubeFailure) or result.throttled or not namespace:
             return result
-        if await self._client.get(NAMESPACES, "", namespace, self._deadline) is not None:
+        if await self.client.get(NAMESPACES, "", namespace, self.deadline) is not None:
             return result
-        if not self._create_namespaces:
+        if not self.create_namespaces:
             text = f"Namespace {namespace} does not exist, and spec.missingNamespacesPolicy is DoNotCreate"
-            advice = self._advisor.for_dependent(remedies.CREATE_NAMESPACE, Key(*NAMESPACE, "", namespace))
+            advice = self.advisor.for_dependent(remedies.CREATE_NAMESPACE, Key(*NAMESPACE, "", namespace))
             return RefusedWrite(KubeFailure(text), advice)
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}  # no owner, so it is kept
-        created = await self._client.create(NAMESPACES, body, self._deadline)
+        created = await self.client.create(NAMESPACES, body, self.deadline)
         return created if isinstance(created, KubeFailure) else await self._send_create(dependent, resource)
 
     async def _send_create(self, dependent: Dependent, resource: ApiResource) -> WriteResult:
         body = self._with_ownership(dependent)
         if dependent.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
-            return await self._client.create(resource, body, self._deadline)
+            return await self.client.create(resource, body, self.deadline)
         fenced = _with_metadata(body, resourceVersion=ABSENT_VERSION)
-        result = await apply_with_null_retry(self._client.apply, resource, fenced, self._deadline)
+        result = await apply_with_null_retry(self.client.apply, resource, fenced, self.deadline)
         # Only an existing object causes this error, and the API server merges before it checks the fence.
         return Stale(f"{dependent.key} exists") if has_removed_version(result) else result
 
     async def _update(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
         owned = dependent._replace(body=self._with_ownership(dependent))
         if dependent.update is UpdatePolicy.REPLACE:
-            return await self._client.replace(resource, build_replacement(owned, live), self._deadline)
+            return await self.client.replace(resource, build_replacement(owned, live), self.deadline)
         if not await self._would_lose_managers(owned, live, resource):
             result = await self._apply(owned, live, resource)
             if not has_removed_version(result):
                 return result
-        served = await self._client.resources(self._deadline, fresh=True)
+        served = await self.client.resources(self.deadline, fresh=True)
         if isinstance(served, KubeFailure):
             return served
         return await self._apply(owned, live, resource, served)
@@ -214,7 +201,7 @@ class DependentWriter:
         entries = prepare_managed_fields(live, dependent) or ()
         if all(entry.get("apiVersion") == resource.api_version for entry in entries):
             return False
-        return has_removed_version(await self._client.try_apply(resource, dependent.body, self._deadline))
+        return has_removed_version(await self.client.try_apply(resource, dependent.body, self.deadline))
 
     async def _apply(
         self, dependent: Dependent, live: Raw, resource: ApiResource, served: ApiResources | None = None
@@ -226,14 +213,14 @@ class DependentWriter:
                 {"op": "replace", "path": "/metadata/managedFields", "value": entries},
                 {"op": "replace", "path": "/metadata/resourceVersion", "value": version},
             ]
-            changed = await self._client.patch(resource, live, change, self._deadline)
+            changed = await self.client.patch(resource, live, change, self.deadline)
             if not isinstance(changed, dict):
                 return changed
             version = changed["metadata"]["resourceVersion"]
         # Without the UID, an apply that arrives after the deletion of the object would create it again.
         body = without_displaced(dependent.body, live)
         body = _with_metadata(body, resourceVersion=version, uid=live["metadata"]["uid"])
-        return await apply_with_null_retry(self._client.apply, resource, body, self._deadline)
+        return await apply_with_null_retry(self.client.apply, resource, body, self.deadline)
 
     async def _delete_or_patch(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
         """Deletes the object, removes the operator's finalizer, or patches its ownership metadata."""
@@ -243,12 +230,12 @@ class DependentWriter:
         if deletes and (obstacle := await self._check_deletion(step, live, resource)):
             return obstacle
         if step.action is WriteAction.DELETE:
-            return await self._client.delete(resource, live, self._deadline)
+            return await self.client.delete(resource, live, self.deadline)
         change = dict(step.metadata_patch or {})
         if step.action is WriteAction.RELEASE:
             change = {"finalizers": [name for name in meta["finalizers"] if name not in FINALIZERS] or None}
         change["resourceVersion"] = meta["resourceVersion"]
-        return await self._client.patch(resource, live, {"metadata": change}, self._deadline)
+        return await self.client.patch(resource, live, {"metadata": change}, self.deadline)
 
     async def _check_deletion(
         self, step: Step, live: Raw, resource: ApiResource
@@ -256,21 +243,21 @@ class DependentWriter:
         """Checks that the replacement can be created, and that no needed object is deleted along with this one."""
         item = step.item
         if step.dependent is not None:
-            dry_run = await self._client.try_create(resource, self._with_ownership(step.dependent), self._deadline)
+            dry_run = await self.client.try_create(resource, self._with_ownership(step.dependent), self.deadline)
             refusal = dry_run.server_message if isinstance(dry_run, KubeFailure) else ""
             if isinstance(dry_run, KubeFailure) and not any(phrase in refusal for phrase in HELD_BY_PREDECESSOR):
                 text = f"it is kept, because its new manifest failed a dry run: {dry_run.text}"
                 return dry_run._replace(text=text)
         if item.managedTypes:
-            return await check_crd(item, live, self._resources, self._advisor, self._client, self._deadline)
+            return await check_crd(item, live, self.resources, self.advisor, self.client, self.deadline)
         if item.key[:2] in APPLIED_KINDS:
             flux = FluxObject(live)
-            return await check_flux_object(flux, self._resources, self._advisor, self._client, self._deadline)
+            return await check_flux_object(flux, self.resources, self.advisor, self.client, self.deadline)
         if item.key[:2] != NAMESPACE:
             return None
-        found = await check_namespace(live, self._owner, self._kinds, self._advisor, self._client, self._deadline)
+        found = await check_namespace(live, self.owner, self.kinds, self.advisor, self.client, self.deadline)
         if isinstance(found, Kept) and step.dependent is not None:
-            annotate, goal = self._advisor.annotate_manifests, "update it in place"
+            annotate, goal = self.advisor.annotate_manifests, "update it in place"
             advice = annotate(remedies.SET_UPDATE_POLICY, [item.key], UPDATE_POLICY, "ssa-override", goal=goal)
             return RefusedWrite(KubeFailure(found.text, permanent=True), advice)
         return found
@@ -278,8 +265,8 @@ class DependentWriter:
     def _with_ownership(self, dependent: Dependent) -> Raw:
         """Adds the owner ID and digest. A CRD, an APIService, or a Job or Pod that is tracked also gets a finalizer."""
         meta = dependent.body["metadata"]
-        annotations = {OWNER_ID: self._owner.text, DIGEST: dependent.digest}
-        labels = {**(meta.get("labels") or {}), OWNER_ID: self._owner.label}
+        annotations = {OWNER_ID: self.owner.text, DIGEST: dependent.digest}
+        labels = {**(meta.get("labels") or {}), OWNER_ID: self.owner.label}
         metadata = {**meta, "labels": labels, "annotations": {**(meta.get("annotations") or {}), **annotations}}
         if dependent.managed_types or dependent.tracks_result:
             finalizer = RESULT_FINALIZER if dependent.tracks_result else SAP_OPERATOR_NAME

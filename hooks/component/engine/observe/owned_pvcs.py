@@ -1,6 +1,7 @@
 """Finds the PVCs that Kubernetes' garbage collector would delete together with an object."""
 
 from collections.abc import Container, Iterable
+from dataclasses import dataclass, field
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
@@ -13,25 +14,18 @@ from hooks.component.model.status import Key
 from hooks.kube.dynamic import ClusterClient
 
 
+@dataclass(eq=False)
 class PvcFinder:
     """Follows the owner references of PVCs upwards. It reads each list and each owner once."""
 
-    def __init__(
-        self,
-        owner: OwnerId,
-        wanted: Container[Key],
-        resources: ApiResources,
-        client: ClusterClient,
-        deadline: Deadline,
-    ) -> None:
-        self.found: dict[Key, OwnedPvcs] = {}
-        self._owner = owner
-        self._wanted = wanted
-        self._resources = resources
-        self._client = client
-        self._deadline = deadline
-        self._pvcs: dict[str, list[Raw] | KubeFailure] = {}
-        self._owners: dict[str, Raw | KubeFailure | None] = {}
+    owner: OwnerId
+    wanted: Container[Key]
+    resources: ApiResources
+    client: ClusterClient
+    deadline: Deadline
+    found: dict[Key, OwnedPvcs] = field(default_factory=dict)
+    _pvcs: dict[str, list[Raw] | KubeFailure] = field(default_factory=dict)
+    _owners: dict[str, Raw | KubeFailure | None] = field(default_factory=dict)
 
     async def find(self, owners: Iterable[Raw]) -> KubeFailure | None:
         """Adds the PVCs of these live objects to `found`. Returns only temporary failures."""
@@ -43,11 +37,11 @@ class PvcFinder:
         return None
 
     async def _find_owned(self, live: Raw) -> OwnedPvcs | KubeFailure:
-        key, resource = Key.of(live), self._resources.find(*PVC)
+        key, resource = Key.of(live), self.resources.find(*PVC)
         if resource is None:
             return NO_PVCS
         if key.namespace not in self._pvcs:
-            listed = await self._client.list(resource, self._deadline, namespace=key.namespace, metadata_only=True)
+            listed = await self.client.list(resource, self.deadline, namespace=key.namespace, metadata_only=True)
             self._pvcs[key.namespace] = listed
         pvcs = self._pvcs[key.namespace]
         if isinstance(pvcs, KubeFailure):
@@ -61,7 +55,7 @@ class PvcFinder:
                 unknown = may_hold_data(key)
             elif is_owned:
                 owned.append(pvc)
-        needed = any(Key.of(pvc) in self._wanted or is_foreign(pvc, self._owner) for pvc in owned)
+        needed = any(Key.of(pvc) in self.wanted or is_foreign(pvc, self.owner) for pvc in owned)
         return OwnedPvcs(tuple(owned), needed, unknown)
 
     async def _is_owned_by(self, pvc: Raw, uid: str) -> bool | KubeFailure:
@@ -81,8 +75,8 @@ class PvcFinder:
 
     async def _read_owner(self, reference: Raw, namespace: str) -> Raw | KubeFailure | None:
         kind = reference["apiVersion"].rpartition("/")[0], reference["kind"]
-        resource = None if kind == POD else self._resources.find(*kind)
+        resource = None if kind == POD else self.resources.find(*kind)
         if resource and reference["uid"] not in self._owners:
             scope = namespace if resource.namespaced else ""
-            self._owners[reference["uid"]] = await self._client.get(resource, scope, reference["name"], self._deadline)
+            self._owners[reference["uid"]] = await self.client.get(resource, scope, reference["name"], self.deadline)
         return self._owners.get(reference["uid"])

@@ -103,31 +103,25 @@ class RequestHandler:
     def _handle_object(self, resource: Resource, method: str) -> Response:
         if resource.namespaced and not self._address.namespace:
             raise no_such_path(self._request.url.path)
-        match method:
-            case "GET":
-                if self._action.verb == "watch":
-                    return self._watch(resource)
-                return self._respond(resource, resource.from_storage(self._lifecycle.get(resource, self._key)))
-            case "PUT":
-                return self._replace(resource, "")
-            case "PATCH":
-                return self._patch(resource, "")
-            case "DELETE":
-                return self._delete(resource)
-        raise self._method_not_allowed()
+        if method == "GET" and self._action.verb == "watch":
+            return self._watch(resource)
+        return self._delete(resource) if method == "DELETE" else self._read_or_write(resource, method, "")
 
     def _handle_subresource(self, resource: Resource, method: str) -> Response:
         if self._address.subresource != "status":
             raise not_supported(f"the subresource {resource.qualified}/{self._address.subresource}")
         if not resource.status:
             raise no_such_path(self._request.url.path)
+        return self._read_or_write(resource, method, "status")
+
+    def _read_or_write(self, resource: Resource, method: str, subresource: Subresource) -> Response:
         match method:
             case "GET":
                 return self._respond(resource, resource.from_storage(self._lifecycle.get(resource, self._key)))
             case "PUT":
-                return self._replace(resource, "status")
+                return self._replace(resource, subresource)
             case "PATCH":
-                return self._patch(resource, "status")
+                return self._patch(resource, subresource)
         raise self._method_not_allowed()
 
     def _write_options(self, body: Object | None = None) -> WriteOptions:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from hooks.fakes.kubernetes.kinds.builders import ANY, BOOLEAN, TEXT, default_to, fields, list_of, record, required
 from hooks.fakes.kubernetes.kinds.resources import Column, Resource
 from hooks.fakes.kubernetes.kinds.table import path_column
 from hooks.fakes.kubernetes.objects import Object, metadata
@@ -11,61 +12,28 @@ from hooks.fakes.kubernetes.schema.schema import compile_schema
 GROUP = "apiextensions.k8s.io"
 TABLE = f"customresourcedefinitions.{GROUP}"
 CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
-_TEXT: Object = {"type": "string"}
-_TEXTS: Object = {"type": "array", "items": _TEXT}
-_ANYTHING: Object = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
-_FLAG: Object = {"type": "boolean"}
-_NAMES: Object = {
-    "type": "object",
-    "required": ["plural", "kind"],
-    "properties": {
-        **dict.fromkeys(("plural", "singular", "kind", "listKind"), _TEXT),
-        "shortNames": _TEXTS,
-        "categories": _TEXTS,
-    },
-}
-_COLUMN: Object = {
-    "type": "object",
-    "required": ["name", "type", "jsonPath"],
-    "properties": {
-        **dict.fromkeys(("name", "type", "jsonPath", "format", "description"), _TEXT),
-        "priority": {"type": "integer"},
-    },
-}
-_VERSION: Object = {
-    "type": "object",
-    "required": ["name", "served", "storage"],
-    "properties": {
-        "name": _TEXT,
-        "served": _FLAG,
-        "storage": _FLAG,
-        "deprecated": _FLAG,
-        "deprecationWarning": _TEXT,
-        "schema": {"type": "object", "properties": {"openAPIV3Schema": _ANYTHING}},
-        "subresources": {"type": "object", "properties": {"status": _ANYTHING, "scale": _ANYTHING}},
-        "additionalPrinterColumns": {"type": "array", "items": _COLUMN},
-        "selectableFields": {"type": "array", "items": {"type": "object", "properties": {"jsonPath": _TEXT}}},
-    },
-}
+_ANY_OBJECT: Object = {"type": "object", **ANY}
+_NAMES = fields("plural singular kind listKind", shortNames=list_of(TEXT), categories=list_of(TEXT))
+_COLUMN = required("name type jsonPath", fields("name type jsonPath format description", numbers="priority"))
+_VERSION = fields(
+    "name deprecationWarning",
+    flags="served storage deprecated",
+    schema=record(openAPIV3Schema=_ANY_OBJECT),
+    subresources=record(status=_ANY_OBJECT, scale=_ANY_OBJECT),
+    additionalPrinterColumns=list_of(_COLUMN),
+    selectableFields=list_of(fields("jsonPath")),
+)
+_SPEC = record(
+    group=TEXT,
+    names=required("plural kind", _NAMES),
+    scope={**TEXT, "enum": ["Cluster", "Namespaced"]},
+    versions=list_of(required("name served storage", _VERSION)),
+    conversion=default_to({"strategy": "None"}, _ANY_OBJECT),
+    preserveUnknownFields=BOOLEAN,
+)
 SCHEMA: Object = {
-    "type": "object",
+    **required("spec", record(spec=required("group names scope versions", _SPEC), status=_ANY_OBJECT)),
     "description": "CustomResourceDefinition represents a resource that should be exposed on the API server.",
-    "required": ["spec"],
-    "properties": {
-        "spec": {
-            "type": "object",
-            "required": ["group", "names", "scope", "versions"],
-            "properties": {
-                "group": _TEXT,
-                "names": _NAMES,
-                "scope": {**_TEXT, "enum": ["Cluster", "Namespaced"]},
-                "versions": {"type": "array", "items": _VERSION},
-                "conversion": {**_ANYTHING, "default": {"strategy": "None"}},
-                "preserveUnknownFields": _FLAG,
-            },
-        },
-        "status": _ANYTHING,
-    },
 }
 
 

@@ -2,57 +2,27 @@
 
 import re
 
+from hooks.fakes.kubernetes.kinds.builders import ANY, INTEGER, TEXT, TEXT_MAP, TIME, fields, list_of, required
 from hooks.fakes.kubernetes.kinds.resources import Resource
 from hooks.fakes.kubernetes.objects import Object, finalizers, is_terminating, metadata
 from hooks.fakes.kubernetes.schema.field_errors import FieldError, field_error, immutable_error, invalid_value
 
-_TEXT: Object = {"type": "string"}
-_TEXTS: Object = {"type": "object", "additionalProperties": _TEXT}
-_INTEGER: Object = {"type": "integer"}
 _LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _SUBDOMAIN = rf"{_LABEL}(\.{_LABEL})*"
 _WORD = "(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?"
-_OWNER: Object = {
-    "type": "object",
-    "required": ["apiVersion", "kind", "name", "uid"],
-    "properties": {
-        **dict.fromkeys(("apiVersion", "kind", "name", "uid"), _TEXT),
-        "controller": {"type": "boolean"},
-        "blockOwnerDeletion": {"type": "boolean"},
-    },
-}
-METADATA: Object = {
-    "type": "object",
-    "description": "Standard object's metadata.",
-    "properties": {
-        "name": _TEXT,
-        "generateName": _TEXT,
-        "namespace": _TEXT,
-        "uid": _TEXT,
-        "resourceVersion": _TEXT,
-        "selfLink": _TEXT,
-        "generation": _INTEGER,
-        "creationTimestamp": {**_TEXT, "format": "date-time", "nullable": True},
-        "deletionTimestamp": {**_TEXT, "format": "date-time", "nullable": True},
-        "deletionGracePeriodSeconds": {**_INTEGER, "nullable": True},
-        "labels": {**_TEXTS, "nullable": True},
-        "annotations": {**_TEXTS, "nullable": True},
-        "finalizers": {"type": "array", "nullable": True, "items": _TEXT, "x-kubernetes-list-type": "set"},
-        "ownerReferences": {
-            "type": "array",
-            "nullable": True,
-            "items": _OWNER,
-            "x-kubernetes-list-type": "map",
-            "x-kubernetes-list-map-keys": ["uid"],
-        },
-        "managedFields": {
-            "type": "array",
-            "nullable": True,
-            "x-kubernetes-list-type": "atomic",
-            "items": {"type": "object", "x-kubernetes-preserve-unknown-fields": True},
-        },
-    },
-}
+_OWNER = required("apiVersion kind name uid", fields("apiVersion kind name uid", flags="controller blockOwnerDeletion"))
+METADATA: Object = {"description": "Standard object's metadata."} | fields(
+    "name generateName namespace uid resourceVersion selfLink",
+    numbers="generation",
+    creationTimestamp=TIME,
+    deletionTimestamp=TIME,
+    deletionGracePeriodSeconds={**INTEGER, "nullable": True},
+    labels={**TEXT_MAP, "nullable": True},
+    annotations={**TEXT_MAP, "nullable": True},
+    finalizers={**list_of(TEXT), "nullable": True, "x-kubernetes-list-type": "set"},
+    ownerReferences={**list_of(_OWNER, "uid"), "nullable": True},
+    managedFields={**list_of({"type": "object", **ANY}), "nullable": True, "x-kubernetes-list-type": "atomic"},
+)
 """`ObjectMeta` as a structural schema."""
 
 
