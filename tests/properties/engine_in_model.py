@@ -36,7 +36,7 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.times import format_time
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.properties.create_protocol import (

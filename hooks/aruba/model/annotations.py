@@ -15,7 +15,7 @@ from typing import NamedTuple
 from hooks.aruba.model.kind import Collection
 from hooks.aruba.model.live import ANY_OWNER_TAG
 from hooks.aruba.model.paths import is_id
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.times import format_precise, parse_duration, parse_time
 
 

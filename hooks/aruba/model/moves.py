@@ -5,7 +5,7 @@ from hashlib import sha256
 
 from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.long_form import ReferencedName
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 
 MOVE_LABEL = MOVED_FROM
 """Repeats the annotation as a digest, so that a reference to the old name can find the new object with a selector."""

@@ -9,7 +9,8 @@ from collections.abc import Iterator
 
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.phases import API_VERSION
-from hooks.common.kube_types.objects import ObjectMeta, Raw, raw_at
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw, raw_at
 
 NAME_PATTERN = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]")
 TAG_PATTERN = re.compile(r"[A-Za-z0-9-]{4,30}")

@@ -15,7 +15,8 @@ from typing import NamedTuple
 
 from hooks.aruba.model.annotations import REPLACED, created_id, recorded_value
 from hooks.aruba.model.paths import is_id
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time, parse_time
 
 DELETE_VISIBLE_AFTER = timedelta(seconds=60)

@@ -13,7 +13,8 @@ from hooks.aruba.model.annotations import ATTACHMENTS, recorded_value
 from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.paths import is_id
-from hooks.common.kube_types.objects import ObjectMeta, raw_at
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import raw_at
 
 
 class AttachmentRecord(NamedTuple):

@@ -12,7 +12,7 @@ from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.observe import CopyState, ScheduleFacts
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.advice import Message, Subject
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.text import MAX_LISTED, capitalize, list_first
 from hooks.common.times import format_time, parse_time
 

@@ -14,7 +14,7 @@ from hooks.aruba.model.moves import moved_from
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.reconcile.ports import KubePort
 

@@ -14,7 +14,8 @@ from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.formatting import format_table
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectKey
-from hooks.common.kube_types.objects import ObjectMeta, dig
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import dig
 from hooks.common.text import one_line
 from hooks.common.times import format_time, parse_time
 

@@ -27,7 +27,8 @@ from hooks.cli.probe.account import POLL_INTERVAL, AccountReader, ProbeError, or
 from hooks.cli.probe.comparison import RequestComparison, is_hidden
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.cli.probe.journal import ProbeJournal
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw
 
 MAX_ATTEMPTS = 20
 """Attempts of a write that the cloud rejects for the moment."""

@@ -12,7 +12,8 @@ from hooks.cli.release.metadata import read_metadata
 from hooks.cli.shared.object_client import FIELD_MANAGER, MAX_ATTEMPTS, CommandError, ObjectClient, require
 from hooks.cli.shared.views import ObjectView, parse_cloud_object
 from hooks.cli.undelete.pause_deletion import HOLD_ANNOTATIONS, annotations_before_hold
-from hooks.common.kube_types.objects import ObjectMeta, Raw, dig
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON

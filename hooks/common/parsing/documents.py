@@ -1,22 +1,18 @@
 """Reads Kubernetes objects, maps and values from YAML and JSON files with any number of documents."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import reduce
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from hooks.common.json_depth import parse_any_depth
+from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import IS_LIST, IS_SCALAR, REQUIRED, InvalidFileError, Parse, ParseFault
 from hooks.common.parsing.hints import explain_syntax_error
 from hooks.common.parsing.missing_separator import find_missing_separator
 from hooks.common.parsing.splitting import json_documents, split_documents
 from hooks.common.parsing.text import NOT_UTF8, WRONG_ENCODING, find_bad_encoding, find_nul, normalize_text
-
-if TYPE_CHECKING:
-    from hooks.common.kube_types.objects import Raw  # pydantic would double the start time of a render worker
 
 Content = bytes | str | InvalidFileError
 _UNDECODABLE = "\ue002"

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 
-from hooks.common.kube_types.objects import ObjectMeta, Raw, dig
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.webhook_api.type_checks import check_types
 
 Related = dict[str, dict[str, Raw]]

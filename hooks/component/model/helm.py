@@ -1,9 +1,8 @@
 """The events and delete policies of Helm hooks, and helpers that read annotations and chart versions."""
 
 import re
-from typing import Any
 
-from hooks.common.kube_types.objects import dict_at
+from hooks.common.kube_types.objects import Raw, dict_at
 
 EVENTS = frozenset(f"{moment}-{action}" for moment in ("pre", "post") for action in ("install", "upgrade", "delete"))
 ROLLBACK_EVENTS = frozenset({"pre-rollback", "post-rollback"})
@@ -13,12 +12,12 @@ TEST_EVENTS = frozenset({TEST, "test-success"})
 BEFORE_CREATION, SUCCEEDED, FAILED = "before-hook-creation", "hook-succeeded", "hook-failed"
 
 
-def annotations_of(obj: dict[str, Any]) -> dict[str, Any]:
+def annotations_of(obj: Raw) -> Raw:
     """Returns the annotations of an object, which can be any JSON that a template has rendered."""
     return dict_at(obj, "metadata", "annotations")
 
 
-def annotation_values(obj: dict[str, Any], annotation: str) -> frozenset[str]:
+def annotation_values(obj: Raw, annotation: str) -> frozenset[str]:
     """Returns the lower-case entries of a comma-separated annotation."""
     return frozenset(word.strip().lower() for word in str(annotations_of(obj).get(annotation) or "").split(",")) - {""}
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Literal
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import GROUP
 
 if TYPE_CHECKING:  # the render worker uses this module, and pydantic would add 11 MB to each
-    from hooks.common.kube_types.objects import Raw
     from hooks.component.model.status import Key, ManagedType
 
 NAMESPACE = ("", "Namespace")

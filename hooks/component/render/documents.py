@@ -1,12 +1,10 @@
 """Reads users' YAML files in the worker. It uses the parser of Kubernetes itself, and raises BadInput."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
+from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing import documents
 from hooks.common.parsing.documents import Content
 from hooks.common.parsing.errors import InvalidFileError
@@ -14,9 +12,6 @@ from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
 from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
-
-if TYPE_CHECKING:
-    from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 _TEMPLATE_COMMENT = re.compile(r"\{\{-?\s*/\*.*?(?:\*/\s*-?\}\}|\Z)", re.DOTALL)
 

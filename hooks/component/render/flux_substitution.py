@@ -4,15 +4,12 @@ Flux writes each object as YAML, expands that text, and parses it again. So the 
 library chooses are part of the result, and the value of a variable can add structure to an object.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping
 from decimal import Decimal
-from typing import TYPE_CHECKING
 
-from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.render import remedies
 from hooks.component.render.envsubst import UndefinedVariable, expand_as_flux
@@ -20,9 +17,6 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.helm.engine import as_yaml
 from hooks.component.render.parser import parse
 from hooks.component.render.substitution import has_opted_out
-
-if TYPE_CHECKING:
-    from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 _VARIABLE_NAME = re.compile(r"[_a-zA-Z][_a-zA-Z0-9]*")
 

@@ -3,19 +3,15 @@
 The commands and the webhooks cannot count on that library. They use `hooks.common.parsing.parser`, which is equivalent.
 """
 
-from __future__ import annotations
-
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from helm_python import HelmError, values_from_yaml
 
 from hooks.common.json_depth import is_too_deep
+from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing import errors
 from hooks.common.parsing.errors import ParseFault
-
-if TYPE_CHECKING:
-    from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 _FLOW_MAPPING = re.compile(r"\A((?:[ \t]*(?:#.*)?\r?\n)*[ \t]*)\{")
 _LONG_INTEGER = re.compile(r"([:,\[]\s*|-[ \t]*)(-?[1-9]\d{15,18})(?=[ \t]*(?:[,\]}\r\n#]|\Z))")

@@ -6,23 +6,18 @@ recognized by where their result appears, because a template does not say what a
 results for them must change nothing else.
 """
 
-from __future__ import annotations
-
 import json
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from hooks.common.kube_types.objects import dict_at
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import RUN_KINDS, has_ttl
 from hooks.component.model.names import HOOK
 from hooks.component.render.fault import BadInput
-
-if TYPE_CHECKING:
-    from hooks.common.kube_types.objects import Raw
 
 _PREFIX_LENGTH = 4
 """Templates shorten random values, so only this many characters are searched for."""

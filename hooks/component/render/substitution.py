@@ -3,23 +3,18 @@
 Each key and text is expanded on its own, so the value of a variable cannot reach beyond its field.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hooks.common.advice import Remedy
-from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.model.names import DISABLE_SUBSTITUTION, FLUX_SUBSTITUTE
 from hooks.component.render import remedies
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
-
-if TYPE_CHECKING:
-    from hooks.common.kube_types.objects import Raw  # pydantic would double the worker's start time
 
 ObjectPath = tuple[str | int, ...]
 

@@ -19,7 +19,7 @@ from hooks.aruba.model.annotations import go_finalizer
 from hooks.aruba.model.catalog import refers
 from hooks.common.deadline import Deadline
 from hooks.common.http import Request, Response
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.fencing import patch_metadata
 from hooks.kube.transport import JSON_PATCH

@@ -11,7 +11,7 @@ from hooks.aruba.engine.read.policies import keeps_resource, read_policies
 from hooks.aruba.engine.read.status import ADOPTED, CREATED, Origin
 from hooks.aruba.engine.read.tenancy import ALLOWED_TENANTS
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, USED_BY
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 from tests.manifests.chart.charted import MODES, NAME, objects, of, only
 from tools.charts import NAMESPACE
 

@@ -19,7 +19,8 @@ from hooks.aruba.model.kind import Action, Kind, Put, Rotate, Switch
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.model.wire import Call
-from hooks.common.kube_types.objects import ObjectMeta, Raw, raw_at
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw, raw_at
 
 
 class PutSubject(NamedTuple):

@@ -14,7 +14,8 @@ from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import ObjectMeta, Raw, raw_at
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.times import parse_time
 
 

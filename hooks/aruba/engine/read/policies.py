@@ -26,7 +26,7 @@ from hooks.aruba.model.annotations import (
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import DEFAULT_PHASE_TIMEOUT
 from hooks.aruba.model.wire import DEFAULT_LISTING_AGE
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 
 
 class EngineSettings(NamedTuple):

@@ -20,7 +20,8 @@ from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.needs import needs_of
 from hooks.common.advice import Message, ObjectName
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw
 from hooks.common.webhook_api.requests import Parent, Related
 
 FIELD_ERRORS = MappingProxyType(

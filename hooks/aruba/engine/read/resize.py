@@ -9,7 +9,8 @@ from pydantic import AwareDatetime, ValidationError
 
 from hooks.aruba.model.annotations import RESIZING, recorded_value
 from hooks.aruba.model.resize import ResizeRecord
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw
 
 
 class OpenResize(ResizeRecord):

@@ -36,7 +36,8 @@ from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile.requeue import last_progress
 from hooks.common.times import parse_time
 from hooks.common.webhook_api.requests import Parent

@@ -20,7 +20,8 @@ from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.tenant import is_valid_tenant
 from hooks.common.advice import Advice, Subject
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import ObjectMeta, Raw
+from hooks.common.kube_types.object_meta import ObjectMeta
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall

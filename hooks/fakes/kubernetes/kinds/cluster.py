@@ -1,5 +1,6 @@
 """The built-in kinds for network, storage, access, policies and extensions of the API."""
 
+from functools import partial
 from uuid import UUID
 
 from hooks.fakes.kubernetes.kinds.builders import (
@@ -26,6 +27,8 @@ from hooks.fakes.kubernetes.kinds.volumes import check_claim_size, normalize_cla
 from hooks.fakes.kubernetes.objects import Object, metadata
 
 CREATED_AT = Column("Created At", "date", lambda obj, now: metadata(obj).get("creationTimestamp"))
+_plain_cluster_kind = partial(kind, namespaced=False, generations=False)
+"""Returns a cluster-scoped kind whose objects have no generation."""
 
 
 def cluster_kinds() -> list[Resource]:
@@ -150,25 +153,16 @@ def _storage_kinds() -> list[Resource]:
             generations=False,
             returns_deleted=True,
         ),
-        kind(
-            "v1",
-            "PersistentVolume",
-            "pv",
-            record(spec=volume, status=STATUS),
-            volume_columns,
-            generations=False,
-            returns_deleted=True,
-            namespaced=False,
+        _plain_cluster_kind(
+            "v1", "PersistentVolume", "pv", record(spec=volume, status=STATUS), volume_columns, returns_deleted=True
         ),
-        kind(
+        _plain_cluster_kind(
             "storage.k8s.io/v1",
             "StorageClass",
             "sc",
             storage_class,
             class_columns,
             frozen="provisioner parameters reclaimPolicy volumeBindingMode",
-            generations=False,
-            namespaced=False,
         ),
     ]
 
@@ -181,17 +175,9 @@ def _rbac_kinds() -> list[Resource]:
     columns = (column("Role", ".roleRef.name"), AGE)
     return [
         kind(group, "Role", "", record(rules=rules), (CREATED_AT,), generations=False),
-        kind(
-            group,
-            "ClusterRole",
-            "",
-            record(rules=rules, aggregationRule=ANY),
-            (CREATED_AT,),
-            generations=False,
-            namespaced=False,
-        ),
+        _plain_cluster_kind(group, "ClusterRole", "", record(rules=rules, aggregationRule=ANY), (CREATED_AT,)),
         kind(group, "RoleBinding", "", binding, columns, frozen="roleRef", generations=False),
-        kind(group, "ClusterRoleBinding", "", binding, columns, frozen="roleRef", generations=False, namespaced=False),
+        _plain_cluster_kind(group, "ClusterRoleBinding", "", binding, columns, frozen="roleRef"),
     ]
 
 
@@ -232,15 +218,13 @@ def _policy_kinds() -> list[Resource]:
             frozen="value",
             namespaced=False,
         ),
-        kind(
+        _plain_cluster_kind(
             "node.k8s.io/v1",
             "RuntimeClass",
             "",
             fields("handler", untyped="overhead scheduling"),
             (column("Handler", ".handler"), AGE),
             frozen="handler",
-            generations=False,
-            namespaced=False,
         ),
     ]
 
@@ -264,13 +248,7 @@ def _extension_kinds() -> list[Resource]:
     return [
         kind(group, "ValidatingWebhookConfiguration", "", hooks, hook_columns, namespaced=False),
         kind(group, "MutatingWebhookConfiguration", "", hooks, hook_columns, namespaced=False),
-        kind(
-            "apiregistration.k8s.io/v1",
-            "APIService",
-            "",
-            record(spec=service, status=STATUS),
-            service_columns,
-            generations=False,
-            namespaced=False,
+        _plain_cluster_kind(
+            "apiregistration.k8s.io/v1", "APIService", "", record(spec=service, status=STATUS), service_columns
         ),
     ]

@@ -8,7 +8,7 @@ from uuid import NAMESPACE_DNS, uuid5
 import pytest
 
 from hooks.aruba.model.annotations import is_owner_tag, owner_tag, reconcile_at, user_label
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 
 
 def meta(**annotations: str) -> ObjectMeta:

@@ -9,7 +9,7 @@ from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.kinds.dbaas import DBAAS
 from hooks.aruba.model.kind import Put
 from hooks.aruba.model.live import Live
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 
 
 @pytest.mark.parametrize(("changed", "storage"), [("tags", None), ("sizeGB", {"sizeGb": 60})])

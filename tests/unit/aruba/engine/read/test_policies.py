@@ -26,7 +26,7 @@ from hooks.aruba.model.annotations import (
     SUSPEND,
     TIMEOUT,
 )
-from hooks.common.kube_types.objects import ObjectMeta
+from hooks.common.kube_types.object_meta import ObjectMeta
 
 MEMBER = {
     ADOPTION_POLICY: "adoption",
