@@ -53,3 +53,4 @@ def strip_id_suffix(text: str) -> str:
 
 
 unstamped = strip_id_suffix  # released name
+dig = raw_at  # released name

@@ -68,3 +68,6 @@ def mark_attachments(meta: ObjectMeta, fields: Mapping[str, AttachmentRecord]) -
 Sent, read_sent, mark_sent = AttachmentRecord, read_attachments, mark_attachments  # released names
 LONGEST_LIST = MAX_LIST_LENGTH
 stamp_of = state_changed_at
+
+
+dig = raw_at  # released name
