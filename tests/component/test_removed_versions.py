@@ -14,7 +14,7 @@ from tests.support.component.running import running_user
 from tests.support.component.scenarios_edits import removed_versions
 from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, take_over
 from tests.support.types import Object
-from tests.unit.component.engine.manifests import defaults
+from tests.unit.component.engine.manifests import component_defaults
 
 
 @pytest.mark.parametrize("play", [*SCENARIOS.values(), removed_versions])
@@ -51,7 +51,7 @@ async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd() -> None:
 def test_a_group_whose_discovery_is_down_has_lost_no_version() -> None:
     served = ApiResource("app.example", NEW, "App", "apps", True)
     manifest = {"apiVersion": f"app.example/{OLD}", "kind": "App", "metadata": {"name": "a"}}
-    stored = defaults()._replace(stored=True)
+    stored = component_defaults()._replace(stored=True)
     (sent,) = read_dependents([manifest], stored, ApiResources([served]))
     assert sent.body["apiVersion"] == served.api_version
     fault = read_dependents([manifest], stored, ApiResources([served], frozenset({served.group})))

@@ -23,7 +23,7 @@ from tests.support.component.cluster import KUBE
 from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem, running_components
 from tests.support.component.scenarios_watching import depending
 from tests.support.component.user import config_map, crd_manifest
-from tests.unit.component.engine.manifests import read
+from tests.unit.component.engine.manifests import valid_dependents
 
 ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
 
@@ -178,8 +178,8 @@ async def test_a_waiting_component_searches_for_a_cycle_once() -> None:
         await asyncio.sleep(1)
         cluster.requests.clear()
         await asyncio.sleep(20)
-        read = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
-        assert (read["b"] > 10, read["missing"]) == (True, 0)
+        valid_dependents = Counter(path.rpartition("/components/")[2] for _, path in cluster.requests)
+        assert (valid_dependents["b"] > 10, valid_dependents["missing"]) == (True, 0)
 
 
 async def test_a_wave_of_deletions_lists_all_components_once() -> None:
@@ -286,7 +286,7 @@ async def test_an_object_that_has_lost_its_label_gets_no_create() -> None:
         item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
         served, wanted = (
             await cluster.objects.resources(cluster.deadline()),
-            {item.key: read(yaml.safe_load(config_map("a")))[0]},
+            {item.key: valid_dependents(yaml.safe_load(config_map("a")))[0]},
         )
         assert item.key in await read_live_objects(
             [item], wanted, OwnerId("", "x"), served, cluster.objects, cluster.deadline()

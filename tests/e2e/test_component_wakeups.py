@@ -29,7 +29,7 @@ from tests.e2e.programs import binary
 from tests.manifests.component.test_chart import CHART, controller_specs
 from tests.support.component import scenarios_watching
 from tests.support.component.app import AppUser
-from tests.unit.component.engine.manifests import read
+from tests.unit.component.engine.manifests import valid_dependents
 
 pytestmark = pytest.mark.real_time
 
@@ -54,7 +54,7 @@ async def test_the_search_for_the_components_of_a_source_ignores_other_namespace
 @pytest.mark.parametrize("policy", ["ssa-override", "replace"])
 async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy: str, cluster: ControlPlane) -> None:
     metadata = {"name": policy, "namespace": "default", "annotations": {UPDATE_POLICY: policy}}
-    (role,) = read({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
+    (role,) = valid_dependents({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
     body = role.body | {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role"}  # a PUT can create this kind
     role = role._replace(key=Key.of(body), body=body)
     async with cluster.client() as kube:

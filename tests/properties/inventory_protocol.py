@@ -27,10 +27,10 @@ from hooks.component.engine.report.outcome import DELETED as DELETED_OUTCOME
 from hooks.component.engine.report.outcome import deletion_outcome
 from hooks.component.model.status import ExistingObjects, Item, Key
 from tests.support.time import EPOCH
-from tests.unit.component.engine.manifests import config_map, read, stored, written
+from tests.unit.component.engine.manifests import applied_object, config_map, inventory_entry, valid_dependents
 
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
-DEPENDENTS = {name: read(config_map(name))[0] for name in "ab"}
+DEPENDENTS = {name: valid_dependents(config_map(name))[0] for name in "ab"}
 DELETED = 0
 WANTED = {1: ("a",), 2: ("b",), 3: ("a",), DELETED: ()}
 """Objects in the manifests, by generation of the Component; `DELETED` stands for one that is being deleted."""
@@ -152,7 +152,9 @@ def decide(component: Component, seen: tuple[ReadObject, ...], settled: frozense
     """Asks the engine. Call `cache_clear` after a change of the engine."""
     deleting = component.generation == DELETED
     dependents = {DEPENDENTS[name].key: DEPENDENTS[name] for name in WANTED[component.generation]}
-    live = {DEPENDENTS[item.name].key: written(DEPENDENTS[item.name], OWNER if item.ours else OTHER) for item in seen}
+    live = {
+        DEPENDENTS[item.name].key: applied_object(DEPENDENTS[item.name], OWNER if item.ours else OTHER) for item in seen
+    }
     view = Snapshot(dependents, live, OWNER, deleting, (), EPOCH, settled=settled)
     planned = engine.plan_waves([_item(record) for record in component.inventory], view)
     by_name = {item.name: item for item in seen}
@@ -168,7 +170,7 @@ def decide(component: Component, seen: tuple[ReadObject, ...], settled: frozense
 def _item(record: Record) -> Item:
     since = None if record.age is None else EPOCH - timedelta(seconds=record.age)
     changes = {"since": since, "lastAppliedAt": EPOCH if record.written else None, "settled": record.settled}
-    return stored(DEPENDENTS[record.name]).model_copy(update=changes)
+    return inventory_entry(DEPENDENTS[record.name]).model_copy(update=changes)
 
 
 def _record(item: Item) -> Record:
@@ -202,11 +204,11 @@ def _start(component: Component, objects: Objects) -> Pass:
     return Pass(component._replace(existing=Existing()), seen, settled=settled)
 
 
-def _note_existing(stored: Existing, seen: tuple[ReadObject, ...]) -> Existing:
+def _note_existing(inventory_entry: Existing, seen: tuple[ReadObject, ...]) -> Existing:
     """Returns `status.existingObjects` at the end of a pass that knows these objects."""
     replaced = any(item.changed for item in seen if item.ours)
-    is_same = not (replaced or stored.replaced) and stored.names == _owned(seen)
-    return stored if is_same else Existing(_owned(seen), 0 if _owned(seen) else MAX_AGE, replaced)
+    is_same = not (replaced or inventory_entry.replaced) and inventory_entry.names == _owned(seen)
+    return inventory_entry if is_same else Existing(_owned(seen), 0 if _owned(seen) else MAX_AGE, replaced)
 
 
 def operator_steps(state: State, rules: Rules) -> Iterator[State]:

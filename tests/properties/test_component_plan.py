@@ -18,7 +18,15 @@ from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, Key, Phase
 from tests.support.time import EPOCH
-from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, widget, written
+from tests.unit.component.engine.manifests import (
+    applied_object,
+    config_map,
+    crd,
+    inventory_entry,
+    manifest,
+    valid_dependents,
+    widget,
+)
 
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
 ORDERS = st.sampled_from(("0", "1", "2"))
@@ -46,7 +54,7 @@ def sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
         found += [crd(), widget()]
     if draw(st.booleans()):
         found += [manifest("Namespace", "inner"), config_map("d", namespace="inner")]
-    return read(*found)
+    return valid_dependents(*found)
 
 
 @st.composite
@@ -63,10 +71,10 @@ def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
                 "lastAppliedAt": draw(st.sampled_from((None, EPOCH))),
                 "since": None if seconds is None else EPOCH - timedelta(seconds=seconds),
             }
-            inventory.append(stored(dependent).model_copy(update=changes))
+            inventory.append(inventory_entry(dependent).model_copy(update=changes))
         whose = draw(st.sampled_from((None, None, OWNER, OWNER, OTHER, "nobody")))
         if whose is not None:
-            found = written(dependent, OWNER if whose == "nobody" else whose)
+            found = applied_object(dependent, OWNER if whose == "nobody" else whose)
             live[key] = _ready(dependent.body if whose == "nobody" else found)
     return tuple(inventory), Snapshot(wanted, live, OWNER, not wanted and draw(st.booleans()), (), EPOCH)
 
@@ -117,7 +125,7 @@ def _made(step: Step, live: dict[Key, Raw]) -> Item:
     """Changes the live object as the API server does. A definition with our finalizer stays until its release."""
     key = step.item.key
     if step.dependent is not None and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-        live[key] = _ready(written(step.dependent, OWNER))
+        live[key] = _ready(applied_object(step.dependent, OWNER))
     elif step.action is WriteAction.DELETE and SAP_OPERATOR_NAME in (live[key]["metadata"].get("finalizers") or ()):
         live[key] = {**live[key], "metadata": {**live[key]["metadata"], "deletionTimestamp": "2026-07-01T08:00:00Z"}}
     elif step.action is WriteAction.RELEASE and not live[key]["metadata"].get("deletionTimestamp"):

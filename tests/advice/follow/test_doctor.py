@@ -26,7 +26,7 @@ from tests.advice.scripted import Scripted
 from tests.advice.shell import run_line
 from tests.advice.sources import OVERLAYS, Chart, Kustomization, Source, definition, kustomize, put
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import Installed
+from tests.unit.cli.installed import InstalledCluster
 
 HAND = (Tool.HAND,)
 GITOPS = (Tool.FLUX, Tool.ARGO_CD, Tool.COMPONENT)
@@ -42,7 +42,7 @@ async def damaged(
     api = KubernetesApi(LoopClock(), seeded_random(0))
     async with (
         AsyncClient(transport=Loopback({"kube.test": api.app}), base_url="http://kube.test") as kube,
-        AsyncClient(transport=Installed()) as elsewhere,
+        AsyncClient(transport=InstalledCluster()) as elsewhere,
     ):
         source = kind(kube, tool, operator)
         source.values = values

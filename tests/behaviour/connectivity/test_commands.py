@@ -17,7 +17,7 @@ from tests.support.databases import valid_password
 from tests.support.edits import edit, is_up_to_date
 from tests.support.system import running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan
 
 ROUTES = ("VPCPeeringRoute", "VPNRoute")
 ALL = ("VPCPeering", "VPNTunnel", *ROUTES)
@@ -36,14 +36,14 @@ async def test_a_plan_foresees_a_life_with_the_mirror_and_the_subnet_of_the_tunn
     async with running_system() as system:
         items = everything()
         made = await plan(system, *items)
-        assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
+        assert (exit_codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
         await system.apply(*items)
         await system.until(system.all_active)
-        assert codes(await plan(system, *items)) == (0, 0)
+        assert exit_codes(await plan(system, *items)) == (0, 0)
         made = await plan(system, kinds.subject("VPNTunnel", peerAddress="203.0.113.9"))
         assert ("203.0.113.9" in str(made.lines), valid_password(0) in str([made.lines, made.data])) == (True, False)
         made = await plan(system, *items, delete=True)
-        assert (codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
+        assert (exit_codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
 
 
 async def test_a_plan_foresees_routes_of_a_subnet_whose_range_the_platform_chooses() -> None:
@@ -52,7 +52,7 @@ async def test_a_plan_foresees_routes_of_a_subnet_whose_range_the_platform_choos
         subnet["spec"] = {"vpcReference": subnet["spec"]["vpcReference"]}
     async with running_system() as system:
         made = await plan(system, *items)
-        assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
+        assert (exit_codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
 
 
 async def test_the_openapi_file_declares_every_request() -> None:
@@ -71,7 +71,7 @@ async def test_a_plan_foresees_that_an_adopted_tunnel_refuses_a_change() -> None
     async with running_system() as system:
         await adopt_subject(system, "VPNTunnel")
         made = await plan(system, kinds.subject("VPNTunnel", tags=["other"]))
-        assert (codes(made)[0], "SecretMustBeConfirmed" in str(made.lines)) == (1, True), made.lines
+        assert (exit_codes(made)[0], "SecretMustBeConfirmed" in str(made.lines)) == (1, True), made.lines
 
 
 async def test_a_plan_shows_a_new_key_that_goes_with_another_change() -> None:

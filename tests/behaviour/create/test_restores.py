@@ -12,7 +12,7 @@ from tests.support.checks import assert_no_rejected_writes, condition
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_backup, restore_database, second_cluster
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan
 
 KIND, VOLUME = "VolumeRestore", "BlockStorage"
 RESTORES = {"method": "POST", "path": "/restores$"}
@@ -275,7 +275,7 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await prepare(system)
         made = await plan(system, restore())
-        assert (codes(made)[0], "does not allow this restore" in " ".join(map(str, made.lines))) == (1, True)
+        assert (exit_codes(made)[0], "does not allow this restore" in " ".join(map(str, made.lines))) == (1, True)
         made = await plan(system, *stack(allow_restore="undo"), restore())
         assert made.lines[:2] == [
             "+ VolumeRestore default/undo  (overwrites all data of BlockStorage default/scratch)",

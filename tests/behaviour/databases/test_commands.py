@@ -28,7 +28,7 @@ from tests.support.databases import (
 from tests.support.faults import DIRECT_KUBE, FaultyKubernetes, respond_with_status
 from tests.support.importing import run_import
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 
@@ -61,18 +61,18 @@ async def test_a_plan_foresees_a_life_and_a_database_that_is_in_the_way() -> Non
     async with running_system() as system:
         items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), database(), dbaas_user(), grant()]
         made = await plan(system, *items)
-        assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
+        assert (exit_codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
         await create_dbaas(system, *items[-3:])
-        assert codes(await plan(system, *items)) == (0, 0)
+        assert exit_codes(await plan(system, *items)) == (0, 0)
         made = await plan(system, *items, delete=True)
-        assert (codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
+        assert (exit_codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
         marked = [before.split()[1] for before, line in pairwise(map(str, made.lines)) if "cannot be undone" in line]
         assert marked == [change["kind"] for change in made.data["changes"] if change.get("irreversible")]
         assert marked == ["DBaaSDatabase", "DBaaS"]
         await create_in_console(system, "DBaaSDatabase", "theirs")
         made = await plan(system, *items, delete=True)
         shown = " ".join(" ".join(map(str, made.lines)).split())
-        assert (codes(made)[0], "'theirs'" in shown, valid_password() in shown) == (1, True, False)
+        assert (exit_codes(made)[0], "'theirs'" in shown, valid_password() in shown) == (1, True, False)
 
 
 def secret(text: str, **metadata: Any) -> dict[str, Any]:
@@ -90,11 +90,14 @@ def password_changes(made: PlanReport) -> list[str]:
 async def test_a_plan_shows_the_passwords_that_would_be_sent() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user(), dbaas_user("second", username="second"))
-        assert codes(await plan(system, dbaas_user(), secret(valid_password(), annotations={"team": "shop"}))) == (0, 0)
+        assert exit_codes(await plan(system, dbaas_user(), secret(valid_password(), annotations={"team": "shop"}))) == (
+            0,
+            0,
+        )
         made = await plan(system, secret(valid_password(2)))
-        assert (codes(made), sorted(password_changes(made))) == ((0, 2), ["second", "shop"])
+        assert (exit_codes(made), sorted(password_changes(made))) == ((0, 2), ["second", "shop"])
         made = await plan(system, secret(f"{valid_password(2)}\n"))
-        assert (codes(made)[0], password_changes(made), "line break" in str(made.lines)) == (1, [], True)
+        assert (exit_codes(made)[0], password_changes(made), "line break" in str(made.lines)) == (1, [], True)
         await set_password(system, valid_password(2))  # the operator has not seen it yet
         assert password_changes(await plan(system, dbaas_user())) == ["shop"]
 
@@ -104,8 +107,8 @@ async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
         await create_dbaas(system, dbaas_user())
         await set_password(system, "weak")
         await until_reason(system, "DBaaSUser", "ValidationFailed")
-        assert codes(await plan(system, dbaas_user()))[0] == 1
-        assert codes(await plan(system, dbaas_user(), secret(valid_password(2)))) == (0, 2)
+        assert exit_codes(await plan(system, dbaas_user()))[0] == 1
+        assert exit_codes(await plan(system, dbaas_user(), secret(valid_password(2)))) == (0, 2)
 
 
 async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot_know() -> None:
@@ -129,4 +132,4 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
         assert [note for note in made.data["notes"] if "permission to read Secret default/password" in note]
         made = await plan(system, secret(valid_password(2)))
         assert (password_changes(made), made.data["notes"]) == (["shop"], [])
-        assert codes(await plan(system, secret(valid_password()))) == (0, 0)
+        assert exit_codes(await plan(system, secret(valid_password()))) == (0, 0)

@@ -16,7 +16,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.system import running_system
 from tests.support.types import MERGE_PATCH_HEADERS
-from tests.unit.cli.test_plan_report import codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan
 
 KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"
 RESTORE = {"method": "POST", "path": "/restore$"}
@@ -299,13 +299,13 @@ async def test_a_plan_marks_the_overwrite_and_foresees_a_missing_consent():
     async with running_system() as system:
         await prepare(system)
         made = await plan(system, restore())
-        assert (codes(made)[0], "does not allow this restore" in " ".join(map(str, made.lines))) == (1, True)
+        assert (exit_codes(made)[0], "does not allow this restore" in " ".join(map(str, made.lines))) == (1, True)
         made = await plan(system, *stack(allow_restore="undo"), restore())
         assert made.lines[:2] == [
             "+ DBaaSRestore default/undo  (overwrites all data of DBaaSDatabase default/shop)",
             "    this cannot be undone",
         ]
-        assert codes(made)[0] != 1
+        assert exit_codes(made)[0] != 1
         assert await sent(system) == []
 
 

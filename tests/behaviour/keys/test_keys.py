@@ -20,7 +20,7 @@ from tests.support.empty_tenant import EMPTY_TENANT
 from tests.support.importing import run_import
 from tests.support.system import System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan
 
 pytestmark = pytest.mark.kinds("KMSKey", "KMIP")
 
@@ -189,12 +189,14 @@ async def test_plan_and_import() -> None:
         items = [*kinds.prerequisites("ContainerRegistry"), kinds.subject("ContainerRegistry")]
         items = list({(item["kind"], item["metadata"]["name"]): item for item in [*family(), *items]}.values())
         made = await plan(system, *items)
-        assert (codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
+        assert (exit_codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
         await up(system, *items)
-        assert codes(await plan(system, *items)) == (0, 0)
+        assert exit_codes(await plan(system, *items)) == (0, 0)
         made = await plan(system, *items, delete=True)
         marked = {change["kind"] for change in made.data["changes"] if change.get("irreversible")}
-        assert (codes(made), {"KMS", "KMSKey", "KMIP", "ContainerRegistry"} - marked) == ((0, 2), set()), made.lines
+        assert (exit_codes(made), {"KMS", "KMSKey", "KMIP", "ContainerRegistry"} - marked) == ((0, 2), set()), (
+            made.lines
+        )
 
         await create_in_console(system, "KMSKey", "Old key", algorithm="Rsa")
         await system.annotate("Project", "shop", delete_policy="orphan")

@@ -10,7 +10,7 @@ from tests.support.apply_and_delete import until_all_deleted
 from tests.support.databases import create_in_console, until_reason
 from tests.support.manifests import ref
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan
 
 REGISTRY = "ContainerRegistry"
 pytestmark = pytest.mark.kinds(REGISTRY)
@@ -126,9 +126,9 @@ async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
 async def test_a_plan_foresees_the_wait() -> None:
     async with running_system() as system:
         made = await plan(system, *needs_without_rules(), kinds.subject(REGISTRY))
-        assert (codes(made)[0], "has no SecurityRule for incoming HTTPS" in " ".join(map(str, made.lines))) == (
+        assert (exit_codes(made)[0], "has no SecurityRule for incoming HTTPS" in " ".join(map(str, made.lines))) == (
             1,
             True,
         ), made.lines
         made = await plan(system, kinds.subject(REGISTRY), *kinds.prerequisites(REGISTRY))
-        assert codes(made) == (0, 2), made.lines
+        assert exit_codes(made) == (0, 2), made.lines

@@ -10,7 +10,7 @@ from hooks.cli.plan import components
 from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
 from tests.support.shop import KINDS, apply_and_wait, database_server, network, renamed, volume, with_references
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan
 
 pytestmark = pytest.mark.kinds(*KINDS)
 PROJECT, VOLUME = network()[0], volume()[0]
@@ -26,7 +26,7 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
         [change] = made.data["changes"]
         assert (change["action"], change["name"], change["calls"]) == ("move", "store", [])
         assert "from DBaaS default/shop" in change["remark"]
-        assert (made.data["notes"], made.data["problems"], codes(made)) == ([], [], (0, 2))
+        assert (made.data["notes"], made.data["problems"], exit_codes(made)) == ([], [], (0, 2))
 
 
 @pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
@@ -53,7 +53,7 @@ async def test_a_rename_that_keeps_the_cloud_name_would_wait():
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, VOLUME)
         made = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
-        assert (made.data["changes"], codes(made)) == ([], (1, 1))
+        assert (made.data["changes"], exit_codes(made)) == ([], (1, 1))
         assert all("moved-from=shop" in problem["message"] for problem in made.data["problems"])
 
 

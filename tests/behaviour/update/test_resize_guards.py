@@ -29,7 +29,7 @@ from tests.support.resizing import (
 from tests.support.second_cluster import apply_backup, restore_database, second_cluster
 from tests.support.shop import renamed, until_gone, until_ready
 from tests.support.system import HOOKS, System, running_system
-from tests.unit.cli.test_plan_report import codes, plan
+from tests.unit.cli.test_plan_report import exit_codes, plan
 
 SOON = {"ARUBA_LISTING_AGE": "20s"}
 Prepare = Callable[[System], Awaitable[object]]
@@ -245,7 +245,7 @@ async def test_plan_shows_the_replacement_and_why_follows_an_obstacle(capsys: py
             f"    flavorName: {OLD} → {NEW}",
             "+ CloudServer default/shop",
         ]
-        assert (made.data["problems"], codes(made), check_server(system, OLD)) == ([], (0, 2), old)
+        assert (made.data["problems"], exit_codes(made), check_server(system, OLD)) == ([], (0, 2), old)
         await system.set_quirks(serverLinks="null", backLinks="null")
         assert (await plan(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")

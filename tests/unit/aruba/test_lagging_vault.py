@@ -7,7 +7,7 @@ from hooks.aruba.credentials.vault_types import ReadDeniedError, VaultConfig, Va
 from tests.process.vault.clock import AdjustableClock
 
 
-class Lagging:
+class LaggingVault:
     """Knows a token two seconds after its login, until `revoked`."""
 
     def __init__(self, clock: AdjustableClock) -> None:
@@ -30,7 +30,7 @@ class Lagging:
 
 def test_a_token_that_is_not_known_yet_is_an_outage_and_is_used_again() -> None:
     clock = AdjustableClock()
-    vault = Lagging(clock)
+    vault = LaggingVault(clock)
     reader = VaultReader(vault, lambda: VaultConfig("https://vault.example"), clock)
     for logins in (1, 2):
         assert [reader.look_up("a").outcome for _ in range(2)] == [LookupOutcome.DOWN] * 2
@@ -41,19 +41,19 @@ def test_a_token_that_is_not_known_yet_is_an_outage_and_is_used_again() -> None:
 
 def test_a_revoked_token_is_no_outage_if_another_thread_has_replaced_it_meanwhile() -> None:
     clock = AdjustableClock()
-    vault = Lagging(clock)
+    vault = LaggingVault(clock)
     reader = VaultReader(vault, lambda: VaultConfig("https://vault.example"), clock)
     reader.look_up("a")
     clock.offset += 3
     assert reader.look_up("a").outcome is LookupOutcome.OK
     vault.revoked, read = 1, vault.read_api_key
 
-    def overtaken(access: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
+    def read_while_another_thread_logs_in(access: VaultConfig, token: str, tenant: str) -> tuple[str, str]:
         vault.read_api_key = read
         reader.look_up("b")
         clock.offset += 3
         assert reader.look_up("b").outcome is LookupOutcome.OK
         return read(access, token, tenant)
 
-    vault.read_api_key = overtaken
+    vault.read_api_key = read_while_another_thread_logs_in
     assert (reader.look_up("a").outcome, len(vault.logins)) == (LookupOutcome.OK, 2)

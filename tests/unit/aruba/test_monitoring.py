@@ -1,3 +1,5 @@
+"""The metrics of the Aruba operator, and their reference page."""
+
 from __future__ import annotations
 
 import re

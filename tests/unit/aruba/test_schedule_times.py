@@ -7,7 +7,7 @@ import pytest
 
 from hooks.aruba.schedules.times import longest_span, parse_timetable
 
-at = datetime.fromisoformat
+parse_time = datetime.fromisoformat
 
 
 @pytest.mark.parametrize(
@@ -21,17 +21,19 @@ at = datetime.fromisoformat
 )
 def test_each_time_comes_once_from_any_start(expression, start, expected):
     timetable = parse_timetable(expression, "Europe/Rome")
-    times = list(islice(timetable.times_after(at(start)), 3))
+    times = list(islice(timetable.times_after(parse_time(start)), 3))
     assert ", ".join(f"{time:%d %H:%M}" for time in times) == expected
-    now = at(start)
+    now = parse_time(start)
     while (now := now + timedelta(minutes=10)) < times[-1]:
         assert timetable.next_after(now) == min(time for time in times if time > now)
-        assert timetable.latest(at(start), now) == max((time for time in times if time <= now), default=None)
+        assert timetable.latest(parse_time(start), now) == max((time for time in times if time <= now), default=None)
 
 
 def test_the_latest_time_is_found_after_a_long_outage():
     timetable = parse_timetable("0 0 1 1 *", "UTC")
-    assert timetable.latest(at("2020-06-01T00:00Z"), at("2026-07-01T00:00Z")) == at("2026-01-01T00:00Z")
+    assert timetable.latest(parse_time("2020-06-01T00:00Z"), parse_time("2026-07-01T00:00Z")) == parse_time(
+        "2026-01-01T00:00Z"
+    )
 
 
 @pytest.mark.parametrize(
@@ -57,7 +59,7 @@ def test_a_rare_schedule_with_many_copies_has_a_span():
     ],
 )
 def test_days_are_those_of_a_cronjob_or_of_an_extension(expression, days):
-    times = parse_timetable(expression, "UTC").times_after(at("2027-01-01T00:00Z"))
+    times = parse_timetable(expression, "UTC").times_after(parse_time("2027-01-01T00:00Z"))
     assert [time.day for time in islice(times, 3)] == days
 
 

@@ -1,3 +1,5 @@
+"""The settings of the Aruba operator: defaults, sources, and the messages about invalid values."""
+
 from __future__ import annotations
 
 from dataclasses import fields
@@ -8,28 +10,33 @@ import pytest
 
 from hooks.aruba.settings import Settings
 
-KEYS = {"client-id": "id", "client-secret": "s3cr3t"}
+API_KEY = {"client-id": "id", "client-secret": "s3cr3t"}
 
 
-def load(config=None, secret=KEYS, **environ):
+def load(config=None, secret=API_KEY, **environ):
     return Settings.load(config or {}, secret, environ)
 
 
 def test_the_documented_defaults():
-    made, faults, warnings = load()
-    assert (faults, warnings) == ((), ())
-    assert made.api_gateway == "https://api.arubacloud.com"
-    assert made.token_url == "https://mylogin.aruba.it/auth/realms/cmp-new-apikey/protocol/openid-connect/token"
-    assert f"POST {made.token_url}\n" in (Path(__file__).parents[3] / "docs/background/aruba-api.md").read_text()
-    assert (made.client_id, made.client_secret) == ("id", "s3cr3t")
-    assert (made.tenant_policy, made.reference_policy, made.mode) == ("any", "any", "manage")
-    assert (made.role_path, made.kv_mount, made.kv_prefix, made.vault_enabled) == ("approle", "kv", "", False)
-    assert (made.phase_timeout, made.propagation_window, made.listing_age) == (
+    settings, errors, warnings = load()
+    assert (errors, warnings) == ((), ())
+    assert settings.api_gateway == "https://api.arubacloud.com"
+    assert settings.token_url == "https://mylogin.aruba.it/auth/realms/cmp-new-apikey/protocol/openid-connect/token"
+    assert f"POST {settings.token_url}\n" in (Path(__file__).parents[3] / "docs/background/aruba-api.md").read_text()
+    assert (settings.client_id, settings.client_secret) == ("id", "s3cr3t")
+    assert (settings.tenant_policy, settings.reference_policy, settings.mode) == ("any", "any", "manage")
+    assert (settings.role_path, settings.kv_mount, settings.kv_prefix, settings.vault_enabled) == (
+        "approle",
+        "kv",
+        "",
+        False,
+    )
+    assert (settings.phase_timeout, settings.propagation_window, settings.listing_age) == (
         timedelta(minutes=10),
         timedelta(seconds=60),
         timedelta(seconds=300),
     )
-    assert (made.rate_limit, made.replicas, made.body_limit) == (50.0, 1, 67_108_864)
+    assert (settings.rate_limit, settings.replicas, settings.body_limit) == (50.0, 1, 67_108_864)
 
 
 def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
@@ -48,7 +55,7 @@ def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
     for spec in fields(Settings):
         text = samples.get(spec.name, "name")
         key, variable = spec.name.replace("_", "-"), "ARUBA_" + spec.name.upper()
-        by_file = Settings.load({**KEYS, key: text}, {}, {variable: "%%% bad %%%"})
+        by_file = Settings.load({**API_KEY, key: text}, {}, {variable: "%%% bad %%%"})
         by_variable = Settings.load({}, {}, {"ARUBA_CLIENT_ID": "id", "ARUBA_CLIENT_SECRET": "s", variable: text})
         for loaded in (by_file, by_variable):
             assert loaded.faults == loaded.warnings == ()
@@ -56,8 +63,10 @@ def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
 
 
 def test_final_newlines_and_slashes_are_removed():
-    made = load({"api-gateway": "http://127.0.0.1:8000/\n"}, {"client-id": "id\n", "client-secret": " s \n"}).settings
-    assert (made.api_gateway, made.client_id, made.client_secret) == ("http://127.0.0.1:8000", "id", "s")
+    settings = load(
+        {"api-gateway": "http://127.0.0.1:8000/\n"}, {"client-id": "id\n", "client-secret": " s \n"}
+    ).settings
+    assert (settings.api_gateway, settings.client_id, settings.client_secret) == ("http://127.0.0.1:8000", "id", "s")
 
 
 def test_the_go_operators_names_for_the_vault_role_are_accepted():
@@ -67,7 +76,7 @@ def test_the_go_operators_names_for_the_vault_role_are_accepted():
     assert load(LOG_LEVEL="WARN").settings.log_level == "warn"
 
 
-BAD = [
+INVALID_VALUES = [
     ("api-gateway", "api.arubacloud.com", "expected a URL"),
     ("api-gateway", "https://", "expected a URL"),
     ("api-gateway", "https://user:pw@host", "expected a URL"),
@@ -94,43 +103,43 @@ BAD = [
 
 
 def test_a_short_propagation_window_is_raised_with_a_warning():
-    made, faults, (warning,) = load({"propagation-window": "5s"})
-    assert (made.create_window.total_seconds(), faults) == (10, ())
+    settings, errors, (warning,) = load({"propagation-window": "5s"})
+    assert (settings.create_window.total_seconds(), errors) == (10, ())
     assert "so 10s is used" in warning
 
 
-@pytest.mark.parametrize(("key", "text", "expected"), BAD)
+@pytest.mark.parametrize(("key", "text", "expected"), INVALID_VALUES)
 def test_an_invalid_value_is_reported_with_its_key_and_the_expected_one(key, text, expected):
-    made, (line,), _ = load({key: text})
-    assert made is None
+    settings, (line,), _ = load({key: text})
+    assert settings is None
     assert line.startswith(f"{key}: {text!r} (file {key}): ")
     assert expected in line
     assert "\n" not in line
 
 
 def test_all_errors_are_reported_at_once():
-    made, faults, _ = load({"mode": "x", "replicas": "y"}, {}, ARUBA_RATE_LIMIT="z")
-    assert made is None
-    assert [line.split(":")[0] for line in faults] == ["mode", "rate-limit", "replicas", "client-id", "client-secret"]
-    assert "(ARUBA_RATE_LIMIT)" in faults[1]
+    settings, errors, _ = load({"mode": "x", "replicas": "y"}, {}, ARUBA_RATE_LIMIT="z")
+    assert settings is None
+    assert [line.split(":")[0] for line in errors] == ["mode", "rate-limit", "replicas", "client-id", "client-secret"]
+    assert "(ARUBA_RATE_LIMIT)" in errors[1]
 
 
 @pytest.mark.parametrize("text", [None, "", "  \n"])
 def test_the_message_about_a_missing_credential_says_where_to_set_it(text):
-    made, (line,), _ = load({}, {"client-id": "id", **({} if text is None else {"client-secret": text})})
-    assert made is None
+    settings, (line,), _ = load({}, {"client-id": "id", **({} if text is None else {"client-secret": text})})
+    assert settings is None
     assert line.startswith("client-secret: missing: expected")
     assert "ARUBA_CLIENT_SECRET" in line
 
 
 def test_an_invalid_secret_is_reported_once_and_not_shown():
-    _, faults, _ = load({}, {"client-id": "id", "client-secret": "s3cr3t\nsecond line"})
-    assert faults == ("client-secret: (hidden) (file client-secret): expected one line of text",)
+    _, errors, _ = load({}, {"client-id": "id", "client-secret": "s3cr3t\nsecond line"})
+    assert errors == ("client-secret: (hidden) (file client-secret): expected one line of text",)
 
 
 def test_secrets_are_not_in_a_repr():
-    made = load({}, {**KEYS, "role-secret": "r0le", "role-id": "r1d"}).settings
-    assert not any(word in repr(made) for word in ("s3cr3t", "r0le", "r1d"))
+    settings = load({}, {**API_KEY, "role-secret": "r0le", "role-id": "r1d"}).settings
+    assert not any(word in repr(settings) for word in ("s3cr3t", "r0le", "r1d"))
 
 
 VAULT = {"vault-enabled": "true", "vault-address": "https://vault.example:8200"}
@@ -147,10 +156,10 @@ VAULT = {"vault-enabled": "true", "vault-address": "https://vault.example:8200"}
     ],
 )
 def test_each_vault_login_reports_its_missing_settings(config, secret, missing):
-    made, faults, _ = load({**VAULT, **config}, secret)
-    assert made is None
-    assert [fault.partition(":")[0] for fault in faults] == missing
-    assert all("--config-dir" in fault or "--secret-dir" in fault for fault in faults)
+    settings, errors, _ = load({**VAULT, **config}, secret)
+    assert settings is None
+    assert [error.partition(":")[0] for error in errors] == missing
+    assert all("--config-dir" in error or "--secret-dir" in error for error in errors)
 
 
 @pytest.mark.parametrize(
@@ -164,15 +173,15 @@ def test_each_vault_login_reports_its_missing_settings(config, secret, missing):
     ],
 )
 def test_with_vault_no_api_key_is_needed_in_the_settings(config, secret, path):
-    made, faults, _ = load({**VAULT, **config}, secret)
-    assert faults == ()
-    assert (made.vault_enabled, made.auth_path) == (True, path)
+    settings, errors, _ = load({**VAULT, **config}, secret)
+    assert errors == ()
+    assert (settings.vault_enabled, settings.auth_path) == (True, path)
 
 
 @pytest.mark.parametrize(("key", "value"), [("kv-mount", "../sys"), ("kv-prefix", "a/../b"), ("role-path", "a b")])
 def test_invalid_vault_paths_are_rejected(key, value):
-    made, (line,), _ = load({key: value})
-    assert made is None
+    settings, (line,), _ = load({key: value})
+    assert settings is None
     assert line.startswith(f"{key}: ")
 
 
@@ -183,15 +192,15 @@ def test_credentials_kept_cannot_be_shorter_than_credentials_age():
 
 @pytest.mark.parametrize("text", ["short", "a token with blanks in it", "good-enough-token-1\nbad one"])
 def test_a_weak_hook_token_is_rejected_and_not_shown(text):
-    _, (line,), _ = load({}, {**KEYS, "hook-token": text})
+    _, (line,), _ = load({}, {**API_KEY, "hook-token": text})
     assert line.startswith("hook-token: (hidden) (file hook-token): expected one token per line")
     assert text not in line
 
 
 def test_only_policies_that_are_set_are_in_the_settings():
-    assert load({}, KEYS).settings.policies == {}
-    made = load({"mode": "observe", "drift-policy": "report", "suspend": "false"}, KEYS).settings
-    assert made.policies == {
+    assert load({}, API_KEY).settings.policies == {}
+    settings = load({"mode": "observe", "drift-policy": "report", "suspend": "false"}, API_KEY).settings
+    assert settings.policies == {
         "arubacloud.com/drift-policy": "report",
         "arubacloud.com/suspend": "false",
         "arubacloud.com/mode": "observe",
@@ -201,9 +210,9 @@ def test_only_policies_that_are_set_are_in_the_settings():
 
 
 def test_unknown_keys_cause_a_warning_but_no_error():
-    made, faults, warnings = load({"api-gatway": "x", "zzz": "1"}, ARUBA_REPLICA="3", HOME="/root")
-    assert made is not None
-    assert faults == ()
+    settings, errors, warnings = load({"api-gatway": "x", "zzz": "1"}, ARUBA_REPLICA="3", HOME="/root")
+    assert settings is not None
+    assert errors == ()
     assert warnings == (
         "api-gatway: unknown key, ignored; did you mean api-gateway?",
         "zzz: unknown key, ignored",

@@ -19,7 +19,7 @@ from tests.support.time import LoopClock
 from tests.support.types import Object
 
 NAMESPACE, NAME = "aruba-system", "aruba-cloud-operator-hooks"
-DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
+CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 COMPOSITES = "/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"
 DEPLOYMENTS, STATEFULSETS = "/apis/apps/v1/deployments", "/apis/apps/v1/statefulsets"
 SERVICE = f"/api/v1/namespaces/{NAMESPACE}/services/{NAME}"
@@ -38,25 +38,25 @@ def status(code: int, message: str = "") -> tuple[int, Object]:
     return code, {"kind": "Status", "code": code, "message": message, "details": {}}
 
 
-class Installed(AsyncBaseTransport):
-    """`paths` are the cluster's responses, `urls` those of other servers. `may` answers access reviews."""
+class InstalledCluster(AsyncBaseTransport):
+    """`paths` are the cluster's responses, `urls` those of other servers. `is_allowed` decides access reviews."""
 
     def __init__(self, groups: tuple[str, ...] = ()) -> None:
         self.paths = _paths(groups)
         self.urls: dict[str, tuple[int, Object]] = {ISSUER: (200, {}), GATEWAY: (404, {})}
-        self.may: Callable[[Object], bool] = lambda spec: True
-        self.asked: list[str] = []
+        self.is_allowed: Callable[[Object], bool] = lambda spec: True
+        self.requests: list[str] = []
 
     async def handle_async_request(self, request: Request) -> Response:
-        self.asked.append(f"{request.method} {request.url}")
+        self.requests.append(f"{request.method} {request.url}")
         if request.url.host != "kube.test":
             return self._elsewhere(request)
         body: Any = self.paths.get(request.url.path, status(404, "the server could not find the requested resource"))
         if request.url.path == REVIEWS and body is True:
-            asked = json.loads(await request.aread())
-            body = (201, {**asked, "status": {"allowed": self.may(asked["spec"])}})
-        code, answer = body if isinstance(body, tuple) else (200, body)
-        return Response(code, json=answer, request=request)
+            review = json.loads(await request.aread())
+            body = (201, {**review, "status": {"allowed": self.is_allowed(review["spec"])}})
+        code, content = body if isinstance(body, tuple) else (200, body)
+        return Response(code, json=content, request=request)
 
     def _elsewhere(self, request: Request) -> Response:
         found = self.urls.get(str(request.url).rstrip("/"))
@@ -75,11 +75,11 @@ def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
     kinds = discover(groups)
     return {
         "/version": {"gitVersion": "v1.36.3"},
-        **{f"{DEFINITIONS}/{crd['metadata']['name']}": established(crd) for crd in crds(kinds)},
-        f"{DEFINITIONS}/compositecontrollers.metacontroller.k8s.io": {"kind": "CustomResourceDefinition"},
+        **{f"{CRDS}/{crd['metadata']['name']}": established(crd) for crd in crds(kinds)},
+        f"{CRDS}/compositecontrollers.metacontroller.k8s.io": {"kind": "CustomResourceDefinition"},
         COMPOSITES: {"items": composite_controllers(operator_names(kinds))},
         DEPLOYMENTS: {"items": [hooks_deployment()]},
-        STATEFULSETS: {"items": [engine()]},
+        STATEFULSETS: {"items": [metacontroller()]},
         SERVICE: {"spec": {"selector": {"app": "hooks"}, "ports": [{"port": 8080}]}},
         SLICES: {"items": [{"endpoints": [{"conditions": {"ready": True}}]}]},
         READYZ: readiness(),
@@ -117,10 +117,10 @@ def hooks_deployment(**template: Any) -> Object:
     return workload(NAME, NAMESPACE, "aruba-hooks:0.1.0", {"app": "hooks"}, **{"serviceAccountName": NAME, **template})
 
 
-AMPLE = ("--client-go-qps=500", "--client-go-burst=1000", "--workers=20")
+TUNED_FLAGS = ("--client-go-qps=500", "--client-go-burst=1000", "--workers=20")
 
 
-def engine(version: str = "v4.17.2", args: tuple[str, ...] = AMPLE) -> Object:
+def metacontroller(version: str = "v4.17.2", args: tuple[str, ...] = TUNED_FLAGS) -> Object:
     labels = {"app.kubernetes.io/name": "metacontroller"}
     image = f"ghcr.io/metacontroller/metacontroller:{version}"
     return workload("metacontroller", "metacontroller", image, labels, args=list(args), serviceAccountName="mc")
@@ -134,11 +134,11 @@ def go_operator(replicas: int = 1) -> Object:
 
 
 def readiness(**peers: Object) -> Object:
-    fine = {name: {"state": "ok", "age": 1.0, "for": 60.0} for name in ("kubernetes", "cloud", "token endpoint")}
-    return {"ready": True, "reasons": [], "notes": [], "peers": {**fine, **peers}}
+    healthy = {name: {"state": "ok", "age": 1.0, "for": 60.0} for name in ("kubernetes", "cloud", "token endpoint")}
+    return {"ready": True, "reasons": [], "notes": [], "peers": {**healthy, **peers}}
 
 
-def custom(plural_kind: str, name: str, finalizers: tuple[str, ...] = (), **conditions: Object) -> Object:
-    listed = [{"type": kind, **said} for kind, said in conditions.items()]
+def custom_object(plural_kind: str, name: str, finalizers: tuple[str, ...] = (), **conditions: Object) -> Object:
+    listed = [{"type": kind, **fields} for kind, fields in conditions.items()]
     metadata = {"name": name, "namespace": "default", "finalizers": list(finalizers)}
     return {"kind": plural_kind, "metadata": metadata, "status": {"conditions": listed}}

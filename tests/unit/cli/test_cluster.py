@@ -10,13 +10,17 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from tests.support.manifests import vpc
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import Installed, status
+from tests.unit.cli.installed import InstalledCluster, status
 
 
 async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
-    world = Installed()
-    world.paths |= {"/refused": status(403, "not you"), "/listed": {"items": [{}, "odd", {}]}, "/odd": {"items": None}}
-    async with AsyncClient(transport=world, base_url="http://kube.test") as client:
+    installation = InstalledCluster()
+    installation.paths |= {
+        "/refused": status(403, "not you"),
+        "/listed": {"items": [{}, "odd", {}]},
+        "/odd": {"items": None},
+    }
+    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
         cluster = ApiClient(client, LoopClock())
         assert await cluster.get("/missing") is None
         assert await cluster.list_items("/missing") is None

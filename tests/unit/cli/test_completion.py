@@ -72,9 +72,9 @@ def test_commands_options_and_choices(line, offered, complete):
     ],
 )
 def test_names_are_looked_up_where_the_options_say(line, query, complete, monkeypatch):
-    asked = []
-    monkeypatch.setattr(candidates, "look_up", lambda query: asked.append(query) or ["shop", "s;rm", "s $(x)"])
-    assert (complete(f"kubectl_complete-{line}"), asked) == ("shop :4", [query])
+    queries = []
+    monkeypatch.setattr(candidates, "look_up", lambda query: queries.append(query) or ["shop", "s;rm", "s $(x)"])
+    assert (complete(f"kubectl_complete-{line}"), queries) == ("shop :4", [query])
 
 
 @pytest.fixture

@@ -1,3 +1,5 @@
+"""The live page and the terminal view of `dashboard`: what they show, and how they follow the cluster."""
+
 from __future__ import annotations
 
 import asyncio
@@ -32,13 +34,13 @@ PROJECTS = f"{ARUBA_API}/namespaces/default/projects"
 
 
 @asynccontextmanager
-async def followed(forbidden: str = "nothing", asked: list | None = None):
-    """Yields a board, its network, and a client with a network of its own."""
+async def running_board(forbidden: str = "nothing", requests: list | None = None):
+    """Yields a board, its network, and a user's client. Paths that contain `forbidden` give the board a 403."""
     api = KubernetesApi(LoopClock(), seeded_random(1))
 
     async def guarded(scope, *rest):
-        if asked is not None:
-            asked.append((scope["path"], scope["query_string"]))
+        if requests is not None:
+            requests.append((scope["path"], scope["query_string"]))
         await (JSONResponse({"message": "no"}, 403) if forbidden in scope["path"] else api.app)(scope, *rest)
 
     net = Loopback({"k8s": guarded})
@@ -56,7 +58,7 @@ async def install(user):
 
 
 async def test_the_board_follows_an_installation_changes_and_an_outage():
-    async with followed() as (board, net, user):
+    async with running_board() as (board, net, user):
         assert board.build_state()["problems"] == [NO_CRDS_MESSAGE]
         await install(user)
         await user.post(PROJECTS, json=project("shop") | {"spec": {"tenant": "t-100", "description": "private\u0085"}})
@@ -77,25 +79,25 @@ async def test_the_board_follows_an_installation_changes_and_an_outage():
 async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_what_it_shows(monkeypatch):
     monkeypatch.setattr("hooks.cli.dashboard.informer.PAGE_SIZE", "2")
     monkeypatch.setattr("hooks.cli.dashboard.board.MAX_ROWS", 3)
-    asked = []
-    async with followed(asked=asked) as (board, _, user):
+    requests = []
+    async with running_board(requests=requests) as (board, _, user):
         await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "Project"))
         for number in range(5):
             await user.post(PROJECTS, json=project(f"shop-{number}"))
-        asked.clear()
+        requests.clear()
         await asyncio.sleep(3 * WATCH_TIMEOUT)
         browser = AsyncClient(transport=Loopback({"localhost": create_app(board, None)}), base_url="http://localhost")
 
-        async def shown(wanted):
+        async def page_state(wanted):
             state = (await browser.get("/state", params={"filter": wanted})).json()
             return [obj["name"] for obj in state["objects"]], state["found"], state["tones"]
 
-        assert await shown("") == (["shop-0", "shop-1", "shop-2"], 5, {"idle": 5})
-        assert await shown("PENDING -4") == (["shop-4"], 1, {"idle": 5})
+        assert await page_state("") == (["shop-0", "shop-1", "shop-2"], 5, {"idle": 5})
+        assert await page_state("PENDING -4") == (["shop-4"], 1, {"idle": 5})
         await user.delete(f"{PROJECTS}/shop-4")
         await asyncio.sleep(5)
-        assert await shown("PENDING -4") == ([], 0, {"idle": 4})
-        watches = [b"watch" in query for path, query in asked if path.endswith("/projects")]
+        assert await page_state("PENDING -4") == ([], 0, {"idle": 4})
+        watches = [b"watch" in query for path, query in requests if path.endswith("/projects")]
         assert (watches.count(False), watches.count(True) > 1) == (3, True)
 
 
@@ -141,21 +143,23 @@ async def test_a_watch_that_has_expired_is_followed_by_a_list():
             lists.append({"metadata": {"uid": f"uid-{len(lists)}"}})
             await JSONResponse({"metadata": {"resourceVersion": "1"}, "items": lists[-1:]})(scope, *rest)
 
-    mirror = Informer(AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s"), "/all", dict, lambda: None)
-    async with run_in_background(mirror.run(LoopClock())):
+    informer = Informer(
+        AsyncClient(transport=Loopback({"k8s": api}), base_url="http://k8s"), "/all", dict, lambda: None
+    )
+    async with run_in_background(informer.run(LoopClock())):
         await asyncio.sleep(1.5 * RETRY_DELAY)
-    assert (list(mirror.items), mirror.problem) == (["uid-1"], "")
+    assert (list(informer.items), informer.problem) == (["uid-1"], "")
 
 
 @pytest.mark.parametrize(("forbidden", "reported"), [("components", 0), ("vpcs", 1), ("events", 1), ("/apis", 1)])
-async def test_missing_rights_are_reported_unless_they_are_for_the_other_operator(forbidden, reported):
-    async with followed(forbidden) as (board, _, user):
+async def test_missing_permissions_are_reported_unless_they_are_for_the_other_operator(forbidden, reported):
+    async with running_board(forbidden) as (board, _, user):
         await install(user)
         assert board.build_state()["problems"] == ["the Kubernetes API answered 403: no"] * reported
 
 
 async def test_the_page_answers_only_reads_under_the_names_of_this_machine():
-    async with followed() as (board, _, _):
+    async with running_board() as (board, _, _):
         browser = AsyncClient(
             transport=Loopback({"localhost": create_app(board, None)}), base_url="http://localhost:8090"
         )
@@ -169,22 +173,22 @@ async def test_the_page_answers_only_reads_under_the_names_of_this_machine():
         assert (await browser.get("/page.py")).status_code == 404
 
 
-async def test_calls_get_their_late_answers_outlast_reads_and_go_with_a_reset():
+async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a_reset():
     record = []
 
-    def arrive(method, status):
+    def record_call(method, status):
         record.append({"n": len(record) + 1, "time": "", "method": method, "path": "/", "status": status, "query": {}})
 
     async def admin(scope, *rest):
         await JSONResponse(record[int(scope["query_string"].removeprefix(b"since=")) :])(scope, *rest)
 
     calls = CallLogReader(AsyncClient(transport=Loopback({"cloud": admin})), "http://cloud")
-    arrive("POST", None)
-    arrive("GET", 200)
+    record_call("POST", None)
+    record_call("GET", 200)
     await calls.fetch_newest()
     record[0]["status"] = 201
     for _ in range(2 * MAX_EVENTS):
-        arrive("GET", 200)
+        record_call("GET", 200)
     await calls.fetch_newest()
     assert (await calls.fetch_newest())[MAX_EVENTS:] == [
         {"n": 1, "time": "", "method": "POST", "path": "/", "status": 201}
@@ -213,7 +217,7 @@ def test_an_invalid_option_is_named(words, tmp_path, capsys):
     assert capsys.readouterr().err.startswith(f"dashboard: {words[0]} ")
 
 
-async def test_missing_rights_for_a_group_without_crds_are_not_reported():
-    async with followed("dbaas") as (board, _, user):
+async def test_missing_permissions_for_a_group_without_crds_are_not_reported():
+    async with running_board("dbaas") as (board, _, user):
         await install(user)
         assert board.build_state()["problems"] == []

@@ -27,16 +27,16 @@ def deploy(tmp_path, monkeypatch, capsys):
     """Writes files, where a Path is a link. Returns the packed files, the Component's spec and stderr."""
     monkeypatch.chdir(tmp_path)
 
-    def run(files, *words, folder="app", code=0):
+    def run(files, *arguments, folder="app", code=0):
         for name, content in files.items():
             Path(name).parent.mkdir(parents=True, exist_ok=True)
             if isinstance(content, Path):
                 Path(name).symlink_to(content)
             else:
                 Path(name).write_bytes(content.encode() if isinstance(content, str) else content)
-        ended = main(["deploy", "web", folder, "-o", "yaml", *words])
+        exit_code = main(["deploy", "web", folder, "-o", "yaml", *arguments])
         out, err = capsys.readouterr()
-        assert ended == code, err
+        assert exit_code == code, err
         if code:
             assert out == ""
             return err
@@ -61,8 +61,8 @@ def test_set_is_read_as_helm_does(line, tmp_path):
 
 def test_values_are_merged_in_the_order_of_helm(deploy):
     files = {"1.yaml": "{a: 1, m: {x: 1}}", "2.yaml": "m: {z: 2}\nb: è\n".encode("utf-16"), "key": "one\ntwo\n"}
-    words = "--set-string c=1 --set c=2,a=null --set-file d=key -f 1.yaml,2.yaml".split()
-    _, component, _ = deploy(CHART | files, *words)
+    arguments = "--set-string c=1 --set c=2,a=null --set-file d=key -f 1.yaml,2.yaml".split()
+    _, component, _ = deploy(CHART | files, *arguments)
     assert component["values"] == {"a": None, "m": {"x": 1, "z": 2}, "b": "è", "c": "1", "d": "one\ntwo\n"}
 
 
@@ -74,17 +74,17 @@ def test_json_and_literals_are_read_as_helm_does(options, deploy):
 
 @pytest.mark.parametrize("line", ["a=example", "a=NaN", "a=1e999", r'a="\ud800"', '{"a": "example"},b=1'])
 def test_what_is_not_json_is_refused_and_not_quoted(line, deploy):
-    said = deploy(CHART, "--set-json", line, code=2)
-    assert ("--set-json: " in said, "example" in said) == (True, False)
+    output = deploy(CHART, "--set-json", line, code=2)
+    assert ("--set-json: " in output, "example" in output) == (True, False)
 
 
 def test_an_option_of_helm_is_accepted_or_names_its_equivalent(deploy, capsys):
     assert deploy(CHART, "-i", "--wait", "--wait=legacy", "--devel", "--create-namespace") == deploy(CHART)
-    for words, equivalent in (("--atomic", "--auto-rollback"), ("--password example-word", "store the login")):
+    for arguments, equivalent in (("--atomic", "--auto-rollback"), ("--password example-word", "store the login")):
         with pytest.raises(SystemExit, match="2"):
-            deploy(CHART, *words.split())
-        said = capsys.readouterr().err
-        assert (equivalent in said, "example-word" in said) == (True, False)
+            deploy(CHART, *arguments.split())
+        output = capsys.readouterr().err
+        assert (equivalent in output, "example-word" in output) == (True, False)
 
 
 def test_abbreviations_keep_their_meaning_beside_the_options_of_helm(deploy, capsys):
@@ -102,12 +102,12 @@ def test_objects_for_another_namespace_get_a_warning(deploy):
 
 
 def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):
-    _, _, said = deploy(CHART, "--set", "port=65535,image.tag=20260101")
-    assert ("in image.tag in a form like 1e+06" in said, "port" in said) == (True, False)
+    _, _, output = deploy(CHART, "--set", "port=65535,image.tag=20260101")
+    assert ("in image.tag in a form like 1e+06" in output, "port" in output) == (True, False)
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("arguments", "output"),
     [
         ("https://me:example-word@127.0.0.1:1/web.tgz", "must not contain a login"),
         ("web --repo https://me:example-word@127.0.0.1:1", "must not contain a login"),
@@ -124,10 +124,10 @@ def test_a_number_that_helm_would_print_differently_gets_a_note(deploy):
         ("app --history 0 --auto-rollback", "needs a history"),
     ],
 )
-def test_options_that_do_not_fit_the_source_are_refused_before_any_download(deploy, words, said):
-    source, *options = words.split()
+def test_options_that_do_not_fit_the_source_are_refused_before_any_download(deploy, arguments, output):
+    source, *options = arguments.split()
     error = deploy(CHART, *options, folder=source, code=2)
-    assert (said in error, "example-word" in error) == (True, False)
+    assert (output in error, "example-word" in error) == (True, False)
 
 
 def test_manifests_beside_a_kustomization_in_a_subfolder_are_packed_together(deploy):
@@ -138,8 +138,8 @@ def test_manifests_beside_a_kustomization_in_a_subfolder_are_packed_together(dep
         "base/kustomization.yaml": "resources: [a.yaml]",
         "base/a.yaml": config_map("a"),
     }
-    packed, component, said = deploy(files | {"app/sub/unused.yaml": config_map("unused")})
-    assert (set(packed), component["path"], "sub/unused.yaml" in said) == (set(files), "app", True)
+    packed, component, output = deploy(files | {"app/sub/unused.yaml": config_map("unused")})
+    assert (set(packed), component["path"], "sub/unused.yaml" in output) == (set(files), "app", True)
     Path("app/top.yaml").unlink()
     assert "deploy app/sub" in deploy({}, code=2)
 
@@ -166,24 +166,24 @@ def test_each_byte_of_a_chart_arrives(deploy):
 def test_what_is_ignored_is_named_and_not_even_read(deploy):
     ignored = {"app/.helmignore": "old/\n", "app/.component-ignore": "*.env\n", "app/a.env": "", "app/old/b": Path("x")}
     git = {"app/.git/config": "", "app/sub/.git": "", "app/link": Path(".git")}
-    packed, _, said = deploy(CHART | ignored | git)
+    packed, _, output = deploy(CHART | ignored | git)
     assert set(packed) == {"Chart.yaml", "templates/a.yaml", ".helmignore", ".component-ignore"}
-    assert "left out by .component-ignore: a.env\n" in said
-    assert "left out by .helmignore: old/\n" in said
+    assert "left out by .component-ignore: a.env\n" in output
+    assert "left out by .helmignore: old/\n" in output
 
 
 def test_links_are_followed_with_a_note(deploy):
-    packed, _, said = deploy(CHART | {"shared/b.yaml": "b", "app/templates/more": Path("../../shared")})
+    packed, _, output = deploy(CHART | {"shared/b.yaml": "b", "app/templates/more": Path("../../shared")})
     assert packed["templates/more/b.yaml"] == b"b"
-    assert "from outside the folder: shared/b.yaml" in said
+    assert "from outside the folder: shared/b.yaml" in output
 
 
 @pytest.mark.parametrize("files", [CHART, {"app/a.yaml": config_map("a")}], ids=["chart", "plain"])
 def test_a_file_that_cannot_be_read_is_not_taken_for_removed(deploy, files):
     Path("app").mkdir()
     os.mkfifo("app/pipe.yaml")
-    said = deploy(files | {"app/gone.yaml": Path("nowhere"), "app/loop": Path()}, code=2)
-    assert [line.split()[3] for line in said.splitlines()] == ["app/gone.yaml:", "app/loop:", "app/pipe.yaml:"]
+    output = deploy(files | {"app/gone.yaml": Path("nowhere"), "app/loop": Path()}, code=2)
+    assert [line.split()[3] for line in output.splitlines()] == ["app/gone.yaml:", "app/loop:", "app/pipe.yaml:"]
 
 
 def test_a_packed_chart_keeps_what_its_helmignore_names(deploy):
@@ -193,9 +193,9 @@ def test_a_packed_chart_keeps_what_its_helmignore_names(deploy):
 
 def test_plain_files_are_no_templates_unless_the_user_asks(deploy):
     files = {"app/a.yaml": config_map("a", text="{{ .x }}"), "app/README.md": "", "app/package.json": "{}"}
-    packed, component, said = deploy(files)
+    packed, component, output = deploy(files)
     assert (list(packed), component["skipTemplates"]) == (["a.yaml"], True)
-    assert "they are not manifests: README.md, package.json" in said
+    assert "they are not manifests: README.md, package.json" in output
     assert "add --templates" in deploy({}, "--set", "x=1", code=2)
     packed, component, _ = deploy({"app/v.yaml": "x: 1"}, "--templates", "-f", "app/v.yaml")
     assert "v.yaml" not in packed
@@ -220,17 +220,17 @@ def test_a_kustomization_brings_its_bases_and_nothing_else(deploy):
         "base/kustomization.yaml": "resources: [a.yaml]",
         "base/a.yaml": config_map("a"),
     }
-    packed, component, said = deploy(files | {"overlays/app/key": "", "base/key": ""}, folder="overlays/app")
+    packed, component, output = deploy(files | {"overlays/app/key": "", "base/key": ""}, folder="overlays/app")
     assert (set(packed), component["path"], component["skipTemplates"]) == (set(files), "overlays/app", True)
-    assert "no kustomization refers to them: key\n" in said
-    assert "outside the folder: base/kustomization.yaml, base/a.yaml\n" in said
+    assert "no kustomization refers to them: key\n" in output
+    assert "outside the folder: base/kustomization.yaml, base/a.yaml\n" in output
     assert '"../../base" in resources is an absolute path, or outside the git repository' in deploy(
         {"overlays/.git": ""}, folder="overlays/app", code=2
     )
 
 
 @pytest.mark.parametrize(
-    ("files", "folder", "said"),
+    ("files", "folder", "output"),
     [
         ({}, "app", "cannot read app: No such file"),
         ({"app/notes.txt": ""}, "app", "no Kubernetes objects"),
@@ -250,13 +250,13 @@ def test_a_kustomization_brings_its_bases_and_nothing_else(deploy):
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_a_wrong_folder_is_refused_with_its_cause(deploy, files, folder, said):
-    assert said in deploy(files, folder=folder, code=2)
+def test_a_wrong_folder_is_refused_with_its_cause(deploy, files, folder, output):
+    assert output in deploy(files, folder=folder, code=2)
 
 
 def test_the_templates_of_a_chart_lead_to_the_chart(deploy, tmp_path):
-    said = deploy(CHART | {"app/templates/b.yaml": "{{- if .a }}\n{{- end }}"}, folder="app/templates", code=2)
-    assert said == f"deploy: app/templates is part of a chart: deploy {tmp_path / 'app'}\n"
+    output = deploy(CHART | {"app/templates/b.yaml": "{{- if .a }}\n{{- end }}"}, folder="app/templates", code=2)
+    assert output == f"deploy: app/templates is part of a chart: deploy {tmp_path / 'app'}\n"
 
 
 def test_rollback_and_timeout_are_set_only_on_request(deploy):

@@ -47,7 +47,7 @@ data:
   {{- end }}
 {{- end }}
 """
-ADD = "- {op: add, path: /stringData/password, value: made-up}"
+ADD_PASSWORD_PATCH = "- {op: add, path: /stringData/password, value: made-up}"
 
 WITH_SECRET = {
     "manifest": SECRET,
@@ -69,7 +69,7 @@ WITH_SECRET = {
     "literals": "secretGenerator:\n- name: a\n  literals: [password=made-up]",
     "plugin": "apiVersion: builtin\nkind: SecretGenerator\nliterals: [password=made-up]",
     "merge patch": yaml.safe_dump({"patches": [{"patch": SECRET}]}),
-    "json patch": yaml.safe_dump({"patches": [{"target": {"kind": "Secret"}, "patch": ADD}]}),
+    "json patch": yaml.safe_dump({"patches": [{"target": {"kind": "Secret"}, "patch": ADD_PASSWORD_PATCH}]}),
     "pem": PEM,
     "pem in json": json.dumps({"private_key": PEM}),
     "pem in base64": f"key: {b64encode(PEM.encode()).decode()}",
@@ -94,7 +94,7 @@ HARMLESS = {
     "sops.env": SOPS_ENV,
     "params.env": "COLOUR=blue",
     "kustomization.yaml": "configMapGenerator: [{envs: [params.env]}]\nsecretGenerator: [{envs: [sops.env]}]\n"
-    + yaml.safe_dump({"patches": [{"target": {"kind": "ConfigMap"}, "patch": ADD}]}),
+    + yaml.safe_dump({"patches": [{"target": {"kind": "ConfigMap"}, "patch": ADD_PASSWORD_PATCH}]}),
 }
 
 
@@ -114,7 +114,7 @@ def test_the_files_that_a_kustomization_names_for_a_secret_are_found():
         "app/kustomization.yaml": generator + patch,
         "token.txt": "x",
         "app/ca": "x",
-        "app/add.yaml": ADD,
+        "app/add.yaml": ADD_PASSWORD_PATCH,
         "ca": "x",
     }
     assert list(find_secrets(as_bytes(files), templates=False)) == ["app/add.yaml", "app/ca", "token.txt"]
@@ -150,7 +150,9 @@ def deploy(tmp_path, monkeypatch, capsys):
         (CHART | {".env": "DB_PASSWORD=made-up\n", "tls.key": "made-up"}, [".env", "tls.key"], ".helmignore"),
     ],
 )
-def test_it_warns_and_the_flag_moves_the_files_without_changing_the_render(deploy, capsys, files, named, ignore_file):
+def test_deploy_warns_and_the_flag_moves_the_files_without_changing_the_render(
+    deploy, capsys, files, named, ignore_file
+):
     def rendered(output):
         Path("out.yaml").write_text(output)
         assert main(["render", "-f", "out.yaml"]) == 0
@@ -159,13 +161,13 @@ def test_it_warns_and_the_flag_moves_the_files_without_changing_the_render(deplo
             for item in yaml.safe_load_all(capsys.readouterr().out)
         ]
 
-    plain, said = deploy(files)
-    *warnings, advice = said.splitlines()
+    plain, stderr = deploy(files)
+    *warnings, advice = stderr.splitlines()
     assert [line.split()[2] for line in warnings] == named
     assert all(word in advice for word in ("--secret-files", "SOPS", ignore_file))
     assert next(yaml.safe_load_all(plain))["spec"]["files"] == files
     hidden, note = deploy(files, "--secret-files")
-    assert "made-up" not in said + note + hidden
+    assert "made-up" not in stderr + note + hidden
     assert [item["kind"] for item in yaml.safe_load_all(hidden)] == ["Secret", "Blueprint", "Component"]
     assert rendered(hidden) == rendered(plain)
 

@@ -24,80 +24,85 @@ from tests.manifests.chart.charted import of
 from tests.manifests.component.test_chart import EVERYTHING
 from tests.manifests.component.test_chart import installed as charted
 from tests.support.time import LoopClock
-from tests.unit.cli import installed as usual
+from tests.unit.cli import installed
 
-KEY = f"/api/v1/namespaces/{NAMESPACE}/secrets/{KEY_SECRET}"
-DEPLOYER = "/api/v1/namespaces/shop/serviceaccounts/deployer"
-THEN = "2026-01-01T00:00:00Z"
+KEY_PATH = f"/api/v1/namespaces/{NAMESPACE}/secrets/{KEY_SECRET}"
+DEPLOYER_PATH = "/api/v1/namespaces/shop/serviceaccounts/deployer"
+CREATION_TIME = "2026-01-01T00:00:00Z"
 
 
-def app(state="Ready", reason="", **metadata):
-    ready = {"type": "Ready", "reason": reason, "message": "Why", "lastTransitionTime": THEN}
-    metadata = {"namespace": "shop", "name": "app", "generation": 1, "creationTimestamp": THEN, **metadata}
+def component(state="Ready", reason="", **metadata):
+    ready = {"type": "Ready", "reason": reason, "message": "Why", "lastTransitionTime": CREATION_TIME}
+    metadata = {"namespace": "shop", "name": "app", "generation": 1, "creationTimestamp": CREATION_TIME, **metadata}
     return {"metadata": metadata, "status": {"state": state, "observedGeneration": 1, "conditions": [ready]}}
 
 
-DECORATORS = usual.COMPOSITES.replace("compositecontrollers", "decoratorcontrollers")
+DECORATORS = installed.COMPOSITES.replace("compositecontrollers", "decoratorcontrollers")
 
 
-class Site(usual.Installed):
+class ComponentInstallation(installed.InstalledCluster):
+    """A cluster with the Component operator, whose teams are separated unless `settings` say otherwise."""
+
     def __init__(self, **settings: str) -> None:
         super().__init__()
         closed = dict.fromkeys(("cross_namespace_sources", "cross_namespace_dependencies", "remote_clusters"), "false")
         settings = {"default_service_account": "deployer", "http_sources": "none", **closed, **settings}
         env = [{"name": f"COMPONENT_{name.upper()}", "value": value} for name, value in settings.items() if value]
-        hooks = usual.workload(
+        hooks = installed.workload(
             ACCOUNT, NAMESPACE, "a/component-operator:1", {"app": "hooks"}, env=env, args=["--operator=component"]
         )
         self.paths = {
-            path.replace(usual.NAME, ACCOUNT).replace(usual.NAMESPACE, NAMESPACE): one
-            for path, one in self.paths.items()
+            path.replace(installed.NAME, ACCOUNT).replace(installed.NAMESPACE, NAMESPACE): content
+            for path, content in self.paths.items()
         }
-        self.paths |= {f"{usual.DEFINITIONS}/{crd['metadata']['name']}": usual.established(crd) for crd in crds()}
+        self.paths |= {f"{installed.CRDS}/{crd['metadata']['name']}": installed.established(crd) for crd in crds()}
         self.paths |= {
-            usual.COMPOSITES: {"items": all_controllers(operator_names())[:2]},
+            installed.COMPOSITES: {"items": all_controllers(operator_names())[:2]},
             DECORATORS: {"items": all_controllers(operator_names())[2:]},
-            usual.DEPLOYMENTS: {"items": [hooks]},
-            f"/apis/{API_VERSION}/components": {"items": [app()]},
-            KEY: usual.secret(key="k" * 32),
-            DEPLOYER: {},
+            installed.DEPLOYMENTS: {"items": [hooks]},
+            f"/apis/{API_VERSION}/components": {"items": [component()]},
+            KEY_PATH: installed.secret(key="k" * 32),
+            DEPLOYER_PATH: {},
         }
         self.client = AsyncClient(transport=self, base_url="http://kube.test")
         self.cluster = ApiClient(self.client, LoopClock())
 
     async def problems(self) -> str:
+        """Returns the findings of `doctor` that are not OK, one in each line."""
         return "\n".join([str(item) async for item in check_operator(self.cluster, self.client) if item.level != "ok"])
 
 
 async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older():
-    site = Site()
-    site.paths[DECORATORS]["items"].pop()
-    assert "fail  no DecoratorController reports leases" in await site.problems()
-    site.paths[usual.COMPOSITES]["items"] = all_controllers(operator_names(flux_plurals=("buckets",)))[:2]
-    assert "reports buckets, leases" in await site.problems()
-    site.paths[usual.COMPOSITES]["items"] = composite_controllers(operator_names())
-    assert "fail " not in await site.problems()
-    assert "from an older release" in await site.problems()
+    installation = ComponentInstallation()
+    installation.paths[DECORATORS]["items"].pop()
+    assert "fail  no DecoratorController reports leases" in await installation.problems()
+    installation.paths[installed.COMPOSITES]["items"] = all_controllers(operator_names(flux_plurals=("buckets",)))[:2]
+    assert "reports buckets, leases" in await installation.problems()
+    installation.paths[installed.COMPOSITES]["items"] = composite_controllers(operator_names())
+    assert "fail " not in await installation.problems()
+    assert "from an older release" in await installation.problems()
 
 
 async def test_the_chart_must_be_upgraded_after_flux_is_installed_or_removed():
-    site, controllers = Site(), all_controllers(operator_names(flux_plurals=("buckets",)))
+    installation, controllers = ComponentInstallation(), all_controllers(operator_names(flux_plurals=("buckets",)))
     controllers[0]["metadata"]["labels"] = {"app.kubernetes.io/managed-by": "Helm"}
-    site.paths |= {usual.COMPOSITES: {"items": controllers[:2]}, DECORATORS: {"items": controllers[2:]}}
-    assert "warn  Flux's buckets were removed" in await site.problems()
-    site.paths[f"/apis/{FLUX_API_VERSION}"] = discovery = {"resources": [{"name": "buckets"}, {"name": "others"}]}
-    assert await site.problems() == ""
+    installation.paths |= {installed.COMPOSITES: {"items": controllers[:2]}, DECORATORS: {"items": controllers[2:]}}
+    assert "warn  Flux's buckets were removed" in await installation.problems()
+    installation.paths[f"/apis/{FLUX_API_VERSION}"] = discovery = {
+        "resources": [{"name": "buckets"}, {"name": "others"}]
+    }
+    assert await installation.problems() == ""
     discovery["resources"].append({"name": "helmcharts"})
-    assert "warn  Flux's helmcharts were installed after the chart" in await site.problems()
+    assert "warn  Flux's helmcharts were installed after the chart" in await installation.problems()
 
 
 async def test_missing_and_damaged_parts():
-    site = Site()
-    assert await site.problems() == ""
-    del site.paths[DEPLOYER], site.paths[f"{usual.DEFINITIONS}/blueprintversions.core.cs.sap.com"]
-    site.paths[usual.COMPOSITES]["items"].pop()
-    site.paths[KEY] = usual.secret(key="short")
-    found = await site.problems()
+    installation = ComponentInstallation()
+    assert await installation.problems() == ""
+    del installation.paths[DEPLOYER_PATH], installation.paths[f"{installed.CRDS}/blueprintversions.core.cs.sap.com"]
+    installation.paths[installed.COMPOSITES]["items"].pop()
+    installation.paths[KEY_PATH] = installed.secret(key="short")
+    found = await installation.problems()
     assert "blueprintversions.core.cs.sap.com is missing" in found
     assert "Blueprint objects are not reconciled" in found
     assert "do not exist: shop/deployer" in found
@@ -105,84 +110,90 @@ async def test_missing_and_damaged_parts():
 
 
 async def test_a_new_installation_needs_no_random_key():
-    site = Site()
-    del site.paths[KEY]
-    assert "with the key for random functions does not exist" in await site.problems()
-    site.paths[f"/apis/{API_VERSION}/components"] = {"items": []}
-    assert await site.problems() == ""
+    installation = ComponentInstallation()
+    del installation.paths[KEY_PATH]
+    assert "with the key for random functions does not exist" in await installation.problems()
+    installation.paths[f"/apis/{API_VERSION}/components"] = {"items": []}
+    assert await installation.problems() == ""
 
 
-async def test_rights_to_impersonate_and_to_watch():
-    site = Site(watched="ingresses.networking.k8s.io")
-    site.may = lambda spec: not {"shop", "ingresses", "jobs"} & set(spec["resourceAttributes"].values())
-    found = await site.problems()
-    for right in ("impersonate serviceaccounts deployer in shop", "list ingresses.networking.k8s.io", "get jobs.batch"):
-        assert f"lacks permissions: {right}" in found
+async def test_permissions_to_impersonate_and_to_watch():
+    installation = ComponentInstallation(watched="ingresses.networking.k8s.io")
+    installation.is_allowed = lambda spec: not {"shop", "ingresses", "jobs"} & set(spec["resourceAttributes"].values())
+    found = await installation.problems()
+    for permission in (
+        "impersonate serviceaccounts deployer in shop",
+        "list ingresses.networking.k8s.io",
+        "get jobs.batch",
+    ):
+        assert f"lacks permissions: {permission}" in found
 
 
 async def test_what_the_chart_installs():
-    site, found = Site(), charted(EVERYTHING)
+    installation, found = ComponentInstallation(), charted(EVERYTHING)
     (hooks,), (service,) = of("Deployment", found), of("Service", found, ACCOUNT)
     home, port = f"/api/v1/namespaces/{NAMESPACE}", service["spec"]["ports"][0]["port"]
-    site.paths |= {
-        usual.DEPLOYMENTS: {"items": [hooks | {"status": {"readyReplicas": 9}}]},
-        usual.COMPOSITES: {"items": of("CompositeController", found)},
+    installation.paths |= {
+        installed.DEPLOYMENTS: {"items": [hooks | {"status": {"readyReplicas": 9}}]},
+        installed.COMPOSITES: {"items": of("CompositeController", found)},
         DECORATORS: {"items": of("DecoratorController", found)},
         f"{home}/services/{ACCOUNT}": service,
         f"{home}/configmaps/client-ca": {"data": {"ca.crt": "PEM"}},
-        f"{home}/services/https:{ACCOUNT}:{port}/proxy/readyz": usual.readiness(),
+        f"{home}/services/https:{ACCOUNT}:{port}/proxy/readyz": installed.readiness(),
     }
-    problems = (await site.problems()).splitlines()
+    problems = (await installation.problems()).splitlines()
     expected = ("is missing, but Deployment", "Teams are not separated")  # the user's Secrets and choices
     assert [line for line in problems if not any(text in line for text in expected)] == []
-    settings, notes = await read_installed_settings(site.cluster)
+    settings, notes = await read_installed_settings(installation.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
 
 
 async def test_the_finalizer_of_sap_may_stay_after_the_change_over():
-    site, old = Site(), app(finalizers=[SAP_OPERATOR_NAME])
-    site.paths[f"/apis/{API_VERSION}/components"] = {"items": [old]}
-    assert "wrote the current status of shop/app" in await site.problems()
+    installation, old = ComponentInstallation(), component(finalizers=[SAP_OPERATOR_NAME])
+    installation.paths[f"/apis/{API_VERSION}/components"] = {"items": [old]}
+    assert "wrote the current status of shop/app" in await installation.problems()
     old["status"]["releaseService"] = SAP_OPERATOR_NAME
-    assert await site.problems() == ""
+    assert await installation.problems() == ""
 
 
 async def test_no_default_account():
-    site = Site(default_service_account="")
-    assert "has all permissions in the cluster" in await site.problems()
-    site.may = lambda spec: spec["resourceAttributes"]["verb"] != "*"
-    assert "limited permissions: shop/app" in await site.problems()
+    installation = ComponentInstallation(default_service_account="")
+    assert "has all permissions in the cluster" in await installation.problems()
+    installation.is_allowed = lambda spec: spec["resourceAttributes"]["verb"] != "*"
+    assert "limited permissions: shop/app" in await installation.problems()
 
 
 @pytest.mark.parametrize(("mode", "level"), [("manage", "fail"), ("observe", "warn")])
 async def test_the_operator_of_sap(mode, level):
-    site = Site(mode=mode)
-    site.paths[usual.DEPLOYMENTS]["items"].append(usual.workload("old", "a", "mirror/sap/component-operator:v1", {}))
-    assert f"{level}  SAP's operator is running (Deployment a/old)" in await site.problems()
+    installation = ComponentInstallation(mode=mode)
+    installation.paths[installed.DEPLOYMENTS]["items"].append(
+        installed.workload("old", "a", "mirror/sap/component-operator:v1", {})
+    )
+    assert f"{level}  SAP's operator is running (Deployment a/old)" in await installation.problems()
 
 
 @pytest.mark.parametrize(
     ("item", "minutes", "words"),
     [
-        (app("Error"), 0, "Error for 0 min: Why"),
-        (app("Processing"), 9, "none stuck"),
-        (app("Deleting", deletionTimestamp=THEN), 11, "Deleting for 11 min"),
-        (app("Pending", "Suspended"), 99, "none stuck"),
-        (app(generation=2), 0, "none stuck"),
-        (app(generation=2), 2, "nothing is being reconciled"),
+        (component("Error"), 0, "Error for 0 min: Why"),
+        (component("Processing"), 9, "none stuck"),
+        (component("Deleting", deletionTimestamp=CREATION_TIME), 11, "Deleting for 11 min"),
+        (component("Pending", "Suspended"), 99, "none stuck"),
+        (component(generation=2), 0, "none stuck"),
+        (component(generation=2), 2, "nothing is being reconciled"),
     ],
 )
 def test_stuck_components(item, minutes, words):
-    assert words in check_components([item], parse_time(THEN) + timedelta(minutes=minutes))[0].what
+    assert words in check_components([item], parse_time(CREATION_TIME) + timedelta(minutes=minutes))[0].what
 
 
 @pytest.mark.parametrize(
     ("seconds", "other_status_at", "level"), [(5, 0, "ok"), (15, 0, "warn"), (45, 0, "fail"), (45, 40, "warn")]
 )
 def test_an_object_without_a_status_is_a_failure_unless_others_get_one(seconds, other_status_at, level):
-    start = parse_time(THEN)
+    start = parse_time(CREATION_TIME)
     written = {"subresource": "status", "time": (start + timedelta(seconds=other_status_at)).isoformat()}
-    items = [app() | {"status": None}, app(name="other", managedFields=[written])]
+    items = [component() | {"status": None}, component(name="other", managedFields=[written])]
     assert [finding.level for finding in check_components(items, start + timedelta(seconds=seconds))] == [level]
 
 
@@ -193,24 +204,24 @@ async def test_an_empty_variable_is_not_taken_for_an_unreadable_one():
         "spec": {"template": {"spec": {"containers": [container]}}},
     }
     settings, (finding,) = await check_settings(
-        Site().cluster, OperatorSetup(COMPONENT, workload=Workload("Deployment", raw))
+        ComponentInstallation().cluster, OperatorSetup(COMPONENT, workload=Workload("Deployment", raw))
     )
     assert (settings, finding.level, "mode: empty" in finding.what) == (None, "fail", True)
 
 
 async def test_operators_and_settings_are_found():
-    site = Site()
-    assert (await find_installed_operators(site.cluster))[0] == ["aruba"]
-    site.paths[f"/apis/{API_VERSION}"] = {"resources": [{"kind": "Component"}]}
-    assert (await find_installed_operators(site.cluster))[0] == ["component"]
-    site.paths[usual.KINDS] = {"resources": [{"kind": "VPC"}]}
-    controllers, site.paths[usual.COMPOSITES] = site.paths[usual.COMPOSITES], {"items": []}
-    operators, left_out = await find_installed_operators(site.cluster)
+    installation = ComponentInstallation()
+    assert (await find_installed_operators(installation.cluster))[0] == ["aruba"]
+    installation.paths[f"/apis/{API_VERSION}"] = {"resources": [{"kind": "Component"}]}
+    assert (await find_installed_operators(installation.cluster))[0] == ["component"]
+    installation.paths[installed.KINDS] = {"resources": [{"kind": "VPC"}]}
+    controllers, installation.paths[installed.COMPOSITES] = installation.paths[installed.COMPOSITES], {"items": []}
+    operators, left_out = await find_installed_operators(installation.cluster)
     (skipped,) = left_out.values()
     assert (operators, "Component operator not checked" in skipped.what) == (["aruba"], True)
-    site.paths[usual.COMPOSITES] = controllers
-    assert (await find_installed_operators(site.cluster))[0] == ["aruba", "component"]
-    settings, notes = await read_installed_settings(site.cluster)
+    installation.paths[installed.COMPOSITES] = controllers
+    assert (await find_installed_operators(installation.cluster))[0] == ["aruba", "component"]
+    settings, notes = await read_installed_settings(installation.cluster)
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
-    site.paths[usual.DEPLOYMENTS] = usual.status(403)
-    assert "cannot read the settings" in (await read_installed_settings(site.cluster))[1][0]
+    installation.paths[installed.DEPLOYMENTS] = installed.status(403)
+    assert "cannot read the settings" in (await read_installed_settings(installation.cluster))[1][0]

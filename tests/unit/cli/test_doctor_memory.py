@@ -7,12 +7,12 @@ from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure
-from tests.unit.cli.installed import engine
+from tests.unit.cli.installed import metacontroller as metacontroller_workload
 
 WITH_TOKEN = {"spec": {"hooks": {"sync": {"webhook": {"authorization": {"secretRef": {"name": "token"}}}}}}}
 
 
-class Cluster:
+class ClusterWithSecrets:
     """Has 5,000 small Secrets, and then as many Secrets of 60 kB in a later Namespace."""
 
     def __init__(self, controller=WITH_TOKEN, failure=None):
@@ -33,7 +33,7 @@ class Cluster:
 
 
 def metacontroller(limit):
-    raw = engine()
+    raw = metacontroller_workload()
     containers = raw["spec"]["template"]["spec"]["containers"]
     containers[0]["resources"] = {"limits": {"memory": limit}}
     containers.insert(0, {"image": "mesh/proxy", "resources": {"limits": {"memory": "64Mi"}}})
@@ -45,7 +45,7 @@ def metacontroller(limit):
     [("3Gi", "ok", "3,072 MiB"), ("2Gi", "warn", "little is left"), ("1G", "warn", "may not start again")],
 )
 async def test_the_estimate_is_compared_with_the_limit(limit, level, text):
-    cluster = Cluster()
+    cluster = ClusterWithSecrets()
     finding = await check_memory(cluster, metacontroller(limit), OperatorSetup(ARUBA))
     assert "about 1,400 MiB at a start, mostly to cache the cluster's 10,000 secrets" in finding.what
     assert (finding.level, text in finding.what, "to 3Gi" in str(finding.fix)) == (level, True, level == "warn")
@@ -54,11 +54,13 @@ async def test_the_estimate_is_compared_with_the_limit(limit, level, text):
 
 @pytest.mark.parametrize(("controller", "limit"), [({"spec": {"parentResource": {}}}, "1Gi"), (WITH_TOKEN, None)])
 async def test_no_secret_is_read_without_a_reference_to_one_or_without_a_limit(controller, limit):
-    cluster = Cluster(controller | {"spec": controller["spec"] | {"resources": [{"resource": "in/valid"}]}})
+    cluster = ClusterWithSecrets(controller | {"spec": controller["spec"] | {"resources": [{"resource": "in/valid"}]}})
     assert (await check_memory(cluster, metacontroller(limit), OperatorSetup(ARUBA))).level == "ok"
     assert cluster.reads == 0
 
 
 async def test_secrets_that_cannot_be_read_do_not_count_as_empty():
-    finding = await check_memory(Cluster(failure=KubeFailure("forbidden")), metacontroller("2Gi"), OperatorSetup(ARUBA))
+    finding = await check_memory(
+        ClusterWithSecrets(failure=KubeFailure("forbidden")), metacontroller("2Gi"), OperatorSetup(ARUBA)
+    )
     assert (finding.level, finding.what) == ("warn", "Metacontroller's memory not checked: forbidden")

@@ -10,25 +10,25 @@ from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from tests.unit.cli import installed
-from tests.unit.cli.installed import Installed
+from tests.unit.cli.installed import InstalledCluster
 
 WORKERS = ("--workers=20",)
 
 
-def engine(*args: str) -> Workload:
-    return Workload("StatefulSet", installed.engine(args=args))
+def metacontroller(*args: str) -> Workload:
+    return Workload("StatefulSet", installed.metacontroller(args=args))
 
 
 def check(args: tuple[str, ...], objects: int, period: float | None = 300.0) -> list[Finding]:
     """Checks the flags for this number of objects of three kinds."""
     return check_limits(
-        engine(*args),
+        metacontroller(*args),
         {kind: KindLoad(objects // 3, period) for kind in ("VPC", "Subnet", "KeyPair")},
         OperatorSetup(ARUBA, InstallMethod.RENDERED),
     )
 
 
-def rate(qps: float, burst: int) -> tuple[str, ...]:
+def rate_flags(qps: float, burst: int) -> tuple[str, ...]:
     return f"--client-go-qps={qps}", f"--client-go-burst={burst}", *WORKERS
 
 
@@ -38,31 +38,31 @@ def rate(qps: float, burst: int) -> tuple[str, ...]:
         (WORKERS, 0, Level.WARN, "(its default): everything is slower"),
         (WORKERS, 1500, Level.WARN, "(its default); the resync of 1500 objects needs 5.0"),
         (WORKERS, 1503, Level.FAIL, "(its default), but the resync of 1503 objects needs 5.0: it never catches up"),
-        (rate(10, 20), 30, Level.WARN, "10 requests per second to the Kubernetes API: everything is slower"),
+        (rate_flags(10, 20), 30, Level.WARN, "10 requests per second to the Kubernetes API: everything is slower"),
         (
-            rate(15, 30),
+            rate_flags(15, 30),
             4998,
             Level.FAIL,
             "at most 15 requests per second to the Kubernetes API, but the resync of 4998 objects needs 16.7",
         ),
         (
-            rate(30, 60),
+            rate_flags(30, 60),
             4998,
             Level.WARN,
             "at most 30 requests per second to the Kubernetes API; the resync of 4998 objects needs 16.7",
         ),
-        (rate(100, 10), 4998, Level.WARN, "burst of 10 requests is below its 100 requests per second"),
+        (rate_flags(100, 10), 4998, Level.WARN, "burst of 10 requests is below its 100 requests per second"),
         (
-            rate(100, 200),
+            rate_flags(100, 200),
             4998,
             Level.OK,
             "20 workers per kind and 100 requests per second, of which 4998 objects need 33.3",
         ),
-        (rate(-1, 1), 30000, Level.WARN, "20 workers have 0.30 s for each reconcile of the 10000 VPC objects"),
-        (rate(-1, 1), 4998, Level.OK, "any number of requests per second"),
-        (rate(0, 0), 1503, Level.FAIL, "at most 5 requests per second"),
-        (rate(100, 200)[:2], 6000, Level.WARN, "5 workers have 0.38 s for each reconcile of the 2000"),
-        (rate(100, 200)[:2], 300, Level.OK, "5 workers per kind"),
+        (rate_flags(-1, 1), 30000, Level.WARN, "20 workers have 0.30 s for each reconcile of the 10000 VPC objects"),
+        (rate_flags(-1, 1), 4998, Level.OK, "any number of requests per second"),
+        (rate_flags(0, 0), 1503, Level.FAIL, "at most 5 requests per second"),
+        (rate_flags(100, 200)[:2], 6000, Level.WARN, "5 workers have 0.38 s for each reconcile of the 2000"),
+        (rate_flags(100, 200)[:2], 300, Level.OK, "5 workers per kind"),
     ],
 )
 def test_flags_are_compared_with_the_number_of_objects(
@@ -78,8 +78,8 @@ def test_flags_are_compared_with_the_number_of_objects(
     [
         ((), 30, "--client-go-qps=500 --client-go-burst=1000"),
         ((), 4998, "--client-go-qps=500 --client-go-burst=1000"),
-        (rate(20, 40), 42000, "--client-go-qps=600 --client-go-burst=1200"),
-        (rate(400, 800), 36000, "--workers=80"),
+        (rate_flags(20, 40), 42000, "--client-go-qps=600 --client-go-burst=1200"),
+        (rate_flags(400, 800), 36000, "--workers=80"),
     ],
 )
 def test_the_recommended_flags_are_sufficient(args: tuple[str, ...], objects: int, flags: str) -> None:
@@ -105,29 +105,31 @@ def test_an_invalid_flag_is_named(flag: str) -> None:
 
 
 def test_both_forms_of_flags_are_read_and_only_from_metacontroller() -> None:
-    raw = installed.engine(args=("-client-go-qps", "70", "--workers", "9", "--workers=8", "--cache-flush-interval=1h"))
+    raw = installed.metacontroller(
+        args=("-client-go-qps", "70", "--workers", "9", "--workers=8", "--cache-flush-interval=1h")
+    )
     raw["spec"]["template"]["spec"]["containers"].insert(0, {"image": "proxy:1", "args": ["--workers=99"]})
     flags = parse_flags(Workload("StatefulSet", raw))
     assert (flags.qps, flags.burst, flags.workers, flags.flush_interval) == (70, 10, 8, 3600)
 
 
 async def test_doctor_counts_the_objects_and_reads_the_resync_periods() -> None:
-    world = Installed()
-    many = [installed.custom("VPC", f"v-{n}") for n in range(600)]
-    world.paths[f"{installed.KINDS}/vpcs"] = {"items": many}
-    world.paths[installed.STATEFULSETS] = {"items": [installed.engine(args=rate(20, 40))]}
-    assert [f for f in await world.run_doctor() if f.level is not Level.OK] == []
-    for item in world.paths[installed.COMPOSITES]["items"]:
+    installation = InstalledCluster()
+    many = [installed.custom_object("VPC", f"v-{n}") for n in range(600)]
+    installation.paths[f"{installed.KINDS}/vpcs"] = {"items": many}
+    installation.paths[installed.STATEFULSETS] = {"items": [installed.metacontroller(args=rate_flags(20, 40))]}
+    assert [f for f in await installation.run_doctor() if f.level is not Level.OK] == []
+    for item in installation.paths[installed.COMPOSITES]["items"]:
         item["spec"]["resyncPeriodSeconds"] = 20
-    found = [f for f in await world.run_doctor() if f.level is not Level.OK]
+    found = [f for f in await installation.run_doctor() if f.level is not Level.OK]
     assert [f.level for f in found] == [Level.FAIL, Level.WARN]
     assert "resync of 600 objects needs 30.0" in found[0].what
 
 
 async def test_without_metacontroller_nothing_is_reported_about_its_speed() -> None:
-    world = Installed()
-    world.paths[installed.STATEFULSETS] = {"items": []}
-    assert not [f for f in await world.run_doctor() if "requests per second" in f.what]
+    installation = InstalledCluster()
+    installation.paths[installed.STATEFULSETS] = {"items": []}
+    assert not [f for f in await installation.run_doctor() if "requests per second" in f.what]
 
 
 # the address for the readiness check
@@ -138,34 +140,38 @@ METRICS_READYZ = installed.READYZ.replace(f"{installed.NAME}:8080", f"{installed
 
 async def test_readiness_is_read_from_the_metrics_port_if_there_is_one() -> None:
     """The port of the hooks may require a client certificate, or accept only connections from Metacontroller."""
-    world = Installed()
-    world.paths[installed.READYZ] = installed.status(503, "error trying to reach service: tls: certificate required")
-    assert [f.level for f in await world.run_doctor() if "do not respond" in f.what] == [Level.FAIL]
-    world.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
-    world.paths[METRICS_READYZ] = installed.readiness()
-    findings = await world.run_doctor()
+    installation = InstalledCluster()
+    installation.paths[installed.READYZ] = installed.status(
+        503, "error trying to reach service: tls: certificate required"
+    )
+    assert [f.level for f in await installation.run_doctor() if "do not respond" in f.what] == [Level.FAIL]
+    installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
+    installation.paths[METRICS_READYZ] = installed.readiness()
+    findings = await installation.run_doctor()
     assert [f for f in findings if f.level is not Level.OK] == []
     assert any(f"{installed.NAMESPACE}/{installed.NAME}-metrics are ready" in f.what for f in findings)
-    assert not [asked for asked in world.asked[-40:] if asked.endswith(f"{installed.NAME}:8080/proxy/readyz")]
+    assert not [
+        request for request in installation.requests[-40:] if request.endswith(f"{installed.NAME}:8080/proxy/readyz")
+    ]
 
 
 async def test_without_a_metrics_service_the_port_of_the_hooks_is_used() -> None:
-    world = Installed()
-    told = [str(f) for f in await world.run_doctor()]
-    assert f"ok    webhooks at Service {installed.NAMESPACE}/{installed.NAME} are ready" in told
+    installation = InstalledCluster()
+    text = [str(f) for f in await installation.run_doctor()]
+    assert f"ok    webhooks at Service {installed.NAMESPACE}/{installed.NAME} are ready" in text
 
 
 async def test_problems_are_also_read_from_the_metrics_port() -> None:
-    world = Installed()
-    world.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
-    world.paths[METRICS_READYZ] = (503, {"ready": False, "reasons": ["draining"], "notes": [], "peers": {}})
-    (found,) = [f for f in await world.run_doctor() if f.level is not Level.OK]
+    installation = InstalledCluster()
+    installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
+    installation.paths[METRICS_READYZ] = (503, {"ready": False, "reasons": ["draining"], "notes": [], "peers": {}})
+    (found,) = [f for f in await installation.run_doctor() if f.level is not Level.OK]
     assert "draining" in found.what
 
 
 async def test_a_closed_metrics_port_of_ready_pods_is_only_a_warning() -> None:
-    world = Installed()
-    world.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
-    world.paths[METRICS_READYZ] = installed.status(503, "error trying to reach service: i/o timeout")
-    (found,) = [f for f in await world.run_doctor() if f.level is not Level.OK]
+    installation = InstalledCluster()
+    installation.paths[METRICS] = {"spec": {"ports": [{"port": 8081}]}}
+    installation.paths[METRICS_READYZ] = installed.status(503, "error trying to reach service: i/o timeout")
+    (found,) = [f for f in await installation.run_doctor() if f.level is not Level.OK]
     assert (found.level, "metricsFrom" in str(found.fix)) == (Level.WARN, True)

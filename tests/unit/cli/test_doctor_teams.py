@@ -6,8 +6,12 @@ from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.component.settings import Settings
 
 OPERATOR = ("component-system", "hooks")
-EXPORTED = OperatorSetup(COMPONENT, InstallMethod.RENDERED)
-CLOSED = {"cross_namespace_sources": False, "cross_namespace_dependencies": False, "remote_clusters": False}
+RENDERED_SETUP = OperatorSetup(COMPONENT, InstallMethod.RENDERED)
+SEPARATING_SETTINGS = {
+    "cross_namespace_sources": False,
+    "cross_namespace_dependencies": False,
+    "remote_clusters": False,
+}
 
 
 def binding(namespace, role, kind, name, /, **subject):
@@ -15,29 +19,31 @@ def binding(namespace, role, kind, name, /, **subject):
     return {"metadata": metadata, "roleRef": {"name": role}, "subjects": [{"kind": kind, "name": name, **subject}]}
 
 
-def team(namespace, role="admin"):
+def team_bindings(namespace, role="admin"):
     operator = binding(namespace, "hooks-components", "ServiceAccount", "hooks", namespace=OPERATOR[0])
     return [operator, binding(namespace, role, "ServiceAccount", "deployer")]
 
 
-def lines(objects, cluster_wide=False, **settings):
-    chosen = Settings(**{"default_service_account": "deployer", "http_sources": (), **CLOSED, **settings})
-    return [str(item) for item in describe_teams(TeamSetup(chosen, OPERATOR, cluster_wide, objects, False, EXPORTED))]
+def team_findings(objects, cluster_wide=False, **settings):
+    chosen = Settings(**{"default_service_account": "deployer", "http_sources": (), **SEPARATING_SETTINGS, **settings})
+    return [
+        str(item) for item in describe_teams(TeamSetup(chosen, OPERATOR, cluster_wide, objects, False, RENDERED_SETUP))
+    ]
 
 
 def test_the_summary_has_the_namespaces_and_roles_that_are_bound():
     key = binding(OPERATOR[0], "hooks-key", "ServiceAccount", "hooks")
-    objects = [key, *team("a"), *team("b", "edit"), team("c")[0]]
-    assert lines(objects)[0].endswith(
+    objects = [key, *team_bindings("a"), *team_bindings("b", "edit"), team_bindings("c")[0]]
+    assert team_findings(objects)[0].endswith(
         "they run only in a, b, c, by default as the ServiceAccount deployer, "
         "which has the role admin in a; the role edit in b; no role in c"
     )
-    assert "they run in any Namespace" in lines(objects, cluster_wide=True)[0]
-    assert not [line for line in lines(objects) if line.startswith("warn")]
+    assert "they run in any Namespace" in team_findings(objects, cluster_wide=True)[0]
+    assert not [line for line in team_findings(objects) if line.startswith("warn")]
 
 
 def test_an_open_setting_is_a_warning_with_the_value_that_closes_it():
-    _, closed, warning, *_ = lines(team("a"), http_sources=("any",), remote_clusters=True)
+    _, closed, warning, *_ = team_findings(team_bindings("a"), http_sources=("any",), remote_clusters=True)
     assert closed.endswith("cannot read sources in other Namespaces or depend on Components in other Namespaces")
     assert warning.startswith("warn  Teams are not separated")
     assert "set options.httpSources={none} and options.remoteClusters=false for" in warning
@@ -52,11 +58,11 @@ def test_every_way_to_bind_an_account_elsewhere_is_named():
         binding("b", "admin", "Group", "system:serviceaccounts"),
         binding(None, "system:discovery", "Group", "system:authenticated"),
     ]
-    [warning] = (line for line in lines([*team("a"), *others]) if line.startswith("warn"))
+    [warning] = (line for line in team_findings([*team_bindings("a"), *others]) if line.startswith("warn"))
     assert "a/* (RoleBinding b/view), a/bot (ClusterRoleBinding view), a/ci (RoleBinding b/edit), all" in warning
     assert "all (RoleBinding b/admin)  —" in warning
 
 
 def test_namespaces_without_a_quota_are_named():
     quota = {"metadata": {"namespace": "a"}, "spec": {"hard": {"count/components.core.cs.sap.com": "9"}}}
-    assert "number of Components in b  —" in lines([*team("a"), *team("b"), quota])[-1]
+    assert "number of Components in b  —" in team_findings([*team_bindings("a"), *team_bindings("b"), quota])[-1]

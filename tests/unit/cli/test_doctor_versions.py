@@ -21,43 +21,47 @@ from tests.support.component.user import config_map
 from tests.support.pages import TOP
 from tests.support.releases import extract_release
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import KINDS, Installed, status
+from tests.unit.cli.installed import KINDS, InstalledCluster, status
 from tests.unit.cli.test_doctor import only_problem
 
 
 async def test_a_name_that_another_group_has_too() -> None:
-    world = Installed()
+    installation = InstalledCluster()
     groups = [f"{name}/v1" for name in ("velero.io", "silent.example", "arubacloud.com")]
-    world.paths["/apis"] = {
+    installation.paths["/apis"] = {
         "groups": [{"name": group[:-3], "preferredVersion": {"groupVersion": group}} for group in groups]
     }
-    world.paths["/apis/velero.io/v1"] = world.paths["/apis/arubacloud.com/v1"] = {"resources": [{"name": "backups"}]}
-    world.paths["/apis/silent.example/v1"] = status(503)
-    assert (await only_problem(world)).what.endswith("only one of backups.arubacloud.com and backups.velero.io")
+    installation.paths["/apis/velero.io/v1"] = installation.paths["/apis/arubacloud.com/v1"] = {
+        "resources": [{"name": "backups"}]
+    }
+    installation.paths["/apis/silent.example/v1"] = status(503)
+    assert (await only_problem(installation)).what.endswith("only one of backups.arubacloud.com and backups.velero.io")
 
 
-async def going_back(world: Installed, older) -> list[str]:
-    async with AsyncClient(transport=world, base_url="http://kube.test") as client:
+async def downgrade_findings(installation: InstalledCluster, older) -> list[str]:
+    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
         return [str(item) async for item in check_downgrade(ApiClient(client, LoopClock()), crds(discover()), older)]
 
 
-async def test_what_stands_in_the_way_back(tmp_path) -> None:
+async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) -> None:
     folder = extract_release("d35a473", tmp_path, "crds") / "crds"
     older = _read_older_crds(str(folder))
-    world = Installed()
-    assert await going_back(world, older) == ["ok    the older version can read all objects"]
-    assert "has no CRD of this operator" in (await going_back(world, []))[0]
+    installation = InstalledCluster()
+    assert await downgrade_findings(installation, older) == ["ok    the older version can read all objects"]
+    assert "has no CRD of this operator" in (await downgrade_findings(installation, []))[0]
     meta = {"name": "a", "namespace": "shop"}
-    world.paths[f"{KINDS}/backups"] = {"items": [{"metadata": meta}]}
-    world.paths[f"{KINDS}/elasticips"] = {"items": [{"metadata": meta, "spec": {"projectReference": {"name": "p"}}}]}
+    installation.paths[f"{KINDS}/backups"] = {"items": [{"metadata": meta}]}
+    installation.paths[f"{KINDS}/elasticips"] = {
+        "items": [{"metadata": meta, "spec": {"projectReference": {"name": "p"}}}]
+    }
     rule = {"port": 22, "target": {"elasticIPReference": {"name": "office"}}}
-    world.paths[f"{KINDS}/securityrules"] = {"items": [{"metadata": meta, "spec": rule}]}
-    told = "\n".join(await going_back(world, older))
+    installation.paths[f"{KINDS}/securityrules"] = {"items": [{"metadata": meta, "spec": rule}]}
+    text = "\n".join(await downgrade_findings(installation, older))
     for words in (
         "does not know Backup shop/a", "spec.projectReference.namespace is required", "spec.port must be a string",
         "spec.target.elasticIPReference is unknown",
     ):  # fmt: skip
-        assert words in told
+        assert words in text
 
 
 @pytest.fixture(scope="module")
@@ -69,13 +73,13 @@ def checkout(tmp_path_factory):
 @pytest.mark.parametrize(
     ("folder", "levels"), [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])]
 )
-async def test_the_way_back_with_both_operators(checkout, folder, levels) -> None:
+async def test_a_downgrade_is_checked_for_both_operators(checkout, folder, levels) -> None:
     older, both, args = (
         _read_older_crds(str(checkout / folder)),
         ["aruba", "component"],
         Namespace(back_to=folder or "."),
     )
-    async with AsyncClient(transport=Installed(), base_url="http://kube.test") as client:
+    async with AsyncClient(transport=InstalledCluster(), base_url="http://kube.test") as client:
         cluster = ApiClient(client, LoopClock())
         found = [finding for name in both async for finding in _run_checks(name, both, cluster, client, args, older)]
     assert [finding.level for finding in found] == levels
@@ -89,7 +93,7 @@ def test_the_older_chart_has_the_value_that_the_page_gives(checkout, chart) -> N
     assert value in schema["properties"]["crds"]["properties"]
 
 
-async def components_going_back(user, older) -> str:
+async def component_downgrade_findings(user, older) -> str:
     return "\n".join(
         [str(item) async for item in check_downgrade(ApiClient(user.client, user.clock), component_crds(), older)]
     )
@@ -101,21 +105,25 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(chec
     async with running_with_recorder() as (user, _):
         await user.deploy_files(plain | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.until_ready()
-        assert (await components_going_back(user, older)).startswith("ok")
+        assert (await component_downgrade_findings(user, older)).startswith("ok")
         await touch_component(user)
         await user.until_ready(2)
-        assert (await components_going_back(user, older)).startswith("warn  Component default/app: if its source")
+        assert (await component_downgrade_findings(user, older)).startswith(
+            "warn  Component default/app: if its source"
+        )
         await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})
         await user.until_ready(3)
-        said = await components_going_back(user, older)
-        assert said.startswith("fail  Component default/app: the older version would run its upgrade hooks again: Job ")
-        assert (await components_going_back(user, component_crds())).startswith("ok")
+        output = await component_downgrade_findings(user, older)
+        assert output.startswith(
+            "fail  Component default/app: the older version would run its upgrade hooks again: Job "
+        )
+        assert (await component_downgrade_findings(user, component_crds())).startswith("ok")
         await user.remove()
         await user.deploy_files(plain)
         await user.until_ready()
         await touch_component(user)
         await user.until_ready(2)
-        assert (await components_going_back(user, older)).startswith("ok"), "the Blueprint has no hooks"
+        assert (await component_downgrade_findings(user, older)).startswith("ok"), "the Blueprint has no hooks"
 
 
 async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(checkout) -> None:
@@ -124,7 +132,7 @@ async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(ch
         lay_out(runs, recorded("upgraded"))
         await user.clock.sleep(30)
         assert "operation" in await user.status()
-        assert (await components_going_back(user, older)).startswith("ok")
+        assert (await component_downgrade_findings(user, older)).startswith("ok")
         await touch_component(user)
         await user.clock.sleep(30)
-        assert "would run its upgrade hooks again" in await components_going_back(user, older)
+        assert "would run its upgrade hooks again" in await component_downgrade_findings(user, older)

@@ -21,7 +21,7 @@ from hooks.fakes.aruba_cloud import Simulator
 from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
 
-NOBODY = "0" * 24
+UNKNOWN_ID = "0" * 24
 SIGNATURE = "example-signature"
 OK = b"HTTP/1.1 200 OK\r\n"
 CHUNKED = OK + b"Transfer-Encoding: chunked\r\n\r\n4\r\ndata\r\n"
@@ -29,7 +29,7 @@ COMPLETE = OK + b"Content-Length: 4\r\n\r\ndata"
 UNFINISHED = OK + b"Content-Length: 9\r\n\r\ndata"
 
 
-class Network(Loopback):
+class NetworkWithLoopbackSockets(Loopback):
     async def handle_async_request(self, request):
         if request.url.host == "127.0.0.1":
             sockets = AsyncHTTPTransport(verify=False, limits=Limits(max_keepalive_connections=0))
@@ -42,19 +42,21 @@ class Account:
 
     def __init__(self, capsys) -> None:
         self.simulator, self.capsys, self.requests, self.threads = Simulator(SystemClock()), capsys, [], []
-        self.world = asyncio.run(self._make_project())
-        self.project = self.world.project
+        self.foreign = asyncio.run(self._make_project())
+        self.project = self.foreign.project
         used = {"vpc": ("VPC", "Shop-Net"), "subnet": ("Subnet", "Shop-Front")}
         used["securityGroup"] = ("SecurityGroup", "Shop-Db")
-        network = {f"{name}Uri": self.world.resources[key]["uri"] for name, key in used.items()}
+        network = {f"{name}Uri": self.foreign.resources[key]["uri"] for name, key in used.items()}
         server = self._add("DBaaS", "shop-server", networking=network)
         self.database = self._add("DBaaSDatabase", "shop")
-        source = {"dbaas": {"uri": self.simulator.world.store.find(server).uri}, "database": {"name": "shop"}}
+        source = {"dbaas": {"uri": self.simulator.foreign.store.find(server).uri}, "database": {"name": "shop"}}
         self.backup = self._add("DBaaSBackup", "nightly", dataCenter="ITBG-1", **source)
         self.admin("DELETE", f"resources/{server}")
 
     def client(self):
-        return AsyncClient(transport=Network({"cloud.test": self.simulator.app}), base_url="http://cloud.test")
+        return AsyncClient(
+            transport=NetworkWithLoopbackSockets({"cloud.test": self.simulator.app}), base_url="http://cloud.test"
+        )
 
     async def _make_project(self):
         async with self.client() as http:
@@ -65,8 +67,8 @@ class Account:
         return self.admin("POST", "resources", new)["id"]
 
     def admin(self, method, path, body=None):
-        self.world.http = self.client()
-        return asyncio.run(self.world.admin(method, path, body))
+        self.foreign.http = self.client()
+        return asyncio.run(self.foreign.admin(method, path, body))
 
     def change_backup(self, **changes):
         self.admin("POST", f"resources/{self.backup}", changes)
@@ -103,16 +105,16 @@ class Account:
 
 @pytest.fixture
 def account(monkeypatch, tmp_path, capsys):
-    made = Account(capsys)
-    monkeypatch.setattr(clients, "outbound_client", made.client)
+    account = Account(capsys)
+    monkeypatch.setattr(clients, "outbound_client", account.client)
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("KUBECONFIG", "/nonexistent")
     monkeypatch.setenv("ARUBA_API_GATEWAY", "http://cloud.test")
     monkeypatch.setenv("ARUBA_KEYCLOAK_URL", "http://cloud.test/auth")
     monkeypatch.setenv("ARUBA_CLIENT_ID", "aruba-local")
     monkeypatch.setenv("ARUBA_CLIENT_SECRET", "aruba-local-secret")
-    yield made
-    for thread in made.threads:
+    yield account
+    for thread in account.threads:
         thread.join()
 
 
@@ -133,7 +135,7 @@ def test_a_backup_is_found_and_saved_without_its_server_and_without_a_cluster(ac
 
 
 def test_a_name_from_the_cloud_chooses_no_other_folder(account, tmp_path):
-    account.simulator.world.store.find(account.backup).overrides["name"] = "../outside"
+    account.simulator.foreign.store.find(account.backup).overrides["name"] = "../outside"
     assert account.run("--backup", account.backup)[0] == 0
     assert list(files(tmp_path)) == [f"{account.backup}.backup"]
 
@@ -165,7 +167,7 @@ def test_a_redirect_gets_no_token_and_the_file_is_saved_as_it_is_sent(account, t
 
 
 @pytest.mark.parametrize(
-    ("response", "told"),
+    ("response", "text"),
     [
         (UNFINISHED, "ended without a complete"),
         (CHUNKED, "ended without a complete"),
@@ -177,10 +179,10 @@ def test_a_redirect_gets_no_token_and_the_file_is_saved_as_it_is_sent(account, t
         (b"HTTP/1.1 302 Found\r\nLocation: file:///signature\r\n\r\n", "not an HTTP URL"),
     ],
 )
-def test_a_bad_response_leaves_no_file(account, tmp_path, response, told):
+def test_a_bad_response_leaves_no_file(account, tmp_path, response, text):
     account.serve(response)
     code, printed = account.save()
-    assert (code, told in printed, files(tmp_path)) == (1, True, {}), printed
+    assert (code, text in printed, files(tmp_path)) == (1, True, {}), printed
 
 
 @pytest.mark.parametrize("body", [{}, {"temporaryLink": 1}, {"temporaryLink": "/file?signature=1"}, "signature"])
@@ -236,9 +238,9 @@ def test_only_a_terminal_gets_a_progress_bar(account, monkeypatch):
 
 
 def test_an_unknown_or_unfinished_backup_is_refused(account, tmp_path):
-    assert "has no database backup with the ID" in account.run("--backup", NOBODY)[1]
+    assert "has no database backup with the ID" in account.run("--backup", UNKNOWN_ID)[1]
     assert "is not an ID" in account.run("--backup", "a/b")[1]
-    assert "was not found" in account.run("--project", NOBODY)[1]
+    assert "was not found" in account.run("--project", UNKNOWN_ID)[1]
     assert [account.run(word)[0] for word in ("name", "--output=-", "--output=missing/")] == [2, 2, 2]
     account.change_backup(state="InCreation")
     assert ("wait until it is complete" in account.save()[1], files(tmp_path)) == (True, {})

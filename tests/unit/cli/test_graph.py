@@ -27,51 +27,51 @@ from tests.support import kinds
 from tests.support.manifests import TARGETS, project, references, vpc
 from tests.support.time import LoopClock
 from tests.support.types import Object
-from tests.unit.cli.installed import KINDS, Installed, status
+from tests.unit.cli.installed import KINDS, InstalledCluster, status
 
 SUBJECTS = {kind: kinds.subject(kind) for kind in kinds.ALL}
 
 
-def world_of(*items: Object) -> Installed:
-    world = Installed()
+def installation_with(*items: Object) -> InstalledCluster:
+    installation = InstalledCluster()
     for kind in discover():
-        world.paths[f"{KINDS}/{kind.names.plural}"] = {
+        installation.paths[f"{KINDS}/{kind.names.plural}"] = {
             "items": [item for item in items if item["kind"] == kind.names.kind]
         }
-    return world
+    return installation
 
 
-async def draw(world: Installed, namespace: str = "") -> ObjectGraph:
-    async with AsyncClient(transport=world, base_url="http://kube.test") as client:
+async def draw(installation: InstalledCluster, namespace: str = "") -> ObjectGraph:
+    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
         return await build_graph(CachedReader(ObjectClient(ApiClient(client, LoopClock()), discover(), 0)), namespace)
 
 
-def shown(item: Object, phase: str) -> Object:
+def with_phase(item: Object, phase: str) -> Object:
     return {**item, "status": {"phase": phase}}
 
 
 async def test_all_nine_kinds_with_every_reference() -> None:
-    picture = await draw(world_of(*SUBJECTS.values()))
+    graph = await draw(installation_with(*SUBJECTS.values()))
     named = {
         ObjectKey(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()
     }
-    assert set(picture.nodes) == named | {
+    assert set(graph.nodes) == named | {
         ObjectKey(TARGETS[field], "default", ref["name"])
         for item in SUBJECTS.values()
         for field, ref in references(item)
     }
     wanted = sum(len(references(item)) for item in SUBJECTS.values())
-    assert len(picture.edges) == wanted
-    assert {edge.start.kind for edge in picture.edges if not edge.label} >= {"Project", "VPC", "SecurityGroup"}
-    owned = [edge.end.kind for edge in picture.edges if not edge.label]
+    assert len(graph.edges) == wanted
+    assert {edge.start.kind for edge in graph.edges if not edge.label} >= {"Project", "VPC", "SecurityGroup"}
+    owned = [edge.end.kind for edge in graph.edges if not edge.label]
     assert sorted(owned) == sorted(kinds.CHILDREN)
-    used = {(edge.start.kind, edge.end.kind) for edge in picture.edges if edge.label}
+    used = {(edge.start.kind, edge.end.kind) for edge in graph.edges if edge.label}
     assert ("CloudServer", "ElasticIP") in used
-    assert all(edge.end.kind in TARGETS.values() for edge in picture.edges if edge.label)
+    assert all(edge.end.kind in TARGETS.values() for edge in graph.edges if edge.label)
 
 
 async def test_lines_that_follow_from_others_are_left_out() -> None:
-    whole = await draw(world_of(*kinds.prerequisites("CloudServer"), SUBJECTS["CloudServer"]))
+    whole = await draw(installation_with(*kinds.prerequisites("CloudServer"), SUBJECTS["CloudServer"]))
     edges = remove_transitive_edges(whole, {"BlockStorage", "ElasticIP"}).edges
     assert {(edge.start.kind, edge.end.kind) for edge in edges} == {
         ("Project", "KeyPair"), ("Project", "VPC"), ("VPC", "Subnet"), ("VPC", "SecurityGroup"),
@@ -81,32 +81,32 @@ async def test_lines_that_follow_from_others_are_left_out() -> None:
 
 
 async def test_missing_objects_differ_from_those_that_cannot_be_read() -> None:
-    world = world_of(shown(vpc(), "Pending"))
-    assert (await draw(world)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
-    world.paths[f"{KINDS}/projects"] = status(403, "not you")
-    picture = await draw(world)
-    assert picture.nodes[ObjectKey("Project", "default", "prj-a")] == UNREADABLE
-    assert picture.problems == ["Project: the Kubernetes API answered 403: not you"]
+    installation = installation_with(with_phase(vpc(), "Pending"))
+    assert (await draw(installation)).nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
+    installation.paths[f"{KINDS}/projects"] = status(403, "not you")
+    graph = await draw(installation)
+    assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == UNREADABLE
+    assert graph.problems == ["Project: the Kubernetes API answered 403: not you"]
 
 
 async def test_a_kind_that_is_not_served_has_no_objects() -> None:
-    world = world_of(vpc())
-    del world.paths[f"{KINDS}/projects"]
-    picture = await draw(world)
-    assert picture.problems == []
-    assert picture.nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
+    installation = installation_with(vpc())
+    del installation.paths[f"{KINDS}/projects"]
+    graph = await draw(installation)
+    assert graph.problems == []
+    assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
 
 
 async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None:
     inside = vpc(namespace="shop", projectReference={"name": "prj-a", "namespace": "base"})
     lost = vpc("net-b", "shop", projectReference={"name": "prj-b", "namespace": "base"})
     odd = vpc("net-c", "shop", projectReference={"name": "../x", "namespace": "base"})
-    world = world_of(project("prj-z", "base"))
+    installation = installation_with(project("prj-z", "base"))
     for kind in discover():
         listed = [inside, lost, odd] if kind.names.kind == "VPC" else []
-        world.paths[f"{KINDS}/namespaces/shop/{kind.names.plural}"] = {"items": listed}
-    world.paths[f"{KINDS}/namespaces/base/projects/prj-a"] = shown(project("prj-a", "base"), "Active")
-    nodes = (await draw(world, "shop")).nodes
+        installation.paths[f"{KINDS}/namespaces/shop/{kind.names.plural}"] = {"items": listed}
+    installation.paths[f"{KINDS}/namespaces/base/projects/prj-a"] = with_phase(project("prj-a", "base"), "Active")
+    nodes = (await draw(installation, "shop")).nodes
     assert {key.name: phase for key, phase in nodes.items() if key.kind == "Project"} == {
         "prj-a": "Active", "prj-b": MISSING, "../x": MISSING,
     }  # fmt: skip
@@ -128,7 +128,7 @@ PARENT, CHILD, LOST = (
     ObjectKey("VPC", "a", 'n"]; x'),
     ObjectKey("ElasticIP", "b", "lost"),
 )
-PICTURE = ObjectGraph(
+GRAPH = ObjectGraph(
     {PARENT: "Active", CHILD: "Failed", LOST: MISSING},
     [GraphEdge(PARENT, CHILD), GraphEdge(CHILD, LOST, "elasticIP")],
     [],
@@ -136,7 +136,7 @@ PICTURE = ObjectGraph(
 
 
 def test_mermaid() -> None:
-    lines = format_graph(PICTURE, "mermaid").splitlines()
+    lines = format_graph(GRAPH, "mermaid").splitlines()
     assert lines[:6] == [
         "flowchart LR",
         '  n0["a/x.y-z<br/>Project - Active"]:::active',
@@ -149,7 +149,7 @@ def test_mermaid() -> None:
 
 
 def test_dot() -> None:
-    lines = format_graph(PICTURE, "dot").splitlines()
+    lines = format_graph(GRAPH, "dot").splitlines()
     assert lines[0] == "digraph aruba {"
     assert lines[-1] == "}"
     assert '  n0 [label="a/x.y-z\\nProject - Active", class="active", fillcolor="#d1e7dd"];' in lines
@@ -172,6 +172,6 @@ def test_entities_in_a_text_are_escaped() -> None:
 @pytest.mark.parametrize("words", [["--namespace", "A_B"], ["--kubeconfig", "/nonexistent"]])
 def test_invalid_arguments_end_with_2_and_one_line(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["graph", *words]) == 2
-    said = capsys.readouterr()
-    assert (said.out, said.err.count("\n")) == ("", 1)
-    assert said.err.startswith("graph: ")
+    output = capsys.readouterr()
+    assert (output.out, output.err.count("\n")) == ("", 1)
+    assert output.err.startswith("graph: ")

@@ -31,10 +31,12 @@ OPERATOR = {"kind": "ServiceAccount", "name": "aruba-cloud-operator-hooks", "nam
 EXPORT = ["install", "--export", "--registry", "registry.example/team"]
 HOOKS = {"apiVersion": "v1", "kind": "Service", "metadata": {"labels": {"app.kubernetes.io/component": "hooks"}}}
 RELEASE = Release(ARUBA.name, "0.1.0", 1, "deployed", {}, [HOOKS])
-OWNED = {"metadata": {"annotations": {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}}}
+OWNED_BY_HELM = {
+    "metadata": {"annotations": {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}}
+}
 
 
-class Cluster:
+class FakeCluster:
     """Answers each path by its end. `allowed` are the users for whom an access review succeeds."""
 
     server = "https://cluster.example"
@@ -52,7 +54,7 @@ class Cluster:
         return {"status": {"allowed": review["spec"].get("user") in self.allowed}}
 
 
-class Helm:
+class FakeHelm:
     def __init__(self, release=None):
         self.release = release
 
@@ -116,13 +118,19 @@ def test_the_default_adds_no_operator_to_an_existing_installation(aruba, compone
         (None, RELEASE._replace(chart="arubacloud-resource-operator"), "from-go-operator.md"),
         (None, RELEASE._replace(objects=[]), "of another chart"),
         ({"metadata": {}}, None, "without a Helm release"),
-        ({"metadata": OWNED["metadata"] | {"labels": {"helm.toolkit.fluxcd.io/name": "a"}}}, RELEASE, "Flux manages"),
-        (OWNED, RELEASE, ""),
+        (
+            {"metadata": OWNED_BY_HELM["metadata"] | {"labels": {"helm.toolkit.fluxcd.io/name": "a"}}},
+            RELEASE,
+            "Flux manages",
+        ),
+        (OWNED_BY_HELM, RELEASE, ""),
     ],
 )
 async def test_an_installation_of_another_tool_is_left_alone(controller, release, cause):
-    cluster = Cluster({f"compositecontrollers/{ARUBA.main_kind}": controller, f"definitions/{ARUBA.main_kind}": OWNED})
-    found = await find_installation(cluster, Helm(release), ARUBA, "")
+    cluster = FakeCluster(
+        {f"compositecontrollers/{ARUBA.main_kind}": controller, f"definitions/{ARUBA.main_kind}": OWNED_BY_HELM}
+    )
+    found = await find_installation(cluster, FakeHelm(release), ARUBA, "")
     assert (found.name, found.namespace) == ("cloud", "ops")
     assert cause in found.foreign
     assert bool(found.release) == (not cause) == (not found.foreign)
@@ -130,7 +138,7 @@ async def test_an_installation_of_another_tool_is_left_alone(controller, release
 
 async def test_what_cannot_be_read_does_not_count_as_missing():
     with pytest.raises(CommandError, match="cannot read"):
-        await find_installation(Cluster({ARUBA.main_kind: KubeFailure("timeout")}), Helm(), ARUBA, "")
+        await find_installation(FakeCluster({ARUBA.main_kind: KubeFailure("timeout")}), FakeHelm(), ARUBA, "")
 
 
 @pytest.mark.parametrize(
@@ -157,36 +165,38 @@ def test_a_running_operator_of_sap_is_not_joined():
 
 async def test_an_old_kubernetes_is_refused():
     with pytest.raises(CommandError, match=r"v1\.29\.9-gke\.1, but the operators need 1\.30"):
-        await check_cluster(Cluster({"/version": {"gitVersion": "v1.29.9-gke.1"}}))
+        await check_cluster(FakeCluster({"/version": {"gitVersion": "v1.29.9-gke.1"}}))
 
 
 async def test_a_restriction_neither_stops_a_component_nor_includes_an_operator():
-    cluster = Cluster({"/components": [{"metadata": {"name": "web", "namespace": "blog"}}]})
+    cluster = FakeCluster({"/components": [{"metadata": {"name": "web", "namespace": "blog"}}]})
     with pytest.raises(CommandError, match="would stop the Components blog/web"):
         await check_restriction(cluster, ["shop"], set())
     with pytest.raises(CommandError, match="could act as an operator"):
         await check_restriction(cluster, ["blog", "ops"], {"ops"})
 
 
-EMPTY = {"/deployments": [], "/statefulsets": []}
-CLOSED = {"crossNamespaceSources": False, "crossNamespaceDependencies": False, "httpSources": ["none"]}
+NO_WORKLOADS = {"/deployments": [], "/statefulsets": []}
+SEPARATING_OPTIONS = {"crossNamespaceSources": False, "crossNamespaceDependencies": False, "httpSources": ["none"]}
 
 
-async def restricted(cluster, helm, **options):
+async def plan_restricted_options(cluster, helm, **options):
     request = Request((COMPONENT,), Choices({"options": options}, "registry.example", ("shop",)), "", None, 0)
     [target] = await Installer(cluster, helm, request, print)._plan()
     return target.values["options"]
 
 
 async def test_a_new_restricted_installation_closes_what_the_user_has_not_chosen():
-    options = await restricted(Cluster(EMPTY), Helm(), remoteClusters=True)
-    assert options == {"defaultServiceAccount": "deployer", "remoteClusters": True, **CLOSED}
+    options = await plan_restricted_options(FakeCluster(NO_WORKLOADS), FakeHelm(), remoteClusters=True)
+    assert options == {"defaultServiceAccount": "deployer", "remoteClusters": True, **SEPARATING_OPTIONS}
 
 
 @pytest.mark.parametrize("status", ["deployed", "uninstalled"])
 async def test_a_restriction_keeps_the_options_of_an_earlier_installation(status):
     release = RELEASE._replace(chart=COMPONENT.name, status=status, values={"hookAuth": {"mode": "none"}})
-    options = await restricted(Cluster({**EMPTY, f"/{COMPONENT.main_kind}": OWNED}), Helm(release))
+    options = await plan_restricted_options(
+        FakeCluster({**NO_WORKLOADS, f"/{COMPONENT.main_kind}": OWNED_BY_HELM}), FakeHelm(release)
+    )
     assert options == {"defaultServiceAccount": "deployer"}
 
 
@@ -200,10 +210,12 @@ async def test_a_restriction_keeps_the_options_of_an_earlier_installation(status
     ],
 )
 async def test_closed_options_do_not_stop_the_components_of_another_operator(spec, option):
-    cluster = Cluster({**EMPTY, "/components": [{"metadata": {"name": "web", "namespace": "shop"}, "spec": spec}]})
+    cluster = FakeCluster(
+        {**NO_WORKLOADS, "/components": [{"metadata": {"name": "web", "namespace": "shop"}, "spec": spec}]}
+    )
     with pytest.raises(CommandError, match=f"would stop the Components shop/web.* options.{option} "):
-        await restricted(cluster, Helm())
-    await restricted(cluster, Helm(), **{option: ["any"] if option == "httpSources" else True})
+        await plan_restricted_options(cluster, FakeHelm())
+    await plan_restricted_options(cluster, FakeHelm(), **{option: ["any"] if option == "httpSources" else True})
 
 
 @pytest.mark.parametrize(
@@ -220,7 +232,9 @@ async def test_the_memory_of_metacontroller_follows_the_secrets_of_the_cluster(m
         return KindSize(15_000, megabytes * 1e6) if kind == SECRETS else KindSize(0, 0)
 
     monkeypatch.setattr("hooks.cli.doctor.memory._measure", measure)
-    aruba, component = await planned(Cluster(EMPTY), Helm(), Choices({"aruba": {"metacontroller": chosen}}))
+    aruba, component = await plan_installation(
+        FakeCluster(NO_WORKLOADS), FakeHelm(), Choices({"aruba": {"metacontroller": chosen}})
+    )
     assert aruba.values["metacontroller"] == {"enabled": True, **memory}
     assert "memoryLimit" not in component.values["metacontroller"]
     [server] = (item for item in render_chart(ARUBA, "a", "b", aruba.values) if item["kind"] == "StatefulSet")
@@ -235,16 +249,19 @@ def test_a_sufficient_memory_limit_is_kept():
 
 async def test_values_that_both_charts_have_need_no_name_of_an_operator():
     values = {"controller": {"replicas": 3}, "component": {"controller": {"replicas": 1}}}
-    assert [item.values["controller"] for item in await planned(Cluster(EMPTY), Helm(), Choices(values))] == [
+    assert [
+        item.values["controller"]
+        for item in await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices(values))
+    ] == [
         {"replicas": 3},
         {"replicas": 1},
     ]
 
 
 async def test_a_workload_that_only_has_the_name_of_metacontroller_gets_no_permissions():
-    planted, real = workload("metacontroller:v4.17.2", "team"), workload("metacontroller:v4.17.2")
-    cluster = Cluster(allowed=["system:serviceaccount:metacontroller:default"])
-    assert await metacontroller.find_metacontroller(cluster, [planted, real]) is real
+    impostor, real = workload("metacontroller:v4.17.2", "team"), workload("metacontroller:v4.17.2")
+    cluster = FakeCluster(allowed=["system:serviceaccount:metacontroller:default"])
+    assert await metacontroller.find_metacontroller(cluster, [impostor, real]) is real
 
 
 async def test_metacontrollers_that_cannot_serve():
@@ -253,13 +270,13 @@ async def test_metacontrollers_that_cannot_serve():
             workload("metacontroller:v4.17.2", args=["--target-label-selector=a=b"]), OperatorSetup(ARUBA)
         )
     with pytest.raises(CommandError, match="was not found"):
-        await metacontroller.check_none_is_hidden(Cluster({"/decoratorcontrollers": [{"metadata": {"name": "a"}}]}))
+        await metacontroller.check_none_is_hidden(FakeCluster({"/decoratorcontrollers": [{"metadata": {"name": "a"}}]}))
     schema = {"properties": {"url": {}}}
     for field in ("webhook", "sync", "hooks", "spec"):
         schema = {"properties": {field: schema}}
     crd = {"spec": {"versions": [{"schema": {"openAPIV3Schema": schema}}]}}
     with pytest.raises(CommandError, match="older than"):
-        await metacontroller.check_crd(Cluster({".k8s.io": crd}))
+        await metacontroller.check_crd(FakeCluster({".k8s.io": crd}))
 
 
 @pytest.mark.parametrize(("stored_works", "replaced"), [(True, False), (False, True)])
@@ -297,7 +314,7 @@ async def test_uninstall_deletes_no_object_that_stands_for_data():
     project = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "shop"}}
     with pytest.raises(CommandError, match="would also delete Project shop"):
         await uninstall._check_safe(
-            Cluster(), [ChartInstallation(ARUBA, "a", "a", RELEASE._replace(objects=[project]))]
+            FakeCluster(), [ChartInstallation(ARUBA, "a", "a", RELEASE._replace(objects=[project]))]
         )
 
 
@@ -324,7 +341,7 @@ def test_uninstall_asks_only_on_a_terminal(monkeypatch, capsys, options, answer,
         removed.append(True)
         return 0
 
-    monkeypatch.setattr(uninstall, "with_cluster", lambda command, args, action: asyncio.run(action(Cluster())))
+    monkeypatch.setattr(uninstall, "with_cluster", lambda command, args, action: asyncio.run(action(FakeCluster())))
     monkeypatch.setattr(uninstall, "_find_installed", find)
     monkeypatch.setattr(uninstall, "_uninstall", remove)
     monkeypatch.setattr(sys, "stdin", io.StringIO(answer))
@@ -336,26 +353,26 @@ def test_uninstall_asks_only_on_a_terminal(monkeypatch, capsys, options, answer,
 
 async def test_databases_are_refused_in_the_namespace_of_an_operator_and_without_the_aruba_operator():
     with pytest.raises(CommandError, match="could read the credentials"):
-        await planned(Cluster(EMPTY), Helm(), Choices({}, databases_in=("aruba-system",)))
+        await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices({}, databases_in=("aruba-system",)))
     release = RELEASE._replace(chart=COMPONENT.name, values={"hookAuth": {"mode": "none"}})
-    cluster = Cluster({**EMPTY, f"/{COMPONENT.main_kind}": OWNED})
+    cluster = FakeCluster({**NO_WORKLOADS, f"/{COMPONENT.main_kind}": OWNED_BY_HELM})
     with pytest.raises(CommandError, match="add --operator aruba"):
-        await planned(cluster, Helm(release), Choices({}, databases_in=("shop",)))
+        await plan_installation(cluster, FakeHelm(release), Choices({}, databases_in=("shop",)))
 
 
 async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installation():
     live = {"subjects": [earlier := OPERATOR | {"namespace": "ops"}]}
 
-    class Writable(Cluster):
+    class PatchableCluster(FakeCluster):
         async def patch(self, path, change, manager):
             live.update(change)
             return Patched(live)
 
-    [aruba, _] = await planned(Cluster(EMPTY), Helm(), Choices({}))
+    [aruba, _] = await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices({}))
     rendered = render_chart(ARUBA, ARUBA.release, ARUBA.namespace, aruba.values)
     _, binding = secret_access.access_objects(["shop"], ARUBA.namespace, rendered)
     for is_added in (True, False):
-        assert await secret_access.add_missing_subject(Writable({SECRETS_ROLE: live}), binding) == is_added
+        assert await secret_access.add_missing_subject(PatchableCluster({SECRETS_ROLE: live}), binding) == is_added
     assert live["subjects"] == [earlier, OPERATOR]
 
 
@@ -406,14 +423,16 @@ def test_the_export_has_only_the_metacontroller_that_the_values_choose(capsys):
     assert [item["metadata"]["namespace"] for item in servers] == [COMPONENT.namespace]
 
 
-async def planned(cluster, helm, choices):
+async def plan_installation(cluster, helm, choices):
     request = Request((), choices._replace(registry="registry.example"), "", None, 0)
     return await Installer(cluster, helm, request, print)._plan()
 
 
 async def test_the_operator_with_the_chosen_metacontroller_is_installed_first_and_shares_it():
-    cluster = Cluster({"/deployments": [], "/statefulsets": []})
-    targets = await planned(cluster, Helm(), Choices({"component": {"metacontroller": {"enabled": True}}}))
+    cluster = FakeCluster({"/deployments": [], "/statefulsets": []})
+    targets = await plan_installation(
+        cluster, FakeHelm(), Choices({"component": {"metacontroller": {"enabled": True}}})
+    )
     assert [(target.installation.chart, target.values["metacontroller"]) for target in targets] == [
         (COMPONENT, {"enabled": True}),
         (ARUBA, {"namespace": COMPONENT.namespace, "serviceAccount": "metacontroller"}),
@@ -421,8 +440,8 @@ async def test_the_operator_with_the_chosen_metacontroller_is_installed_first_an
 
 
 async def test_a_restriction_is_not_ignored_in_a_cluster_that_has_only_the_aruba_operator():
-    cluster = Cluster({"/deployments": [], "/statefulsets": [], f"/{ARUBA.main_kind}": OWNED})
+    cluster = FakeCluster({"/deployments": [], "/statefulsets": [], f"/{ARUBA.main_kind}": OWNED_BY_HELM})
     with pytest.raises(CommandError, match="add --operator component"):
-        await planned(
-            cluster, Helm(RELEASE._replace(values={"hookAuth": {"mode": "none"}})), Choices({}, "", ("shop",))
+        await plan_installation(
+            cluster, FakeHelm(RELEASE._replace(values={"hookAuth": {"mode": "none"}})), Choices({}, "", ("shop",))
         )

@@ -17,7 +17,7 @@ from hooks.cli.shared.local_cluster import default_state_dir, find_running, lock
 LOCAL = {"KUBECONFIG": "local"}
 
 
-def chosen(environ, **options):
+def selected_kubeconfig(environ, **options):
     """Returns what is wrong, or the kubeconfig that the command then sees."""
     args = Namespace(**{"command": "tree", "local": False, "kubeconfig": None, "context": ""} | options)
     environ = dict(environ)
@@ -32,25 +32,29 @@ def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
         assert early.result() == LOCAL
         with pytest.raises(ValueError, match="already running"), lock_state_dir(default_state_dir(home)):
             pass
-        assert chosen(home) == "local"
-    assert chosen(home) is None
-    assert "no local cluster is running" in chosen(home, local=True)
+        assert selected_kubeconfig(home) == "local"
+    assert selected_kubeconfig(home) is None
+    assert "no local cluster is running" in selected_kubeconfig(home, local=True)
 
 
-def test_it_never_takes_the_place_of_what_the_user_has_configured(tmp_path, capsys):
+def test_the_local_cluster_never_replaces_what_the_user_has_configured(tmp_path, capsys):
     home, cloud = {"HOME": str(tmp_path)}, {"secret_dir": None, "config_dir": None}
     with lock_state_dir(default_state_dir(home)) as announce:
         announce(LOCAL)
-        assert chosen(home | {"KUBECONFIG": "own"}) == "own"
-        assert chosen(home | {"KUBECONFIG": "own"}, local=True) == "local"
-        assert chosen(home, kubeconfig="own") is chosen(home, context="own") is None
-        assert "cannot be combined" in chosen(home, context="own", local=True)
-        assert chosen(home | {"KUBERNETES_SERVICE_HOST": "127.0.0.1"}) is None
-        assert chosen(home | {"ARUBA_CLIENT_ID": "own"}, **cloud) is chosen(home, secret_dir="own") is None
+        assert selected_kubeconfig(home | {"KUBECONFIG": "own"}) == "own"
+        assert selected_kubeconfig(home | {"KUBECONFIG": "own"}, local=True) == "local"
+        assert selected_kubeconfig(home, kubeconfig="own") is selected_kubeconfig(home, context="own") is None
+        assert "cannot be combined" in selected_kubeconfig(home, context="own", local=True)
+        assert selected_kubeconfig(home | {"KUBERNETES_SERVICE_HOST": "127.0.0.1"}) is None
+        assert (
+            selected_kubeconfig(home | {"ARUBA_CLIENT_ID": "own"}, **cloud)
+            is selected_kubeconfig(home, secret_dir="own")
+            is None
+        )
         (tmp_path / ".kube").mkdir()
         (tmp_path / ".kube/config").touch()
         capsys.readouterr()
-        assert chosen(home) is None
+        assert selected_kubeconfig(home) is None
         assert "add --local" in capsys.readouterr().err
 
 

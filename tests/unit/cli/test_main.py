@@ -1,3 +1,5 @@
+"""The entry point: the list of commands, their help, and what they import at the start."""
+
 from __future__ import annotations
 
 import re
@@ -50,17 +52,17 @@ def test_the_help_offers_the_operators_and_trials_that_exist():
 
 @pytest.mark.parametrize("words", [[], ["nonsense"], ["serve", "--port", "99999"], ["serve", "--no-such"]])
 def test_invalid_arguments_end_with_2(words, capsys):
-    with pytest.raises(SystemExit) as ended:
+    with pytest.raises(SystemExit) as raised:
         main(words)
-    assert ended.value.code == 2
+    assert raised.value.code == 2
     assert "usage: aruba-hooks" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("words", [["--help"], ["serve", "--help"]])
 def test_help_ends_with_0(words, capsys):
-    with pytest.raises(SystemExit) as ended:
+    with pytest.raises(SystemExit) as raised:
         main(words)
-    assert ended.value.code == 0
+    assert raised.value.code == 0
     assert capsys.readouterr().out.startswith("usage: aruba-hooks")
 
 
@@ -107,10 +109,15 @@ def test_the_plugin_for_components_has_their_commands_and_their_operator(capsys,
     for words in (["--help"], ["probe", "--help"]):
         with pytest.raises(SystemExit):
             main(words)
-    said = capsys.readouterr()
-    assert [f"    {name} " in said.out for name in ("why", "render", "undelete", "probe")] == [True, True, True, False]
-    assert "usage: kubectl component probe" in said.out
-    assert "aruba-hooks" not in said.out
+    output = capsys.readouterr()
+    assert [f"    {name} " in output.out for name in ("why", "render", "undelete", "probe")] == [
+        True,
+        True,
+        True,
+        False,
+    ]
+    assert "usage: kubectl component probe" in output.out
+    assert "aruba-hooks" not in output.out
     monkeypatch.setattr("hooks.cli.controllers.run", lambda args: args.operator == "component")
     assert main(["controllers", "--base-url", "https://hooks.example"]) == 1
 

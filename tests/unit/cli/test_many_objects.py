@@ -32,12 +32,12 @@ from tests.support.time import LoopClock
 CATALOG = discover()
 
 
-class Api(cluster.ApiClient):
+class RecordingApi(cluster.ApiClient):
     """Answers with `items`, whatever their kind, and records path and Accept of each request."""
 
     def __init__(self, items, refused="nothing"):
         super().__init__(AsyncClient(transport=Loopback({})), LoopClock())
-        self.stored, self.refused, self.asked = items, refused, []
+        self.stored, self.refused, self.requests = items, refused, []
 
     async def discover_resources(self):
         return Served(
@@ -45,17 +45,17 @@ class Api(cluster.ApiClient):
         )
 
     async def request(self, method, path, query=None, headers=None):
-        self.asked.append((path, (headers or {}).get("Accept", "")))
+        self.requests.append((path, (headers or {}).get("Accept", "")))
         if path == self.refused:
             return Response(403)
         return Response(200, json={"items": self.stored} if query else {"metadata": {}})
 
 
-def scattered(count):
+def projects_in_many_namespaces(count):
     return [project(namespace=f"team-{number}") for number in range(count)]
 
 
-def reading(api):
+def reader_for(api):
     return cached_reader.CachedReader(object_client.ObjectClient(api, CATALOG, 0))
 
 
@@ -70,23 +70,23 @@ def reading(api):
 async def test_a_kind_in_many_namespaces_is_listed_once_if_that_is_allowed_and_shows_no_secrets(
     kind, refused, requests
 ):
-    api = Api(items := scattered(100), refused)
-    read = reading(api)
+    api = RecordingApi(items := projects_in_many_namespaces(100), refused)
+    read = reader_for(api)
     for item in items:
         assert isinstance(await read.get(ObjectKey(kind, *map(item["metadata"].get, ("namespace", "name")), "")), dict)
-    assert len(api.asked) == requests
-    assert all("as=PartialObjectMetadata" in accepted for _, accepted in api.asked)
+    assert len(api.requests) == requests
+    assert all("as=PartialObjectMetadata" in accepted for _, accepted in api.requests)
 
 
 @pytest.mark.parametrize(("refused", "requests"), [("", 1), ("/api/v1/namespaces", 101)])
 async def test_a_plan_lists_many_namespaces_if_it_may(refused, requests):
-    api = Api([], refused)
-    await copy_objects(CATALOG, api, scattered(100))
-    assert sum(path.startswith("/api/v1/namespaces") for path, _ in api.asked) == requests
+    api = RecordingApi([], refused)
+    await copy_objects(CATALOG, api, projects_in_many_namespaces(100))
+    assert sum(path.startswith("/api/v1/namespaces") for path, _ in api.requests) == requests
 
 
 async def test_only_a_slim_list_loses_the_fields_of_the_managers():
-    api = Api([{"metadata": {"managedFields": [{"time": "then", "fieldsV1": {}}]}}])
+    api = RecordingApi([{"metadata": {"managedFields": [{"time": "then", "fieldsV1": {}}]}}])
     assert await api.list_items("/all") == api.stored
     assert await api.list_items("/all", slim=True) == [{"metadata": {"managedFields": [{"time": "then"}]}}]
     assert api.progress.text == "Objects read: 2"
@@ -96,14 +96,14 @@ async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
     chain = [component(f"app-{number}", dependencies=[{"name": f"app-{number + 1}"}]) for number in range(1100)]
     for item in chain:
         item["metadata"]["namespace"] = "default"
-    api, first = Api(chain), component_key("default", "app-0")
-    read = reading(api)
+    api, first = RecordingApi(chain), component_key("default", "app-0")
+    read = reader_for(api)
     await read.list_collection(first._replace(name=""))
     findings = await find_root_causes(SearchContext(read), [Candidate(first, chain[0])])
     assert "Component default/app-1100 does not exist" in "\n".join(
         output.as_text([first], findings, lambda advice: advice)
     )
-    assert len(api.asked) == 2
+    assert len(api.requests) == 2
 
 
 class EmptyCloud:

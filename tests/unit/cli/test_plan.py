@@ -22,20 +22,22 @@ def objects_in(names):
     return read_objects(read_named_files(names, print))
 
 
-def written(folder: Path, name: str, text: str) -> str:
+def write_file(folder: Path, name: str, text: str) -> str:
     (folder / name).write_text(text)
     return str(folder / name)
 
 
 def test_objects_of_other_groups_are_skipped_and_the_namespace_is_added(tmp_path: Path) -> None:
-    file = written(tmp_path, "a.yaml", f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: a}}\n---\n{PROJECT}---\n")
+    file = write_file(
+        tmp_path, "a.yaml", f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: a}}\n---\n{PROJECT}---\n"
+    )
     (found,), _ = validate_manifests(CATALOG, objects_in([file]), "team-a")
     assert (found["kind"], found["metadata"]) == ("Project", {"name": "shop", "namespace": "team-a"})
 
 
 def test_a_folder_is_read_like_kubectl_reads_it(tmp_path: Path) -> None:
     for name in ("b.yml", "a.yaml", "c.json", "notes.txt"):
-        written(tmp_path, name, PROJECT if name != "notes.txt" else "{")
+        write_file(tmp_path, name, PROJECT if name != "notes.txt" else "{")
     assert len(validate_manifests(CATALOG, objects_in([str(tmp_path)]), "default")[0]) == 3
 
 
@@ -57,7 +59,7 @@ def test_manifests_can_come_from_standard_input(monkeypatch: pytest.MonkeyPatch)
 )
 def test_invalid_manifests_are_rejected_with_one_line(tmp_path: Path, text: str, words: str) -> None:
     with pytest.raises(CannotPlan) as refused:
-        list(validate_manifests(CATALOG, objects_in([written(tmp_path, "a.yaml", text)]), "default"))
+        list(validate_manifests(CATALOG, objects_in([write_file(tmp_path, "a.yaml", text)]), "default"))
     assert words in str(refused.value)
     assert "\n" not in str(refused.value)
 
@@ -66,7 +68,7 @@ def test_invalid_manifests_are_rejected_with_one_line(tmp_path: Path, text: str,
     ("spec", "words"), [("tag: [abcd]", 'unknown field "spec.tag": did you mean tags?'), ("tenant: 7", "spec.tenant: ")]
 )
 def test_an_invalid_spec_refuses_only_its_object(tmp_path: Path, spec: str, words: str) -> None:
-    file = written(tmp_path, "a.yaml", f"{PROJECT.replace('tenant: t', spec)}---\n{PROJECT}")
+    file = write_file(tmp_path, "a.yaml", f"{PROJECT.replace('tenant: t', spec)}---\n{PROJECT}")
     (_,), (refusal,) = validate_manifests(CATALOG, objects_in([file]), "default")
     assert words in refusal.message
 
@@ -77,10 +79,10 @@ def test_a_missing_file_ends_with_1_and_one_line(
     monkeypatch.setenv("ARUBA_CLIENT_ID", "a")
     monkeypatch.setenv("ARUBA_CLIENT_SECRET", "b")
     assert main(["plan", "-f", "/nowhere/at-all.yaml"]) == 1
-    said = capsys.readouterr()
-    assert said.out == ""
-    assert said.err.startswith("plan: cannot read /nowhere/at-all.yaml: ")
-    assert said.err.count("\n") == 1
+    output = capsys.readouterr()
+    assert output.out == ""
+    assert output.err.startswith("plan: cannot read /nowhere/at-all.yaml: ")
+    assert output.err.count("\n") == 1
 
 
 def test_a_wrong_option_does_not_look_like_a_plan_with_changes() -> None:
@@ -89,20 +91,20 @@ def test_a_wrong_option_does_not_look_like_a_plan_with_changes() -> None:
 
 
 def test_files_without_our_objects_are_an_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert main(["plan", "-f", written(tmp_path, "a.yaml", PROJECT.replace(".com", ".it"))]) == 1
+    assert main(["plan", "-f", write_file(tmp_path, "a.yaml", PROJECT.replace(".com", ".it"))]) == 1
     assert "check -f and apiVersion" in capsys.readouterr().err
 
 
 def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
     last = '{"metadata": {"labels": {"old": "1"}}, "spec": {"tags": ["a"], "description": "b"}}'
-    noted = {"kubectl.kubernetes.io/last-applied-configuration": last, "by": "somebody"}
+    annotations = {"kubectl.kubernetes.io/last-applied-configuration": last, "by": "somebody"}
     meta = {"name": "shop", "namespace": "a", "uid": "u", "generation": 3}
-    there = {
+    existing = {
         "kind": "Project",
-        "metadata": {**meta, "annotations": noted, "labels": {"old": "1", "kept": "2"}},
+        "metadata": {**meta, "annotations": annotations, "labels": {"old": "1", "kept": "2"}},
         "spec": {"tenant": "t", "tags": ["a"], "description": "b"},
     }
-    objects = ShadowObjects(CATALOG, [there], {})
+    objects = ShadowObjects(CATALOG, [existing], {})
     key = objects.apply(
         {"kind": "Project", "metadata": {"name": "shop", "namespace": "a"}, "spec": {"tenant": "t", "tags": ["c"]}}, ""
     )
@@ -118,7 +120,7 @@ def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
 
 
 def test_invalid_yaml_is_not_quoted(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    file = written(tmp_path, "a.yaml", "kind: Secret\nstringData: {word: *sesame}")
+    file = write_file(tmp_path, "a.yaml", "kind: Secret\nstringData: {word: *sesame}")
     assert main(["plan", "-f", file]) == 1
     assert " ".join(capsys.readouterr().err.split()).endswith(
         "near line 2: an alias has no anchor; a value that begins with * needs quotes"

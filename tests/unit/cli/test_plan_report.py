@@ -25,7 +25,7 @@ from tests.support.system import running_system
 from tests.support.time import LoopClock
 
 
-def shop():
+def demo_stack():
     items = [entry for entry in yaml.safe_load_all((files("hooks.cli.demo") / "shop.yaml").read_text()) if entry]
     for item in items:
         item["metadata"].setdefault("namespace", "default")
@@ -46,69 +46,78 @@ async def plan(system, *items, delete=False, prune=None, namespace="default", **
         )
 
 
-def codes(made):
-    return exit_code([made], detailed=False), exit_code([made], detailed=True)
+def exit_codes(report):
+    """Returns the exit code of a plan without and with --detailed-exitcode."""
+    return exit_code([report], detailed=False), exit_code([report], detailed=True)
 
 
-async def test_plans_for_the_life_of_a_stack():
+async def test_plans_for_the_creation_change_and_deletion_of_a_stack():
     async with running_system() as system:
-        items = shop()
+        items = demo_stack()
         by_kind = {item["kind"]: item for item in items}
-        made = await plan(system, *items)
-        assert made.summary.startswith(f"Plan: {len(items)} to add, 0 to change, 0 to destroy.")
-        assert max(map(len, made.lines)) <= 120
-        assert (codes(made), await system.objects()) == ((0, 2), [])
+        report = await plan(system, *items)
+        assert report.summary.startswith(f"Plan: {len(items)} to add, 0 to change, 0 to destroy.")
+        assert max(map(len, report.lines)) <= 120
+        assert (exit_codes(report), await system.objects()) == ((0, 2), [])
 
         await system.apply(*items)
         await system.until(system.all_active, every=2)
         since = (await system.calls())[-1]["n"]
-        made = await plan(system, *items)
-        assert (as_text(made).startswith("No changes."), codes(made)) == (True, (0, 0))
+        report = await plan(system, *items)
+        assert (as_text(report).startswith("No changes."), exit_codes(report)) == (True, (0, 0))
 
         volume, server = by_kind["BlockStorage"]["spec"], by_kind["CloudServer"]["spec"]
         size, attached = volume["sizeGB"], server["dataVolumeReferences"][0]["name"]
         volume["sizeGB"], server["dataVolumeReferences"] = 500, []
-        made = await plan(system, *items)
-        assert {f"    sizeGB: {size} → 500", f"    dataVolumeReferences: [default/{attached}] → []"} <= set(made.lines)
-        changes = json.loads(as_json({"aruba": made}))["aruba"]["changes"]
+        report = await plan(system, *items)
+        assert {f"    sizeGB: {size} → 500", f"    dataVolumeReferences: [default/{attached}] → []"} <= set(
+            report.lines
+        )
+        changes = json.loads(as_json({"aruba": report}))["aruba"]["changes"]
         assert {"sizeGB": {"old": size, "new": 500}} in [change["fields"] for change in changes]
 
-        made = await plan(system, by_kind["BlockStorage"], delete=True)
-        assert (codes(made), made.has_changes) == ((1, 1), False)
-        assert "CloudServer" in made.data["problems"][0]["message"]
+        report = await plan(system, by_kind["BlockStorage"], delete=True)
+        assert (exit_codes(report), report.has_changes) == ((1, 1), False)
+        assert "CloudServer" in report.data["problems"][0]["message"]
 
-        made = await plan(system, by_kind["Project"], delete=True)
-        assert (codes(made), made.data["summary"]["destroy"]) == ((0, 2), len(items))
+        report = await plan(system, by_kind["Project"], delete=True)
+        assert (exit_codes(report), report.data["summary"]["destroy"]) == ((0, 2), len(items))
         assert await system.all_active()
         assert await system.writes(since) == []
         await system.delete("Project", by_kind["Project"]["metadata"]["name"])
         await system.until(system.all_gone, within=600, every=2)
         sent = {f"{write['method']} {write['path']}" for write in await system.writes(since)}
-        assert {call.partition("?")[0] for change in made.data["changes"] for call in change["calls"]} == sent
+        assert {call.partition("?")[0] for change in report.data["changes"] for call in change["calls"]} == sent
 
 
 async def test_refusals_namespaces_and_orphans():
     async with running_system() as system:
         await system.apply(project(namespace="default", annotations={"arubacloud.com/delete-policy": "orphan"}))
         await system.until(system.all_active)
-        made = await plan(system, project("ARU-2"), project(name="other"))
-        assert (made.lines[0], codes(made)) == ("+ Project default/other", (1, 1))
-        assert "! Project default/shop would be refused by the API server" in made.lines
-        assert "immutable" in made.data["problems"][0]["message"]
+        report = await plan(system, project("ARU-2"), project(name="other"))
+        assert (report.lines[0], exit_codes(report)) == ("+ Project default/other", (1, 1))
+        assert "! Project default/shop would be refused by the API server" in report.lines
+        assert "immutable" in report.data["problems"][0]["message"]
         assert '"team" not found' in as_text(await plan(system, project(), namespace="team"))
         misspelled = project() | {"spec": {"tenants": "a"}}
-        made = await plan(system, misspelled, project(name="other"), prune="")
-        assert made.summary.startswith("Plan: 1 to add, 0 to change, 0 to destroy. 1 of 1 objects")
+        report = await plan(system, misspelled, project(name="other"), prune="")
+        assert report.summary.startswith("Plan: 1 to add, 0 to change, 0 to destroy. 1 of 1 objects")
         with pytest.raises(CannotPlan, match="unknown field"):
             await plan(system, misspelled, delete=True)
         with pytest.raises(CannotPlan, match="cannot read the cloud"):
             await plan(system, project(), ARUBA_CLIENT_ID="nobody")
-        space = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}}
-        assert (await plan(system, space, project(name="other"), namespace="team")).lines[0] == "+ Project team/other"
-        assert "labels" in as_text(await plan(system, space, project(labels={"a": "b c"}), namespace="team"))
-        made = await plan(system, space | {"metadata": {"name": "default"}}, project(name="other"), delete=True)
-        assert made.summary == "Plan: 0 to add, 0 to change, 0 to destroy, 1 to release. 1 of 1 objects would be gone."
-        assert made.data["notes"] == ["Project default/other does not exist"]
+        namespace_object = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}}
+        assert (await plan(system, namespace_object, project(name="other"), namespace="team")).lines[
+            0
+        ] == "+ Project team/other"
+        assert "labels" in as_text(await plan(system, namespace_object, project(labels={"a": "b c"}), namespace="team"))
+        report = await plan(
+            system, namespace_object | {"metadata": {"name": "default"}}, project(name="other"), delete=True
+        )
+        assert (
+            report.summary == "Plan: 0 to add, 0 to change, 0 to destroy, 1 to release. 1 of 1 objects would be gone."
+        )
+        assert report.data["notes"] == ["Project default/other does not exist"]
 
 
 async def test_a_reader_gets_a_note_and_a_refused_patch_is_not_quoted(httpx2_mock):
@@ -125,8 +134,8 @@ def test_user_data_is_hidden():
 
 
 def test_no_value_escapes_from_markdown():
-    made = PlanReport(["+ a\n```\x1b"], "Plan", {}, True, True)
-    assert as_markdown(made) == "**Plan**\n\n````diff\n+ a\\n```\\x1b\n````"
+    report = PlanReport(["+ a\n```\x1b"], "Plan", {}, True, True)
+    assert as_markdown(report) == "**Plan**\n\n````diff\n+ a\\n```\\x1b\n````"
 
 
 def volume(**spec):
@@ -138,8 +147,8 @@ def volume(**spec):
 async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_changes():
     async with running_system() as system:
         owner, wrong = project(namespace="default"), volume(image="ubuntu-24.04", region="Bergamo")
-        made = await plan(system, owner, wrong)
-        assert [note.partition(", which has ")[0] for note in made.data["notes"]] == [
+        report = await plan(system, owner, wrong)
+        assert [note.partition(", which has ")[0] for note in report.data["notes"]] == [
             "BlockStorage default/boot: spec.region 'Bergamo' is not in the catalog",
             "BlockStorage default/boot: spec.image 'ubuntu-24.04' is not in the catalog",
         ]
@@ -149,15 +158,18 @@ async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_chang
         await system.apply(owner, spelt_out)
         for seconds in (30, 3500):  # the second time, the operator would soon try again
             await asyncio.sleep(seconds)
-            made = await plan(system, wrong)
-            assert (made.lines[0], codes(made)) == ("! BlockStorage default/boot would be Failed, not Ready", (1, 1))
-            assert "spec.region 'Bergamo' is not in the catalog, which has ITBG-Bergamo" in str(made.lines[1])
-        assert codes(await plan(system, wrong, delete=True))[0] == 0
-        assert codes(await plan(system, volume(image="LU24-001", region="Bergamo"))) == (1, 1)
+            report = await plan(system, wrong)
+            assert (report.lines[0], exit_codes(report)) == (
+                "! BlockStorage default/boot would be Failed, not Ready",
+                (1, 1),
+            )
+            assert "spec.region 'Bergamo' is not in the catalog, which has ITBG-Bergamo" in str(report.lines[1])
+        assert exit_codes(await plan(system, wrong, delete=True))[0] == 0
+        assert exit_codes(await plan(system, volume(image="LU24-001", region="Bergamo"))) == (1, 1)
 
-        made = await plan(system, volume(image="lu24-001", region="ITBG-Bergamo"))
-        assert codes(made) == (0, 2)
-        assert ["refused the previous spec" in note for note in made.data["notes"]] == [True]
+        report = await plan(system, volume(image="lu24-001", region="ITBG-Bergamo"))
+        assert exit_codes(report) == (0, 2)
+        assert ["refused the previous spec" in note for note in report.data["notes"]] == [True]
 
 
 async def test_a_refused_change_is_not_planned_as_a_success():
@@ -169,13 +181,13 @@ async def test_a_refused_change_is_not_planned_as_a_success():
         owner["spec"]["description"] = "new"
         await system.patch("Project", "shop", {"spec": owner["spec"]})
         await asyncio.sleep(30)
-        made = await plan(system, owner)
-        assert (made.lines[0].startswith("! Project default/shop"), codes(made)) == (True, (1, 1))
+        report = await plan(system, owner)
+        assert (report.lines[0].startswith("! Project default/shop"), exit_codes(report)) == (True, (1, 1))
 
 
 async def test_a_plan_reads_no_user_data_and_does_not_take_it_for_empty():
     async with running_system() as system:
-        items = shop()
+        items = demo_stack()
         server = next(item for item in items if item["kind"] == "CloudServer")
         server["spec"]["userDataFrom"] = {"secretKeyRef": {"name": "init", "key": "text"}}
-        assert codes(await plan(system, *items)) == (0, 2)
+        assert exit_codes(await plan(system, *items)) == (0, 2)

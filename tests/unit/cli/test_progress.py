@@ -1,3 +1,5 @@
+"""The progress line, which only a terminal gets."""
+
 from __future__ import annotations
 
 import io
@@ -10,6 +12,8 @@ from hooks.cli.shared import progress
 
 
 class Screen(io.StringIO):
+    """Stands for standard error. `counted` is set when the expected count is written."""
+
     def __init__(self, terminal=True):
         super().__init__()
         self.terminal, self.counted = terminal, threading.Event()
@@ -33,9 +37,9 @@ def plain_terminal(monkeypatch):
 def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
     monkeypatch.setattr(progress, "START_DELAY", 0)
     monkeypatch.setattr("sys.stderr", screen := Screen())
-    with (shown := progress.ProgressLine()).display():
-        shown.count("Components planned", 1000, total=2000)
-        shown.count("Components planned", total=2000)
+    with (line := progress.ProgressLine()).display():
+        line.count("Components planned", 1000, total=2000)
+        line.count("Components planned", total=2000)
         assert screen.counted.wait(300)
     assert screen.getvalue().endswith("\x1b[2K")
     assert capsys.readouterr().out == ""
@@ -48,7 +52,7 @@ def test_a_pipe_a_quick_command_and_an_image_without_the_library_get_nothing(cas
     monkeypatch.setattr(progress, "START_DELAY", 3600)
     monkeypatch.setattr("sys.stderr", screen := Screen(case != "pipe"))
     threads = threading.active_count()
-    with (shown := progress.ProgressLine()).display():
-        shown.count("Objects read")
+    with (line := progress.ProgressLine()).display():
+        line.count("Objects read")
         assert case == "quick" or threading.active_count() <= threads
     assert screen.getvalue() == ""

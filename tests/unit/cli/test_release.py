@@ -21,14 +21,14 @@ from tests.support import kinds
 from tests.support.manifests import vpc
 from tests.support.system import KUBE, System
 from tests.support.types import Object
-from tests.unit.cli.installed import DEPLOYMENTS, Installed, go_operator, status
+from tests.unit.cli.installed import DEPLOYMENTS, InstalledCluster, go_operator, status
 
 COMMANDS = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
 KINDS = discover()
 VPC = KINDS["VPC"]
 PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
-METACONTROLLER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
-GO = "vpc.arubacloud.com/finalizer"
+METACONTROLLER_FINALIZER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
+GO_FINALIZER = "vpc.arubacloud.com/finalizer"
 CONTROLLER = ActiveOperator("CompositeController vpcs.arubacloud.com")
 
 
@@ -45,7 +45,7 @@ def vpc_with_traces(*more: str) -> Object:
     """Returns a VPC with everything that operators write, and with metadata of the user and of others."""
     item = vpc()
     item["metadata"] |= {
-        "finalizers": [METACONTROLLER, GO, *more],
+        "finalizers": [METACONTROLLER_FINALIZER, GO_FINALIZER, *more],
         "annotations": {
             "arubacloud.com/owner-references": "[]",
             "arubacloud.com/create-pending": "none u",
@@ -63,14 +63,14 @@ def cluster(system: System) -> ApiClient:
     return ApiClient(system.kube, system.clock)
 
 
-async def released(system: System, *operators: ActiveOperator, act: bool = True) -> ReleaseResult:
+async def release(system: System, *operators: ActiveOperator, act: bool = True) -> ReleaseResult:
     return await release_object(cluster(system), ReleaseTarget(VPC, PATH, operators), act)
 
 
 async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
     async with system_without_operator() as system:
         await system.apply(vpc_with_traces("other.io/keep"))
-        report = await released(system)
+        report = await release(system)
         assert report.succeeded
         assert len(report.lines) == 8
         metadata = (await system.get("VPC", "net-a"))["metadata"]
@@ -84,10 +84,10 @@ async def test_without_yes_the_changes_are_only_shown() -> None:
     async with system_without_operator() as system:
         await system.apply(vpc_with_traces())
         before = await system.get("VPC", "net-a")
-        report = await released(system, act=False)
+        report = await release(system, act=False)
         assert report.succeeded
         assert "would be released" in report.text
-        assert f"finalizer   {METACONTROLLER}" in report.lines
+        assert f"finalizer   {METACONTROLLER_FINALIZER}" in report.lines
         assert await system.get("VPC", "net-a") == before
 
 
@@ -95,7 +95,7 @@ async def test_an_object_in_deletion_is_released_even_if_an_operator_runs() -> N
     async with system_without_operator() as system:
         await system.apply(vpc_with_traces())
         await system.delete("VPC", "net-a")
-        report = await released(system, CONTROLLER)
+        report = await release(system, CONTROLLER)
         assert report.succeeded
         assert "this completes its deletion" in report.text
         assert "already started" in report.text
@@ -110,7 +110,7 @@ async def test_an_object_that_remains_is_not_released_while_an_operator_runs(del
         if deleted:
             await system.delete("VPC", "net-a")
         before = await system.get("VPC", "net-a")
-        report = await released(system, CONTROLLER)
+        report = await release(system, CONTROLLER)
         assert not report.succeeded
         assert report.obstacles == (CONTROLLER,)
         assert await system.get("VPC", "net-a") == before
@@ -120,7 +120,7 @@ async def test_an_object_without_traces_is_not_changed() -> None:
     async with system_without_operator() as system:
         await system.apply(vpc())
         before = await system.get("VPC", "net-a")
-        report = await released(system, CONTROLLER)
+        report = await release(system, CONTROLLER)
         assert report.succeeded
         assert "nothing to remove" in report.text
         assert await system.get("VPC", "net-a") == before
@@ -128,10 +128,10 @@ async def test_an_object_without_traces_is_not_changed() -> None:
 
 async def test_a_missing_object_is_reported() -> None:
     async with system_without_operator() as system:
-        assert await released(system) == ReleaseResult(False, "this object does not exist")
+        assert await release(system) == ReleaseResult(False, "this object does not exist")
 
 
-class Meddler(AsyncBaseTransport):
+class ConcurrentWriter(AsyncBaseTransport):
     """Changes the cluster before each of the first `times` patches."""
 
     def __init__(self, system: System, times: int, act: Callable[[], Awaitable[Any]]) -> None:
@@ -144,8 +144,10 @@ class Meddler(AsyncBaseTransport):
         return await self._system.net.handle_async_request(request)
 
 
-async def meddled(system: System, times: int, act: Callable[[], Awaitable[Any]]) -> ReleaseResult:
-    async with AsyncClient(transport=Meddler(system, times, act), base_url=f"http://{KUBE}") as client:
+async def release_with_concurrent_writes(
+    system: System, times: int, act: Callable[[], Awaitable[Any]]
+) -> ReleaseResult:
+    async with AsyncClient(transport=ConcurrentWriter(system, times, act), base_url=f"http://{KUBE}") as client:
         return await release_object(ApiClient(client, system.clock), ReleaseTarget(VPC, PATH, ()), apply=True)
 
 
@@ -154,9 +156,11 @@ async def test_after_a_conflict_the_object_is_read_again() -> None:
         await system.apply(vpc_with_traces())
 
         async def add_a_finalizer() -> None:
-            await system.patch("VPC", "net-a", {"metadata": {"finalizers": [METACONTROLLER, GO, "new.io/one"]}})
+            await system.patch(
+                "VPC", "net-a", {"metadata": {"finalizers": [METACONTROLLER_FINALIZER, GO_FINALIZER, "new.io/one"]}}
+            )
 
-        assert (await meddled(system, 1, add_a_finalizer)).succeeded
+        assert (await release_with_concurrent_writes(system, 1, add_a_finalizer)).succeeded
         assert (await system.get("VPC", "net-a"))["metadata"]["finalizers"] == ["new.io/one"]
 
 
@@ -168,21 +172,21 @@ async def test_a_second_conflict_ends_the_command() -> None:
         async def touch() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"labels": {"n": str(next(numbers))}}})
 
-        report = await meddled(system, 2, touch)
+        report = await release_with_concurrent_writes(system, 2, touch)
         assert not report.succeeded
         assert "changed twice in the meantime" in report.text
-        assert METACONTROLLER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
+        assert METACONTROLLER_FINALIZER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
 
 
 async def test_an_object_deleted_in_the_meantime_counts_as_released() -> None:
     async with system_without_operator() as system:
         await system.apply(vpc_with_traces())
 
-        async def go() -> None:
+        async def delete() -> None:
             await system.patch("VPC", "net-a", {"metadata": {"finalizers": []}})
             await system.delete("VPC", "net-a")
 
-        assert await meddled(system, 1, go) == ReleaseResult(True, "deleted in the meantime")
+        assert await release_with_concurrent_writes(system, 1, delete) == ReleaseResult(True, "deleted in the meantime")
 
 
 async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
@@ -194,10 +198,10 @@ async def test_a_new_object_with_the_same_name_is_not_changed() -> None:
             await system.delete("VPC", "net-a")
             await system.apply(vpc_with_traces())
 
-        report = await meddled(system, 1, replace)
+        report = await release_with_concurrent_writes(system, 1, replace)
         assert report.succeeded
         assert "the new object of the same name is not changed" in report.text
-        assert METACONTROLLER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
+        assert METACONTROLLER_FINALIZER in (await system.get("VPC", "net-a"))["metadata"]["finalizers"]
 
 
 @pytest.mark.every_kind
@@ -223,33 +227,35 @@ async def test_after_the_release_the_cloud_resource_remains_without_its_object(k
         assert await system.writes() == before
 
 
-async def found(world: Installed) -> list[str]:
-    async with AsyncClient(transport=world, base_url="http://kube.test") as client:
-        return [holder.name for holder in await find_active_operators(ApiClient(client, System().clock), VPC)]
+async def active_operator_names(installation: InstalledCluster) -> list[str]:
+    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
+        return [operator.name for operator in await find_active_operators(ApiClient(client, System().clock), VPC)]
 
 
 async def test_active_operators_are_found() -> None:
-    world = Installed()
-    assert await found(world) == ["CompositeController vpcs.arubacloud.com"]
-    world.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = {"items": []}
-    assert await found(world) == []
-    world.paths[DEPLOYMENTS]["items"].append(go_operator(replicas=0))
-    assert await found(world) == []
-    world.paths[DEPLOYMENTS]["items"].append(go_operator())
-    assert await found(world) == ["the Go operator (Deployment aruba-system/aruba-controller-manager)"]
+    installation = InstalledCluster()
+    assert await active_operator_names(installation) == ["CompositeController vpcs.arubacloud.com"]
+    installation.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = {"items": []}
+    assert await active_operator_names(installation) == []
+    installation.paths[DEPLOYMENTS]["items"].append(go_operator(replicas=0))
+    assert await active_operator_names(installation) == []
+    installation.paths[DEPLOYMENTS]["items"].append(go_operator())
+    assert await active_operator_names(installation) == [
+        "the Go operator (Deployment aruba-system/aruba-controller-manager)"
+    ]
 
 
 async def test_an_operator_counts_as_possible_if_its_lookup_fails() -> None:
-    world = Installed()
-    world.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = status(403, "not you")
-    world.paths[DEPLOYMENTS] = status(403, "not you")
-    first, second = await found(world)
+    installation = InstalledCluster()
+    installation.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = status(403, "not you")
+    installation.paths[DEPLOYMENTS] = status(403, "not you")
+    first, second = await active_operator_names(installation)
     assert "a possible CompositeController (lookup failed: " in first
     assert "a possible Go operator (lookup failed: " in second
 
 
 @pytest.mark.parametrize(
-    ("words", "told"),
+    ("words", "text"),
     [
         ([], "NS/NAME"),
         (["vpc"], "NS/NAME"),
@@ -264,14 +270,14 @@ async def test_an_operator_counts_as_possible_if_its_lookup_fails() -> None:
     ],
 )
 def test_invalid_arguments_end_with_2_and_one_line(
-    words: list[str], told: str, capsys: pytest.CaptureFixture[str]
+    words: list[str], text: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["release", *words]) == 2
-    said = capsys.readouterr()
-    assert said.out == ""
-    assert said.err.startswith("release: ")
-    assert told in said.err
-    assert said.err.count("\n") == 1
+    output = capsys.readouterr()
+    assert output.out == ""
+    assert output.err.startswith("release: ")
+    assert text in output.err
+    assert output.err.count("\n") == 1
 
 
 def test_the_page_of_commands_lists_every_annotation_that_release_removes() -> None:
@@ -281,5 +287,5 @@ def test_the_page_of_commands_lists_every_annotation_that_release_removes() -> N
 
 def test_a_released_volume_names_no_user_any_more() -> None:
     """Otherwise the admission policy would refuse its deletion for ever."""
-    found = read_metadata(KINDS["BlockStorage"], {"metadata": {"annotations": {USED_BY: "shop/web"}}})
-    assert found.annotations == (USED_BY,)
+    active_operator_names = read_metadata(KINDS["BlockStorage"], {"metadata": {"annotations": {USED_BY: "shop/web"}}})
+    assert active_operator_names.annotations == (USED_BY,)

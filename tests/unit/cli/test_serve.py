@@ -28,6 +28,6 @@ def test_flags_become_settings_of_the_component_operator(monkeypatch: pytest.Mon
 @pytest.mark.parametrize(("operator", "text"), [("aruba", "needs --operator component"), ("component", "expected")])
 def test_a_wrong_flag_is_named(operator: str, text: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["serve", "--operator", operator, "--events-address=nowhere"]) == 2
-    said = capsys.readouterr().err
-    assert "events-address" in said
-    assert text in said
+    output = capsys.readouterr().err
+    assert "events-address" in output
+    assert text in output

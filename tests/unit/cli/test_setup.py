@@ -15,7 +15,7 @@ from hooks.cli.shared.operators import ARUBA, INSTALL_LABELS
 from hooks.cli.shared.setup import OperatorSetup, find_setup
 from hooks.common.http import AsyncClient
 from tests.support.time import LoopClock
-from tests.unit.cli import installed as usual
+from tests.unit.cli import installed
 from tests.unit.cli.test_doctor import only_problem, problems
 
 SECRETS = "/api/v1/namespaces/ops/secrets"
@@ -23,18 +23,18 @@ RELEASE = {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace
 
 
 def with_release(chart=ARUBA.name, version=__version__, labels=(), **record):
-    world = usual.Installed()
+    installation = installed.InstalledCluster()
     own = {"app.kubernetes.io/part-of": ARUBA.name, "app.kubernetes.io/version": version, "helm.sh/chart": "a"}
-    for item in world.paths[usual.COMPOSITES]["items"]:
+    for item in installation.paths[installed.COMPOSITES]["items"]:
         item["metadata"] |= {"annotations": RELEASE, "labels": own}
     packed = gzip.compress(json.dumps({"chart": {"metadata": {"name": chart}}, **record}).encode())
     secret = {"metadata": {"labels": dict(labels)}, "data": {"release": b64encode(b64encode(packed)).decode()}}
-    world.paths[SECRETS] = {"items": [secret]}
-    return world
+    installation.paths[SECRETS] = {"items": [secret]}
+    return installation
 
 
-async def group_steps(world):
-    async with AsyncClient(transport=world, base_url="http://kube.test") as client:
+async def group_steps(installation):
+    async with AsyncClient(transport=installation, base_url="http://kube.test") as client:
         return ". ".join(map(str, (await find_setup(ApiClient(client, LoopClock()), ARUBA)).enable_group("keys")))
 
 
@@ -54,52 +54,52 @@ async def test_the_step_for_a_helm_release(release, words):
 
 @pytest.mark.parametrize("release", [{"chart": "umbrella"}, {"version": "99.0.0"}, {}])
 async def test_no_command_replaces_a_parent_chart_a_newer_chart_or_one_that_cannot_be_read(release):
-    world = with_release(**release)
+    installation = with_release(**release)
     if not release:
-        world.paths[SECRETS] = usual.status(403)
-    assert "helm upgrade" not in await group_steps(world)
+        installation.paths[SECRETS] = installed.status(403)
+    assert "helm upgrade" not in await group_steps(installation)
 
 
 async def test_a_deployment_that_any_user_could_create_does_not_choose_the_release():
-    world = usual.Installed()
-    world.paths[SECRETS] = with_release().paths[SECRETS]
+    installation = installed.InstalledCluster()
+    installation.paths[SECRETS] = with_release().paths[SECRETS]
     labels = {"app.kubernetes.io/part-of": ARUBA.name}
-    world.paths[usual.STATEFULSETS]["items"] = [engine := usual.engine("v4.11.0")]
+    installation.paths[installed.STATEFULSETS]["items"] = [engine := installed.metacontroller("v4.11.0")]
     engine["metadata"] |= {"annotations": RELEASE, "labels": labels}
     engine["spec"]["template"]["metadata"]["labels"] |= labels
-    assert "helm upgrade" not in str(await only_problem(world))
+    assert "helm upgrade" not in str(await only_problem(installation))
 
 
 @pytest.mark.parametrize(("owner", "flags"), [({"annotations": RELEASE}, ""), ({}, " --set aruba.crds.enabled=false")])
 async def test_crds_without_an_operator_are_one_finding(owner, flags):
-    world = usual.Installed()
-    world.paths |= {usual.COMPOSITES: {"items": []}, usual.DEPLOYMENTS: {"items": []}}
-    world.paths[usual.DEFINITIONS] = {"items": [{"metadata": {"name": ARUBA.main_kind, **owner}}]}
-    (found,) = await world.run_doctor()
+    installation = installed.InstalledCluster()
+    installation.paths |= {installed.COMPOSITES: {"items": []}, installed.DEPLOYMENTS: {"items": []}}
+    installation.paths[installed.CRDS] = {"items": [{"metadata": {"name": ARUBA.main_kind, **owner}}]}
+    (found,) = await installation.run_doctor()
     assert found.level is Level.FAIL
     assert str(found).endswith(f"run `aruba-hooks install --operator aruba{flags}`")
-    world.paths[usual.COMPOSITES] = usual.status(403)
-    assert "not installed" not in str(await world.run_doctor())
+    installation.paths[installed.COMPOSITES] = installed.status(403)
+    assert "not installed" not in str(await installation.run_doctor())
 
 
 async def test_one_cause_is_reported_once():
-    world = usual.Installed()
+    installation = installed.InstalledCluster()
     for name in ("vpcs", "subnets"):
-        del world.paths[f"{usual.DEFINITIONS}/{name}.arubacloud.com"]
-    world.paths[usual.DEPLOYMENTS]["items"][0]["status"] = {}
-    world.paths |= {usual.SLICES: {"items": []}, usual.READYZ: usual.status(503)}
+        del installation.paths[f"{installed.CRDS}/{name}.arubacloud.com"]
+    installation.paths[installed.DEPLOYMENTS]["items"][0]["status"] = {}
+    installation.paths |= {installed.SLICES: {"items": []}, installed.READYZ: installed.status(503)}
     waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
-    world.paths[f"{usual.KINDS}/projects"] = {"items": [{"metadata": waiting}]}
-    crds, pods = problems(await world.run_doctor())
+    installation.paths[f"{installed.KINDS}/projects"] = {"items": [{"metadata": waiting}]}
+    crds, pods = problems(await installation.run_doctor())
     assert crds.what.endswith("subnets.arubacloud.com is missing. The same fix applies to 1 more: vpcs.arubacloud.com")
     assert "Pods are not ready" in pods.what
 
 
 async def test_logs_are_read_where_each_part_runs():
-    world = usual.Installed()
+    installation = installed.InstalledCluster()
     waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
-    world.paths[f"{usual.KINDS}/projects"] = {"items": [{"metadata": waiting}]}
-    assert [advice.command_line for advice in (await only_problem(world)).fix.advice] == [
+    installation.paths[f"{installed.KINDS}/projects"] = {"items": [{"metadata": waiting}]}
+    assert [advice.command_line for advice in (await only_problem(installation)).fix.advice] == [
         "kubectl logs deployment/aruba-cloud-operator-hooks -n aruba-system --tail=50",
         "kubectl logs statefulset/metacontroller -n metacontroller --tail=50",
         "kubectl rollout restart statefulset/metacontroller -n metacontroller",

@@ -8,7 +8,7 @@ from hooks.cli.why.pod import blocks_workload, find_problem, required_config
 from tests.support.component import pod_states as states
 from tests.support.component.pod_states import container, crashing, scheduled_pod, terminated, waiting
 
-RUNS, LATER = {"running": {}}, container(waiting("PodInitializing"))
+RUNNING, INITIALIZING = {"running": {}}, container(waiting("PodInitializing"))
 SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy": "Always"}, {"name": "setup"}]}
 
 
@@ -20,22 +20,26 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
         (states.CREATING, "ContainerCreating", "has not been created yet"),
         (states.unschedulable("3 Insufficient cpu"), "Unschedulable", "3 Insufficient cpu.$"),
         (
-            scheduled_pod("Running", container(RUNS, "first"), crashing(3)),
+            scheduled_pod("Running", container(RUNNING, "first"), crashing(3)),
             "CrashLoopBackOff",
             "exit code 3. Restarts: 4",
         ),
         (scheduled_pod("Running", crashing(137, "OOMKilled")), "CrashLoopBackOff", "exit code 137 (OOMKilled)"),
         (
-            scheduled_pod("Running", container(RUNS, lastState=terminated(2))),
+            scheduled_pod("Running", container(RUNNING, lastState=terminated(2))),
             "NotReady",
             "last run ended with exit code 2",
         ),
         (
-            scheduled_pod("Pending", LATER, init=(crashing(1, name="setup"),)),
+            scheduled_pod("Pending", INITIALIZING, init=(crashing(1, name="setup"),)),
             "CrashLoopBackOff",
             "init container setup",
         ),
-        (scheduled_pod("Pending", LATER, init=(container(RUNS, "setup"),)), "NotReady", "setup has not finished yet"),
+        (
+            scheduled_pod("Pending", INITIALIZING, init=(container(RUNNING, "setup"),)),
+            "NotReady",
+            "setup has not finished yet",
+        ),
         (
             scheduled_pod("Failed", container(terminated(7)), init=(container(terminated(143), "proxy"),)),
             "Error",
@@ -45,7 +49,7 @@ SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPolicy":
         ({}, "NotReady", "Its node has not reported"),
     ],
 )
-def test_the_trouble_of_a_pod(status, reason, text):
+def test_the_problem_of_a_pod_is_named(status, reason, text):
     found = find_problem({"spec": SPEC, "status": status})
     assert found.reason == reason
     assert text in f"{found.text}$"

@@ -40,15 +40,15 @@ def composite():
 
 
 @asynccontextmanager
-async def running():
+async def running_controller():
     cluster = await FakeCluster().prepare()
     kube = KubeClient(cluster.client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     telemetry = Telemetry(create_logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
     search, labels = ComponentSearch(cluster.objects, kube, Settings), LabelWriter(cluster.objects, kube, telemetry.log)
     controller = BlueprintController(cluster.objects, kube, search, labels).controller()
-    gate = InFlightLimiter(ServerLimits())
+    limiter = InFlightLimiter(ServerLimits())
     cluster.net.hosts[HOOKS] = build_webhook_app(
-        {"blueprints": controller}, limiter=gate, clock=cluster.clock, telemetry=telemetry
+        {"blueprints": controller}, limiter=limiter, clock=cluster.clock, telemetry=telemetry
     )
     hooks = AsyncClient(transport=cluster.net, timeout=None)
     metacontroller = Metacontroller([composite()], kube=cluster.client, hooks=hooks, clock=cluster.clock)
@@ -60,7 +60,7 @@ async def running():
         task.cancel()
         await asyncio.gather(task, return_exceptions=True)
         await cluster.api.aclose()
-        gate.cancel_all()
+        limiter.cancel_all()
         await asyncio.sleep(0)
 
 
@@ -69,8 +69,8 @@ async def message(cluster):
     return (live or {}).get("status", {}).get("message", "")
 
 
-async def test_a_version_goes_when_no_component_uses_it():
-    async with running() as cluster:
+async def test_a_version_is_deleted_when_no_component_uses_it():
+    async with running_controller() as cluster:
         await cluster.blueprint("web", a="1")
         await cluster.blueprint("other", a="other")
         for name in ("one", "two"):
@@ -87,8 +87,8 @@ async def test_a_version_goes_when_no_component_uses_it():
         assert await cluster.versions() == ["2", "other"]
 
 
-async def test_the_old_version_goes_soon_after_an_edit():
-    async with running() as cluster:
+async def test_the_old_version_is_deleted_soon_after_an_edit():
+    async with running_controller() as cluster:
         await cluster.blueprint("web", a="1")
         await cluster.component("one", "web")
         await cluster.run_component("one")
@@ -101,7 +101,7 @@ async def test_the_old_version_goes_soon_after_an_edit():
 
 
 async def test_a_version_is_kept_until_its_component_has_stored_it():
-    async with running() as cluster:
+    async with running_controller() as cluster:
         await cluster.blueprint("web", a="0")
         await asyncio.sleep(700)
         live = await cluster.component("slow", "web")
@@ -115,7 +115,7 @@ async def test_a_version_is_kept_until_its_component_has_stored_it():
 
 
 async def test_a_component_that_is_being_deleted_needs_no_version():
-    async with running() as cluster:
+    async with running_controller() as cluster:
         await cluster.blueprint("web", a="1")
         live = await cluster.component("one", "web")
         await cluster.run_component("one")
@@ -132,7 +132,7 @@ async def test_a_component_that_is_being_deleted_needs_no_version():
 
 
 async def test_a_blueprint_stays_while_components_use_it():
-    async with running() as cluster:
+    async with running_controller() as cluster:
         await cluster.blueprint("web", a="1")
         await cluster.blueprint("next", a="2")
         live = await cluster.component("moved", "web")

@@ -10,14 +10,14 @@ from hooks.component.fair_share import FairShareLimiter, NamespaceBusyError
 from hooks.component.render.pool import BORROW_SECONDS, START_AFTER, WorkerPool
 from hooks.component.render.process import RenderResult
 from tests.support.rendering import build_render_job
-from tests.unit.component.render.test_renderer import Scripted
+from tests.unit.component.render.test_renderer import ScriptedWorker
 
 OTHER = build_render_job({})._replace(component_namespace="blue")
 
 
 @pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])
 async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):
-    class Loading(Scripted):
+    class Loading(ScriptedWorker):
         async def wait_until_ready(self):
             await asyncio.sleep(0 if self.running else 3)
             await self.start()
@@ -54,7 +54,7 @@ async def test_a_cancelled_wait_takes_no_place():
 
 @pytest.mark.parametrize("after", [0.1, 1.5, 9])
 async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after):
-    pool, clock = WorkerPool([Scripted(), Scripted()]), asyncio.get_running_loop().time
+    pool, clock = WorkerPool([ScriptedWorker(), ScriptedWorker()]), asyncio.get_running_loop().time
     # The turn is that of the Component's own Namespace, whatever its spec says.
     jobs = [build_render_job({}, name="endless", namespace=f"team-{number}") for number in range(8)]
     endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)
@@ -68,7 +68,7 @@ async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(after
 
 
 async def test_a_free_worker_starts_during_a_slow_job():
-    pool = WorkerPool([Scripted(), Scripted()])
+    pool = WorkerPool([ScriptedWorker(), ScriptedWorker()])
     await pool.run(OTHER)
     assert pool.running == 0  # these count as running only after `start`
     await pool.run(build_render_job({}, name="endless"))
@@ -76,6 +76,6 @@ async def test_a_free_worker_starts_during_a_slow_job():
 
 
 async def test_quick_jobs_of_one_namespace_use_all_workers():
-    pool = WorkerPool([Scripted(), Scripted()])
+    pool = WorkerPool([ScriptedWorker(), ScriptedWorker()])
     await asyncio.gather(*(pool.run(OTHER) for _ in range(8)))
     assert (asyncio.get_running_loop().time(), pool.restarts) == (2, 0)

@@ -11,7 +11,7 @@ from tests.support.component.user import secret
 A, B = {"name": "a", "v": 1}, {"name": "b", "v": 2}
 
 
-def hider() -> Redactor:
+def redactor_with_secrets() -> Redactor:
     found = Redactor()
     found.learn(secret("s", word="sesame", pin="42", long="correct-horse-battery-staple", pem="AAAA1\nBBBB2\n"))
     return found
@@ -34,7 +34,9 @@ def hider() -> Redactor:
     ],
 )
 def test_lines(old, new, lines):
-    assert list(diff_lines({"metadata": {}, "spec": old}, {"metadata": {}, "spec": new}, hider())) == lines
+    assert (
+        list(diff_lines({"metadata": {}, "spec": old}, {"metadata": {}, "spec": new}, redactor_with_secrets())) == lines
+    )
 
 
 def test_a_secret_shows_only_its_keys():
@@ -44,4 +46,4 @@ def test_a_secret_shows_only_its_keys():
 
 
 def test_a_message_may_quote_only_a_part():
-    assert hider().redact_message('wrong: "correct-horse-bat…"') == 'wrong: "(hidden)…"'
+    assert redactor_with_secrets().redact_message('wrong: "correct-horse-bat…"') == 'wrong: "(hidden)…"'

@@ -13,24 +13,24 @@ from hooks.component.model.faults import format_value
 from hooks.component.model.redaction import Redactor
 from hooks.kube.responses import to_failure
 
-ODD = 'a"b\\c  <ü>'
-LONG = "correct-horse-battery-staple"
+SECRET_WITH_ESCAPES = 'a"b\\c  <ü>'
+LONG_SECRET = "correct-horse-battery-staple"
 
 
 def filtered(text: str, *secrets: str) -> str:
-    hider = Redactor()
-    hider.learn_texts(secrets)
-    hider.allow(("shop-web", "Deployment"))
-    return hider.redact_message(text)
+    redactor = Redactor()
+    redactor.learn_texts(secrets)
+    redactor.allow(("shop-web", "Deployment"))
+    return redactor.redact_message(text)
 
 
 @pytest.mark.parametrize(
     ("secret", "quoted"),
     [
-        (ODD, json.dumps(ODD)[1:-1]),
-        (ODD, format_value(ODD)[1:-1]),
-        (ODD, repr(ODD)[1:-1]),
-        (ODD, one_line(ODD)),
+        (SECRET_WITH_ESCAPES, json.dumps(SECRET_WITH_ESCAPES)[1:-1]),
+        (SECRET_WITH_ESCAPES, format_value(SECRET_WITH_ESCAPES)[1:-1]),
+        (SECRET_WITH_ESCAPES, repr(SECRET_WITH_ESCAPES)[1:-1]),
+        (SECRET_WITH_ESCAPES, one_line(SECRET_WITH_ESCAPES)),
         ("a<b>c", "a\\u003cb\\u003ec"),
         ("p@ss/w", "p%40ss%2Fw"),
         ("hunter", b64encode(b"hunter").decode()),
@@ -43,18 +43,18 @@ def filtered(text: str, *secrets: str) -> str:
         ("url: postgres://app:secret-example@db/app", "secret-example"),
         ("file: |\n  inner: swordfish\n", "swordfish"),
         ("A=b\nPASSWORD=swordfish\n", "swordfish"),
-        (LONG, LONG[5:20]),
+        (LONG_SECRET, LONG_SECRET[5:20]),
     ],
 )
 def test_forms(secret: str, quoted: str) -> None:
     assert filtered(f'Invalid value: "{quoted}"', secret) == 'Invalid value: "(hidden)"'
 
 
-@pytest.mark.parametrize("place", range(2, len(LONG)))
+@pytest.mark.parametrize("place", range(2, len(LONG_SECRET)))
 def test_no_cut_leaves_a_part(place: int) -> None:
-    assert filtered(one_line(f"is {LONG} ok", place + 4), LONG) == "is (hidden)…"
-    message = f"{'#' * (450 - place)}{LONG}{'#' * 500}{LONG}{'#' * (450 - place)}"
-    said = filtered(to_failure(Response(422, json={"message": message})).text, LONG)
+    assert filtered(one_line(f"is {LONG_SECRET} ok", place + 4), LONG_SECRET) == "is (hidden)…"
+    message = f"{'#' * (450 - place)}{LONG_SECRET}{'#' * 500}{LONG_SECRET}{'#' * (450 - place)}"
+    said = filtered(to_failure(Response(422, json={"message": message})).text, LONG_SECRET)
     assert said.replace("#", "").endswith(": (hidden) ... (hidden)")
 
 

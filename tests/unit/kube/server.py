@@ -33,7 +33,7 @@ class FakeApi:
     """Stores objects by path. `requests` are (method, path, query, body, content type)."""
 
     def __init__(self, clock):
-        self.objects, self.requests, self.answers = {}, [], []
+        self.objects, self.requests, self.responses = {}, [], []
         self.clock, self.skew, self.page = clock, None, None
         self.app = Starlette(routes=[Route("/{path:path}", self.serve, methods=["GET", "POST", "PATCH", "DELETE"])])
 
@@ -44,14 +44,14 @@ class FakeApi:
         body = json.loads(await request.body() or b"null")
         kind = request.headers.get("content-type")
         self.requests.append((request.method, request.url.path, dict(request.query_params), body, kind))
-        answer = await self.answer(request, body)
+        response = await self.respond(request, body)
         if self.skew is not None:
-            answer.headers["Date"] = format_datetime(self.clock.now() + self.skew, usegmt=True)
-        return answer
+            response.headers["Date"] = format_datetime(self.clock.now() + self.skew, usegmt=True)
+        return response
 
-    async def answer(self, request, body):
-        if self.answers:
-            prepared = self.answers.pop(0)
+    async def respond(self, request, body):
+        if self.responses:
+            prepared = self.responses.pop(0)
             return prepared if isinstance(prepared, Response) else await prepared()
         path = request.url.path
         if request.method == "POST":
@@ -73,15 +73,15 @@ class FakeApi:
         return JSONResponse(self.objects[path])
 
     def patch(self, path, body):
-        stored, asked = self.objects[path], body.get("metadata", {})
+        stored, patched = self.objects[path], body.get("metadata", {})
         meta = stored["metadata"]
-        if asked.get("uid", meta.get("uid")) != meta.get("uid"):
+        if patched.get("uid", meta.get("uid")) != meta.get("uid"):
             causes = [{"reason": "FieldValueInvalid", "message": "field is immutable", "field": "metadata.uid"}]
             return status(422, "Invalid", "metadata.uid: Invalid value: field is immutable", causes=causes)
-        if asked.get("resourceVersion", meta.get("resourceVersion")) != meta.get("resourceVersion"):
+        if patched.get("resourceVersion", meta.get("resourceVersion")) != meta.get("resourceVersion"):
             return status(409, "Conflict", "the object has been modified")
         for group in ("annotations", "labels"):
-            merged = {**meta.get(group, {}), **asked.get(group, {})}
+            merged = {**meta.get(group, {}), **patched.get(group, {})}
             meta[group] = {key: value for key, value in merged.items() if value is not None}
         stored.update({key: value for key, value in body.items() if key != "metadata"})
         if "resourceVersion" in meta:
@@ -102,12 +102,14 @@ class FakeApi:
         )
 
 
-class World:
+class KubeClientHarness:
+    """A `KubeClient` (`kube`) with a `FakeApi`. `observed` has verb, resource, status and seconds of each call."""
+
     def __init__(self, **more):
         self.clock = LoopClock()
         self.api = FakeApi(self.clock)
         self.net = Loopback({"kube": self.api.app})
-        self.seen = []
+        self.observed = []
         self.client = AsyncClient(transport=self.net, base_url="https://kube:6443")
         self.kube = KubeClient(
             self.client,
@@ -115,7 +117,7 @@ class World:
             "arubacloud.com",
             "v1alpha1",
             "aruba-cloud-operator",
-            observe=lambda *one: self.seen.append(one),
+            observe=lambda *call: self.observed.append(call),
             **more,
         )
 

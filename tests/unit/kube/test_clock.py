@@ -1,3 +1,5 @@
+"""The client's clock follows the Date header of the API server."""
+
 from __future__ import annotations
 
 from datetime import timedelta
@@ -6,37 +8,37 @@ import pytest
 
 from hooks.kube.clock import ServerClock
 from tests.support.time import EPOCH, LoopClock
-from tests.unit.kube.server import PATH, World, vpc
+from tests.unit.kube.server import PATH, KubeClientHarness, vpc
 
 
-async def _after(skew, *more):
+async def _offset_after(skew, *more):
     """Returns the client's offset after responses from a server that is `skew` seconds ahead."""
-    world = World()
-    world.api.put(PATH, vpc())
+    harness = KubeClientHarness()
+    harness.api.put(PATH, vpc())
     for seconds in (skew, *more):
-        world.api.skew = timedelta(seconds=seconds)
-        await world.kube.get_object("vpcs", "team-blue", "net-a", world.deadline())
-    return (world.kube.now() - world.clock.now()).total_seconds()
+        harness.api.skew = timedelta(seconds=seconds)
+        await harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline())
+    return (harness.kube.now() - harness.clock.now()).total_seconds()
 
 
 @pytest.mark.parametrize(("skew", "offset"), [(0, 0), (1, 0), (-1, 0), (30, 30), (-30, -30), (3600, 3600)])
 async def test_the_clock_follows_the_server_but_not_small_differences(skew, offset):
-    assert await _after(skew) == pytest.approx(offset, abs=1)
+    assert await _offset_after(skew) == pytest.approx(offset, abs=1)
     if offset == 0:
-        assert await _after(skew) == 0
+        assert await _offset_after(skew) == 0
 
 
 async def test_the_offset_does_not_change_within_a_second():
-    first = await _after(30)
-    assert await _after(30, 31, 29, 30) == first
+    first = await _offset_after(30)
+    assert await _offset_after(30, 31, 29, 30) == first
 
 
 async def test_the_offset_ends_when_the_clocks_agree_again():
-    assert await _after(30, 0) == pytest.approx(0, abs=1)
+    assert await _offset_after(30, 0) == pytest.approx(0, abs=1)
 
 
 async def test_offsets_are_whole_seconds():
-    assert await _after(17.4) == round(await _after(17.4))
+    assert await _offset_after(17.4) == round(await _offset_after(17.4))
 
 
 async def test_a_missing_or_invalid_date_does_not_change_the_clock():
@@ -53,5 +55,5 @@ async def test_a_slow_response_does_not_change_the_clock():
 
 
 async def test_monotonic_time_is_that_of_this_machine():
-    world = World()
-    assert world.kube.monotonic() == world.clock.monotonic()
+    harness = KubeClientHarness()
+    assert harness.kube.monotonic() == harness.clock.monotonic()

@@ -9,12 +9,12 @@ from starlette.responses import JSONResponse
 
 from hooks.common.kube_types.results import KubeFailure
 from tests.fakes.kubernetes.widgets import CRDS, GROUP, crd
-from tests.unit.kube.any_kind import World
+from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
 
 async def test_kinds_are_found_with_their_scope_and_preferred_version():
-    world = World()
-    found = await world.objects.resources(world.deadline())
+    harness = DynamicClientHarness()
+    found = await harness.objects.resources(harness.deadline())
     configmap = found.find("", "ConfigMap")
     assert (configmap.api_version, configmap.plural, configmap.namespaced) == ("v1", "configmaps", True)
     assert {"list", "patch", "delete"} <= configmap.verbs
@@ -26,63 +26,63 @@ async def test_kinds_are_found_with_their_scope_and_preferred_version():
 
 
 async def test_the_list_is_read_again_after_a_while_or_when_asked():
-    world = World()
-    await world.objects.resources(world.deadline())
-    await world.client.post(CRDS, json=crd())
-    assert (await world.objects.resources(world.deadline())).find(GROUP, "Widget") is None
-    assert (await world.objects.resources(world.deadline(), fresh=True)).find(GROUP, "Widget").plural == "widgets"
-    await world.client.delete(f"{CRDS}/widgets.{GROUP}")
+    harness = DynamicClientHarness()
+    await harness.objects.resources(harness.deadline())
+    await harness.client.post(CRDS, json=crd())
+    assert (await harness.objects.resources(harness.deadline())).find(GROUP, "Widget") is None
+    assert (await harness.objects.resources(harness.deadline(), fresh=True)).find(GROUP, "Widget").plural == "widgets"
+    await harness.client.delete(f"{CRDS}/widgets.{GROUP}")
     await asyncio.sleep(31)
-    assert (await world.objects.resources(world.deadline())).find(GROUP, "Widget") is None
+    assert (await harness.objects.resources(harness.deadline())).find(GROUP, "Widget") is None
 
 
 async def test_an_unchanged_list_is_not_sent_again():
-    world = World()
-    first = await world.objects.resources(world.deadline())
-    again = await world.objects.resources(world.deadline(), fresh=True)
+    harness = DynamicClientHarness()
+    first = await harness.objects.resources(harness.deadline())
+    again = await harness.objects.resources(harness.deadline(), fresh=True)
     assert [kind.plural for kind in again] == [kind.plural for kind in first]
-    assert [status for _, what, status, _ in world.seen if what == "discovery"] == [200, 200, 304, 304]
+    assert [status for _, what, status, _ in harness.observed if what == "discovery"] == [200, 200, 304, 304]
 
 
 async def test_what_changed_before_a_failure_is_not_lost():
-    world = World()
+    harness = DynamicClientHarness()
 
     def group(plural):
         resource = {"resource": plural, "responseKind": {"kind": plural.title()}, "scope": "Cluster", "verbs": ["get"]}
         return {"items": [{"metadata": {}, "versions": [{"version": "v1", "resources": [resource]}]}]}
 
     one, two = group("one"), {"items": []}
-    world.script(JSONResponse(one, headers={"ETag": "a"}), JSONResponse(two, headers={"ETag": "b"}))
-    await world.objects.resources(world.deadline())
+    harness.script(JSONResponse(one, headers={"ETag": "a"}), JSONResponse(two, headers={"ETag": "b"}))
+    await harness.objects.resources(harness.deadline())
     changed = JSONResponse(group("two"), headers={"ETag": "c"})
-    world.script(changed, JSONResponse({}, 503), JSONResponse(None, 304), JSONResponse(None, 304))
-    assert isinstance(await world.objects.resources(world.deadline(), fresh=True), KubeFailure)
-    assert (await world.objects.resources(world.deadline(), fresh=True)).find("", "Two") is not None
+    harness.script(changed, JSONResponse({}, 503), JSONResponse(None, 304), JSONResponse(None, 304))
+    assert isinstance(await harness.objects.resources(harness.deadline(), fresh=True), KubeFailure)
+    assert (await harness.objects.resources(harness.deadline(), fresh=True)).find("", "Two") is not None
 
 
 async def test_groups_that_are_unavailable_are_named():
-    world = World()
+    harness = DynamicClientHarness()
     versions = [{"version": "v1", "freshness": "Stale"}]
     items = [{"metadata": {"name": "metrics.k8s.io"}, "versions": versions}, {"metadata": {"name": "apps"}}]
-    world.script(JSONResponse({"items": []}), JSONResponse({"items": items}))
-    assert (await world.objects.resources(world.deadline())).unavailable == {"metrics.k8s.io"}
+    harness.script(JSONResponse({"items": []}), JSONResponse({"items": items}))
+    assert (await harness.objects.resources(harness.deadline())).unavailable == {"metrics.k8s.io"}
 
 
 @pytest.mark.parametrize(
-    ("answer", "text"),
+    ("result", "text"),
     [
         (JSONResponse({"message": "sorry"}, 503), "answered 503: sorry"),
         (JSONResponse({"kind": "APIVersions", "versions": ["v1"]}), "answered 200"),
     ],
 )
-async def test_without_a_list_there_is_a_failure(answer, text):
-    world = World()
-    world.script(answer)
-    failure = await world.objects.resources(world.deadline())
+async def test_without_a_list_there_is_a_failure(result, text):
+    harness = DynamicClientHarness()
+    harness.script(result)
+    failure = await harness.objects.resources(harness.deadline())
     assert text in failure.text
 
 
 async def test_without_time_nothing_is_asked():
-    world = World()
-    assert isinstance(await world.objects.resources(world.deadline(0)), KubeFailure)
-    assert world.seen == []
+    harness = DynamicClientHarness()
+    assert isinstance(await harness.objects.resources(harness.deadline(0)), KubeFailure)
+    assert harness.observed == []

@@ -9,7 +9,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.kube import dynamic as client
 from hooks.kube.dynamic import ABSENT_VERSION
-from tests.unit.kube.any_kind import World
+from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
 MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", True)
 ACCOUNTS = ApiResource("", "v1", "ServiceAccount", "serviceaccounts", True)
@@ -29,206 +29,208 @@ def renewed(obj, version):
 
 class TestReading:
     async def test_an_object_is_read_or_is_not_there(self):
-        world = World()
-        made = await world.objects.create(MAPS, config(), world.deadline())
-        assert await world.objects.get(MAPS, "default", "one", world.deadline()) == made
-        assert await world.objects.get(MAPS, "default", "two", world.deadline()) is None
-        assert (await world.objects.get(SPACES, "", "default", world.deadline()))["kind"] == "Namespace"
+        harness = DynamicClientHarness()
+        made = await harness.objects.create(MAPS, config(), harness.deadline())
+        assert await harness.objects.get(MAPS, "default", "one", harness.deadline()) == made
+        assert await harness.objects.get(MAPS, "default", "two", harness.deadline()) is None
+        assert (await harness.objects.get(SPACES, "", "default", harness.deadline()))["kind"] == "Namespace"
 
     async def test_a_kind_that_is_not_served_proves_no_absence(self):
-        world = World()
-        failure = await world.objects.get(TOYS, "default", "one", world.deadline())
+        harness = DynamicClientHarness()
+        failure = await harness.objects.get(TOYS, "default", "one", harness.deadline())
         assert isinstance(failure, KubeFailure)
         assert not failure.permanent
-        assert isinstance(await world.objects.list(TOYS, world.deadline()), KubeFailure)
+        assert isinstance(await harness.objects.list(TOYS, harness.deadline()), KubeFailure)
 
     async def test_lists_are_selected_and_read_page_by_page(self, monkeypatch):
-        world = World()
+        harness = DynamicClientHarness()
         monkeypatch.setattr(client, "PAGE", 2)
         for number in range(5):
-            await world.objects.create(MAPS, config(f"c{number}", labels={"side": "left"}), world.deadline())
-        await world.objects.create(MAPS, config("other"), world.deadline())
-        world.seen.clear()
-        found = await world.objects.list(MAPS, world.deadline(), selector="side=left", namespace="default")
+            await harness.objects.create(MAPS, config(f"c{number}", labels={"side": "left"}), harness.deadline())
+        await harness.objects.create(MAPS, config("other"), harness.deadline())
+        harness.observed.clear()
+        found = await harness.objects.list(MAPS, harness.deadline(), selector="side=left", namespace="default")
         assert [item["metadata"]["name"] for item in found] == ["c0", "c1", "c2", "c3", "c4"]
         assert {(item["apiVersion"], item["kind"]) for item in found} == {("v1", "ConfigMap")}
-        assert len(world.seen) == 3
-        assert len(await world.objects.list(MAPS, world.deadline(), limit=1)) == 1
-        assert len(world.seen) == 4
+        assert len(harness.observed) == 3
+        assert len(await harness.objects.list(MAPS, harness.deadline(), limit=1)) == 1
+        assert len(harness.observed) == 4
 
     async def test_lists_of_metadata_have_the_real_kind_and_no_data(self):
-        world = World()
-        await world.objects.create(MAPS, config(labels={"side": "left"}), world.deadline())
-        (item,) = await world.objects.list(MAPS, world.deadline(), metadata_only=True)
+        harness = DynamicClientHarness()
+        await harness.objects.create(MAPS, config(labels={"side": "left"}), harness.deadline())
+        (item,) = await harness.objects.list(MAPS, harness.deadline(), metadata_only=True)
         assert (item["apiVersion"], item["kind"], item["metadata"]["name"]) == ("v1", "ConfigMap", "one")
         assert "data" not in item
-        assert await world.objects.list(MAPS, world.deadline(), selector="side=right", metadata_only=True) == []
+        assert await harness.objects.list(MAPS, harness.deadline(), selector="side=right", metadata_only=True) == []
 
     async def test_a_failed_page_fails_the_list(self):
-        world = World()
-        world.script(JSONResponse({"items": [], "metadata": {"continue": "x"}}), JSONResponse({}, 410))
-        failure = await world.objects.list(MAPS, world.deadline())
+        harness = DynamicClientHarness()
+        harness.script(JSONResponse({"items": [], "metadata": {"continue": "x"}}), JSONResponse({}, 410))
+        failure = await harness.objects.list(MAPS, harness.deadline())
         assert "410" in failure.text
         assert not failure.permanent
 
     @pytest.mark.parametrize(("namespace", "name"), [("default", ""), ("default", ".."), ("..", "one")])
     async def test_a_name_cannot_lead_to_another_path(self, namespace, name):
-        world = World()
-        assert (await world.objects.get(MAPS, namespace, name, world.deadline())).permanent
-        assert world.seen == []
+        harness = DynamicClientHarness()
+        assert (await harness.objects.get(MAPS, namespace, name, harness.deadline())).permanent
+        assert harness.observed == []
 
     async def test_names_are_quoted(self):
-        world = World()
-        await world.objects.create(MAPS, config(), world.deadline())
-        assert await world.objects.get(MAPS, "default", "one?x", world.deadline()) is None
+        harness = DynamicClientHarness()
+        await harness.objects.create(MAPS, config(), harness.deadline())
+        assert await harness.objects.get(MAPS, "default", "one?x", harness.deadline()) is None
 
 
 class TestApply:
     async def test_creates_only_if_absent(self):
-        world = World()
-        made = await world.objects.apply(MAPS, config(resourceVersion=ABSENT_VERSION), world.deadline())
+        harness = DynamicClientHarness()
+        made = await harness.objects.apply(MAPS, config(resourceVersion=ABSENT_VERSION), harness.deadline())
         assert made["metadata"]["managedFields"][0]["manager"] == "maker"
-        again = await world.objects.apply(
-            MAPS, config(data={"a": "2"}, resourceVersion=ABSENT_VERSION), world.deadline()
+        again = await harness.objects.apply(
+            MAPS, config(data={"a": "2"}, resourceVersion=ABSENT_VERSION), harness.deadline()
         )
         assert isinstance(again, Stale)
-        assert await world.objects.get(MAPS, "default", "one", world.deadline()) == made
+        assert await harness.objects.get(MAPS, "default", "one", harness.deadline()) == made
 
     async def test_takes_fields_over_but_only_from_the_version_that_was_read(self):
-        world = World()
-        made = (await world.client.post("/api/v1/namespaces/default/configmaps", json=config())).json()
+        harness = DynamicClientHarness()
+        made = (await harness.client.post("/api/v1/namespaces/default/configmaps", json=config())).json()
         version = made["metadata"]["resourceVersion"]
-        changed = await world.objects.apply(MAPS, config(data={"a": "2"}, resourceVersion=version), world.deadline())
+        changed = await harness.objects.apply(
+            MAPS, config(data={"a": "2"}, resourceVersion=version), harness.deadline()
+        )
         assert changed["data"] == {"a": "2"}
-        stale = await world.objects.apply(MAPS, config(data={"a": "3"}, resourceVersion=version), world.deadline())
+        stale = await harness.objects.apply(MAPS, config(data={"a": "3"}, resourceVersion=version), harness.deadline())
         assert "has been modified" in stale.text
 
     async def test_fields_that_the_schema_lacks_are_refused_for_good(self):
-        world = World()
-        failure = await world.objects.apply(MAPS, {**config(), "spec": {}}, world.deadline())
+        harness = DynamicClientHarness()
+        failure = await harness.objects.apply(MAPS, {**config(), "spec": {}}, harness.deadline())
         assert ".spec: field not declared in schema" in failure.text
         assert failure.permanent
 
     async def test_a_value_that_cannot_be_converted_is_refused_for_good(self):
-        world = World()
+        harness = DynamicClientHarness()
         text = "failed to convert new object (default/one; /v1, Kind=Secret) to proper version: illegal base64 data"
-        world.script(JSONResponse({"kind": "Status", "message": text}, 500))
-        assert (await world.objects.apply(MAPS, config(), world.deadline())).permanent
+        harness.script(JSONResponse({"kind": "Status", "message": text}, 500))
+        assert (await harness.objects.apply(MAPS, config(), harness.deadline())).permanent
 
     async def test_the_reason_after_a_long_value_is_kept(self):
-        world = World()
+        harness = DynamicClientHarness()
         text = f"spec.template: Invalid value: {{{'x' * 5000}}}: field is immutable"
-        world.script(JSONResponse({"kind": "Status", "message": text}, 422))
-        failure = await world.objects.apply(MAPS, config(), world.deadline())
+        harness.script(JSONResponse({"kind": "Status", "message": text}, 422))
+        failure = await harness.objects.apply(MAPS, config(), harness.deadline())
         assert "spec.template: Invalid value" in failure.text
         assert failure.text.endswith("field is immutable")
 
     async def test_a_missing_namespace_is_a_failure_that_can_pass(self):
-        world = World()
-        for write in (world.objects.apply, world.objects.create):
-            failure = await write(MAPS, config(namespace="nowhere"), world.deadline())
+        harness = DynamicClientHarness()
+        for write in (harness.objects.apply, harness.objects.create):
+            failure = await write(MAPS, config(namespace="nowhere"), harness.deadline())
             assert 'namespaces "nowhere" not found' in failure.text
             assert not failure.permanent
 
     async def test_a_namespace_that_is_being_deleted_is_a_failure_that_can_pass(self):
-        world = World()
+        harness = DynamicClientHarness()
         space = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "old"}}
-        made = await world.objects.create(SPACES, space, world.deadline())
-        await world.objects.create(MAPS, config(namespace="old", finalizers=["example.com/hold"]), world.deadline())
-        await world.objects.delete(SPACES, made, world.deadline())
-        failure = await world.objects.apply(MAPS, config("two", namespace="old"), world.deadline())
+        made = await harness.objects.create(SPACES, space, harness.deadline())
+        await harness.objects.create(MAPS, config(namespace="old", finalizers=["example.com/hold"]), harness.deadline())
+        await harness.objects.delete(SPACES, made, harness.deadline())
+        failure = await harness.objects.apply(MAPS, config("two", namespace="old"), harness.deadline())
         assert "because it is being terminated" in failure.text
         assert not failure.permanent
 
 
 class TestOtherWrites:
     async def test_create_never_changes_what_exists(self):
-        world = World()
-        await world.objects.create(MAPS, config(), world.deadline())
-        assert "already exists" in (await world.objects.create(MAPS, config(), world.deadline())).text
+        harness = DynamicClientHarness()
+        await harness.objects.create(MAPS, config(), harness.deadline())
+        assert "already exists" in (await harness.objects.create(MAPS, config(), harness.deadline())).text
 
     async def test_an_invalid_object_is_refused_for_good(self):
-        world = World()
-        failure = await world.objects.create(MAPS, config("Not A Name"), world.deadline())
+        harness = DynamicClientHarness()
+        failure = await harness.objects.create(MAPS, config("Not A Name"), harness.deadline())
         assert isinstance(failure, KubeFailure)
         assert failure.permanent
 
     async def test_replace_removes_what_is_not_given(self):
-        world = World()
-        made = await world.objects.create(MAPS, config(data={"a": "1", "b": "2"}), world.deadline())
-        replaced = await world.objects.replace(MAPS, {**made, "data": {"b": "3"}}, world.deadline())
+        harness = DynamicClientHarness()
+        made = await harness.objects.create(MAPS, config(data={"a": "1", "b": "2"}), harness.deadline())
+        replaced = await harness.objects.replace(MAPS, {**made, "data": {"b": "3"}}, harness.deadline())
         assert replaced["data"] == {"b": "3"}
-        assert isinstance(await world.objects.replace(MAPS, made, world.deadline()), Stale)
+        assert isinstance(await harness.objects.replace(MAPS, made, harness.deadline()), Stale)
 
     async def test_a_merge_patch_can_name_the_version_that_was_read(self):
-        world = World()
-        made = await world.objects.create(MAPS, config(), world.deadline())
+        harness = DynamicClientHarness()
+        made = await harness.objects.create(MAPS, config(), harness.deadline())
         change = {"metadata": {"resourceVersion": made["metadata"]["resourceVersion"]}, "data": {"b": "2"}}
-        assert (await world.objects.patch(MAPS, made, change, world.deadline()))["data"] == {"a": "1", "b": "2"}
-        assert isinstance(await world.objects.patch(MAPS, made, change, world.deadline()), Stale)
+        assert (await harness.objects.patch(MAPS, made, change, harness.deadline()))["data"] == {"a": "1", "b": "2"}
+        assert isinstance(await harness.objects.patch(MAPS, made, change, harness.deadline()), Stale)
         other = {"metadata": {"uid": "another"}}
-        assert isinstance(await world.objects.patch(MAPS, made, other, world.deadline()), Stale)
+        assert isinstance(await harness.objects.patch(MAPS, made, other, harness.deadline()), Stale)
 
     async def test_a_json_patch_can_test_the_version_that_was_read(self):
-        world = World()
-        made = await world.objects.create(MAPS, config(), world.deadline())
+        harness = DynamicClientHarness()
+        made = await harness.objects.create(MAPS, config(), harness.deadline())
         test = {"op": "test", "path": "/metadata/resourceVersion", "value": made["metadata"]["resourceVersion"]}
         change = [test, {"op": "replace", "path": "/data/a", "value": "2"}]
-        assert (await world.objects.patch(MAPS, made, change, world.deadline()))["data"] == {"a": "2"}
-        assert isinstance(await world.objects.patch(MAPS, made, change, world.deadline()), Stale)
+        assert (await harness.objects.patch(MAPS, made, change, harness.deadline()))["data"] == {"a": "2"}
+        assert isinstance(await harness.objects.patch(MAPS, made, change, harness.deadline()), Stale)
 
     async def test_an_object_that_is_gone_cannot_be_changed(self):
-        world = World()
-        made = await world.objects.create(MAPS, config(), world.deadline())
-        assert await world.objects.delete(MAPS, made, world.deadline()) is None
-        assert isinstance(await world.objects.replace(MAPS, made, world.deadline()), Stale)
-        assert isinstance(await world.objects.patch(MAPS, made, {"data": None}, world.deadline()), Stale)
+        harness = DynamicClientHarness()
+        made = await harness.objects.create(MAPS, config(), harness.deadline())
+        assert await harness.objects.delete(MAPS, made, harness.deadline()) is None
+        assert isinstance(await harness.objects.replace(MAPS, made, harness.deadline()), Stale)
+        assert isinstance(await harness.objects.patch(MAPS, made, {"data": None}, harness.deadline()), Stale)
 
 
 class TestDelete:
     async def test_only_the_object_that_was_read(self):
-        world = World()
-        made = await world.objects.create(MAPS, config(), world.deadline())
+        harness = DynamicClientHarness()
+        made = await harness.objects.create(MAPS, config(), harness.deadline())
         version = made["metadata"]["resourceVersion"]
-        changed = await world.objects.patch(MAPS, made, {"data": {"b": "2"}}, world.deadline())
-        assert "ResourceVersion" in (await world.objects.delete(MAPS, made, world.deadline())).text
-        assert isinstance(await world.objects.delete(MAPS, renewed(changed, version), world.deadline()), Stale)
+        changed = await harness.objects.patch(MAPS, made, {"data": {"b": "2"}}, harness.deadline())
+        assert "ResourceVersion" in (await harness.objects.delete(MAPS, made, harness.deadline())).text
+        assert isinstance(await harness.objects.delete(MAPS, renewed(changed, version), harness.deadline()), Stale)
         other = {**changed, "metadata": {**changed["metadata"], "uid": "another"}}
-        assert "UID" in (await world.objects.delete(MAPS, other, world.deadline())).text
-        assert await world.objects.delete(MAPS, changed, world.deadline()) is None
-        assert await world.objects.delete(MAPS, changed, world.deadline()) is None
-        assert await world.objects.get(MAPS, "default", "one", world.deadline()) is None
+        assert "UID" in (await harness.objects.delete(MAPS, other, harness.deadline())).text
+        assert await harness.objects.delete(MAPS, changed, harness.deadline()) is None
+        assert await harness.objects.delete(MAPS, changed, harness.deadline()) is None
+        assert await harness.objects.get(MAPS, "default", "one", harness.deadline()) is None
 
     async def test_an_object_with_finalizers_is_returned_and_one_that_is_gone_is_not(self):
-        world = World()
-        made = await world.objects.create(MAPS, config(finalizers=["example.com/hold"]), world.deadline())
-        assert (await world.objects.delete(MAPS, made, world.deadline()))["metadata"]["deletionTimestamp"]
+        harness = DynamicClientHarness()
+        made = await harness.objects.create(MAPS, config(finalizers=["example.com/hold"]), harness.deadline())
+        assert (await harness.objects.delete(MAPS, made, harness.deadline()))["metadata"]["deletionTimestamp"]
         account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "one", "namespace": "default"}}
-        made = await world.objects.create(ACCOUNTS, account, world.deadline())
-        assert await world.objects.delete(ACCOUNTS, made, world.deadline()) is None
-        made = await world.objects.create(ACCOUNTS, account, world.deadline())
+        made = await harness.objects.create(ACCOUNTS, account, harness.deadline())
+        assert await harness.objects.delete(ACCOUNTS, made, harness.deadline()) is None
+        made = await harness.objects.create(ACCOUNTS, account, harness.deadline())
         path = "/api/v1/namespaces/default/serviceaccounts/one"
-        assert (await world.client.delete(path)).json()["kind"] == "ServiceAccount"
+        assert (await harness.client.delete(path)).json()["kind"] == "ServiceAccount"
 
     async def test_a_protected_object_is_refused_for_good(self):
-        world = World()
-        space = await world.objects.get(SPACES, "", "default", world.deadline())
-        assert (await world.objects.delete(SPACES, space, world.deadline())).permanent
+        harness = DynamicClientHarness()
+        space = await harness.objects.get(SPACES, "", "default", harness.deadline())
+        assert (await harness.objects.delete(SPACES, space, harness.deadline())).permanent
 
 
 async def test_named_groups_have_their_own_path():
-    world = World()
+    harness = DynamicClientHarness()
     lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "a", "namespace": "default"}}
-    made = await world.objects.apply(LEASES, lease, world.deadline())
+    made = await harness.objects.apply(LEASES, lease, harness.deadline())
     assert made["metadata"]["uid"]
 
 
 async def test_a_server_that_does_not_answer_in_time_is_a_failure():
-    world = World()
+    harness = DynamicClientHarness()
     for call in (
-        world.objects.get(MAPS, "default", "one", world.deadline(0)),
-        world.objects.list(MAPS, world.deadline(0)),
-        world.objects.apply(MAPS, config(), world.deadline(0)),
-        world.objects.delete(MAPS, config(uid="u", resourceVersion="2"), world.deadline(0)),
+        harness.objects.get(MAPS, "default", "one", harness.deadline(0)),
+        harness.objects.list(MAPS, harness.deadline(0)),
+        harness.objects.apply(MAPS, config(), harness.deadline(0)),
+        harness.objects.delete(MAPS, config(uid="u", resourceVersion="2"), harness.deadline(0)),
     ):
         assert "no time was left" in (await call).text

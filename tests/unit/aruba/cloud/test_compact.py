@@ -5,14 +5,14 @@ import json
 import pytest
 
 from hooks.aruba.cloud.paging import compact_rows
-from tests.unit.aruba.cloud.script import Reply, World
+from tests.unit.aruba.cloud.harness import CloudHarness, Reply
 
 
 async def test_a_listing_stores_equal_parts_once():
     place = {"city": "Bergamo", "zones": [], "country": {"code": "IT"}}
     rows = [{"metadata": {"id": f"v{number}", "location": place}} for number in range(3)]
-    world = World(lambda asked: Reply(200, {"total": 3, "values": rows}))
-    listing = await world.listing(world.ago())
+    harness = CloudHarness(lambda request: Reply(200, {"total": 3, "values": rows}))
+    listing = await harness.list(harness.ago())
     assert [live.body for live in listing.rows] == rows
     assert len({id(live.meta("location")) for live in listing.rows}) == 1
 

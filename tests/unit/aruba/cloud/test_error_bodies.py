@@ -13,15 +13,15 @@ from tests.support.types import Object
 
 PROBLEM = {"content-type": "application/problem+json"}
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
-MANY = "One or more validation errors occurred."
+VALIDATION_TITLE = "One or more validation errors occurred."
 RFC = "https://tools.ietf.org/html/rfc9110#section-15.5"
 
 
-def classified(body: Object, status: int = 0) -> Failure:
+def classify(body: Object, status: int = 0) -> Failure:
     return classify_response(status or body["status"], PROBLEM, json.dumps(body).encode())
 
 
-def invalid(errors: Any, title: str = MANY) -> Object:
+def validation_error_body(errors: Any, title: str = VALIDATION_TITLE) -> Object:
     """The error body from Aruba's documentation, with these errors."""
     return {
         "type": f"{RFC}.1",
@@ -33,15 +33,15 @@ def invalid(errors: Any, title: str = MANY) -> Object:
     }
 
 
-def refused(detail: str) -> Object:
+def plain_error_body(detail: str) -> Object:
     """An error body without `errors`."""
     kind = "https://httpstatuses.io/400"
     return {"type": kind, "title": "Bad Request", "status": 400, "detail": detail, "traceId": TRACE}
 
 
-REGION = "Name: Location Value: string not found."
+REGION_ERROR = "Name: Location Value: string not found."
 SHAPES = {
-    "1": ([{"field": "Name", "message": "Location Value: string not found."}], Cause.SEMANTIC, REGION),
+    "1": ([{"field": "Name", "message": "Location Value: string not found."}], Cause.SEMANTIC, REGION_ERROR),
     "2": ([{"fieldName": "Status", "errorMessage": "Invalid status"}], Cause.NOT_READY, "Status: Invalid status"),
     "3": (
         [{"propertyName": "CronExpression", "errorMessage": "invalid cron format"}],
@@ -55,11 +55,11 @@ SHAPES = {
 @pytest.mark.parametrize("shape", SHAPES)
 def test_each_recorded_shape_of_errors_gives_the_same_text(shape: str) -> None:
     errors, cause, line = SHAPES[shape]
-    assert classified(invalid(errors))._replace(fields=()) == Failure(
+    assert classify(validation_error_body(errors))._replace(fields=()) == Failure(
         cause,
-        f"{MANY[:-1]}: Validation: {line} (HTTP 400, trace {TRACE})",
+        f"{VALIDATION_TITLE[:-1]}: Validation: {line} (HTTP 400, trace {TRACE})",
         status=400,
-        title=MANY,
+        title=VALIDATION_TITLE,
         detail=f"Validation: {line}",
         trace=TRACE,
         sent=False,
@@ -96,7 +96,7 @@ EXAMPLES = {
 @pytest.mark.parametrize("example", EXAMPLES)
 def test_recorded_bodies_of_other_codes(example: str) -> None:
     body, cause, text, sent = EXAMPLES[example]
-    failure = classified(body)
+    failure = classify(body)
     assert (failure.cause, failure.text, failure.sent) == (cause, text, sent)
     assert (failure.title, failure.detail) == (body["title"], body.get("detail", ""))
 
@@ -110,7 +110,7 @@ def test_a_gateway_error_without_a_body_gets_a_default_title() -> None:
     )
 
 
-BARE = (
+KNOWN_MESSAGES = (
     "project can't be deleted due to the presence of resources",
     "subnet not in valid status",
     "used by another resource",
@@ -124,17 +124,17 @@ BARE = (
 """Messages whose error body is not known. Without `errors`, the request is retried."""
 
 
-@pytest.mark.parametrize("message", BARE)
+@pytest.mark.parametrize("message", KNOWN_MESSAGES)
 def test_known_messages_without_errors_are_retried_as_not_ready(message: str) -> None:
-    failure = classified(refused(message))
+    failure = classify(plain_error_body(message))
     assert (failure.cause, failure.title, failure.detail) == (Cause.NOT_READY, "Bad Request", message)
     assert failure.text == f"Bad Request: {message} (HTTP 400, trace {TRACE})"
     assert not failure.sent
 
 
-@pytest.mark.parametrize("message", BARE)
+@pytest.mark.parametrize("message", KNOWN_MESSAGES)
 def test_the_same_message_about_a_field_is_an_error_in_the_spec(message: str) -> None:
-    failure = classified(invalid([{"field": "Thing", "message": message}]))
+    failure = classify(validation_error_body([{"field": "Thing", "message": message}]))
     assert (failure.cause, failure.detail) == (Cause.SEMANTIC, f"Validation: Thing: {message}")
 
 
@@ -143,7 +143,7 @@ FIELDS = (
     ("Tag", "length must be at least 4", Cause.SEMANTIC),
     ("Name", "Location Value: string not found.", Cause.SEMANTIC),
 )
-KEYS = (
+MEMBER_NAMES = (
     ("field", "message"),
     ("fieldName", "errorMessage"),
     ("propertyName", "errorMessage"),
@@ -154,14 +154,14 @@ KEYS = (
 
 @pytest.mark.parametrize(("field", "message", "cause"), FIELDS)
 def test_known_messages_about_a_field_have_one_class_in_every_shape(field: str, message: str, cause: Cause) -> None:
-    shapes: list[Any] = [[{one: field, other: message}] for one, other in KEYS]
-    failures = [classified(invalid(errors)) for errors in [*shapes, {field: [message]}, {field: message}]]
+    shapes: list[Any] = [[{field_key: field, message_key: message}] for field_key, message_key in MEMBER_NAMES]
+    failures = [classify(validation_error_body(errors)) for errors in [*shapes, {field: [message]}, {field: message}]]
     assert {(failure.cause, failure.detail) for failure in failures} == {(cause, f"Validation: {field}: {message}")}
 
 
 def test_an_invalid_status_with_another_error_is_an_error_in_the_spec() -> None:
     both = [{"fieldName": name, "errorMessage": message} for name, message, _ in FIELDS[:2]]
-    failure = classified(invalid(both))
+    failure = classify(validation_error_body(both))
     assert failure.cause is Cause.SEMANTIC
     assert failure.detail == "Validation: Status: Invalid status; Tag: length must be at least 4"
 
@@ -169,7 +169,7 @@ def test_an_invalid_status_with_another_error_is_an_error_in_the_spec() -> None:
 @pytest.mark.parametrize("status", [401, 403, 404, 405, 409, 422, 429, 500, 503])
 def test_the_http_status_decides_the_class_and_the_body_gives_the_text(status: int) -> None:
     """The body says 400, as if a gateway had changed the status of the response."""
-    failure = classified(invalid(SHAPES["1"][0]), status)
+    failure = classify(validation_error_body(SHAPES["1"][0]), status)
     expected = {
         401: Cause.CREDENTIALS,
         403: Cause.FORBIDDEN,
@@ -182,4 +182,4 @@ def test_the_http_status_decides_the_class_and_the_body_gives_the_text(status: i
         503: Cause.TECHNICAL,
     }
     assert (failure.cause, failure.status) == (expected[status], status)
-    assert failure.text == f"{MANY[:-1]}: Validation: {REGION} (HTTP {status}, trace {TRACE})"
+    assert failure.text == f"{VALIDATION_TITLE[:-1]}: Validation: {REGION_ERROR} (HTTP {status}, trace {TRACE})"

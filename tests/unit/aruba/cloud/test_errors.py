@@ -17,26 +17,26 @@ HTML = {"content-type": "text/html"}
 TRACE = "00-86dd2c3651e19162ea8007a9c961c43a-a89dcb232bcfacd4-00"
 
 
-def classified(status, body=None, headers=None):
+def classify(status, body=None, headers=None):
     content = body if isinstance(body, bytes) else b"" if body is None else json.dumps(body).encode()
     return classify_response(status, PROBLEM if headers is None else headers, content)
 
 
-def errors(*entries):
+def validation_error_body(*entries):
     return {"title": "One or more validation errors occurred.", "status": 400, "errors": list(entries)}
 
 
 BAD_NAME = {"field": "Name", "message": "Location Value: string not found."}
-CASE_7 = [
+STATUS_BODY_AND_CAUSE = [
     (400, {"title": "Vpc.Read.InvalidStatus", "detail": "Vpc is in state InCreation"}, Cause.NOT_READY),
-    (400, errors({"fieldName": "Status", "errorMessage": "Invalid status: Updating"}), Cause.NOT_READY),
-    (400, errors({"field": "status", "message": "Invalid status"}), Cause.NOT_READY),
-    (400, errors({"propertyName": "Status", "errorMessage": "Invalid status"}), Cause.NOT_READY),
+    (400, validation_error_body({"fieldName": "Status", "errorMessage": "Invalid status: Updating"}), Cause.NOT_READY),
+    (400, validation_error_body({"field": "status", "message": "Invalid status"}), Cause.NOT_READY),
+    (400, validation_error_body({"propertyName": "Status", "errorMessage": "Invalid status"}), Cause.NOT_READY),
     (400, {"title": "Bad Request", "errors": {"Status": ["Invalid status"]}}, Cause.NOT_READY),
-    (400, errors(BAD_NAME), Cause.SEMANTIC),
-    (400, errors({"fieldName": "Status", "errorMessage": "Invalid status"}, BAD_NAME), Cause.SEMANTIC),
+    (400, validation_error_body(BAD_NAME), Cause.SEMANTIC),
+    (400, validation_error_body({"fieldName": "Status", "errorMessage": "Invalid status"}, BAD_NAME), Cause.SEMANTIC),
     (400, {"title": "Bad Request", "errors": {"Tag": ["length must be at least 4"]}}, Cause.SEMANTIC),
-    (400, errors({}), Cause.SEMANTIC),
+    (400, validation_error_body({}), Cause.SEMANTIC),
     (400, {"title": "Bad Request", "detail": "BootVolume in use", "errors": []}, Cause.NOT_READY),
     (400, None, Cause.NOT_READY),
     (401, None, Cause.CREDENTIALS),
@@ -49,27 +49,27 @@ CASE_7 = [
     (409, {"title": "Conflict", "errors": [BAD_NAME]}, Cause.CONFLICT),
     (413, None, Cause.SEMANTIC),
     (422, None, Cause.SEMANTIC),
-    (422, errors(BAD_NAME), Cause.SEMANTIC),
+    (422, validation_error_body(BAD_NAME), Cause.SEMANTIC),
     (425, None, Cause.TECHNICAL),
     (429, None, Cause.THROTTLED),
     (418, None, Cause.TRANSIENT),
-    (500, errors(BAD_NAME), Cause.TECHNICAL),
+    (500, validation_error_body(BAD_NAME), Cause.TECHNICAL),
     (502, None, Cause.TECHNICAL),
     (302, None, Cause.TECHNICAL),
 ]
 
 
-@pytest.mark.parametrize(("status", "body", "cause"), CASE_7)
+@pytest.mark.parametrize(("status", "body", "cause"), STATUS_BODY_AND_CAUSE)
 @pytest.mark.field_case(7)
 def test_the_same_status_code_can_have_two_meanings(status, body, cause):
-    failure = classified(status, body)
+    failure = classify(status, body)
     assert failure.cause is cause
     assert failure.status == status
 
 
 @pytest.mark.field_case(7)
 def test_a_400_with_html_does_not_reject_the_request():
-    assert classified(400, b"<html><body>Bad gateway rule</body></html>", HTML).cause is Cause.NOT_READY
+    assert classify(400, b"<html><body>Bad gateway rule</body></html>", HTML).cause is Cause.NOT_READY
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def test_a_400_with_html_does_not_reject_the_request():
 )
 @pytest.mark.field_case(14)
 def test_only_a_404_from_the_api_itself_means_gone(body, headers, cause):
-    assert classified(404, body, headers).cause is cause
+    assert classify(404, body, headers).cause is cause
 
 
 def test_after_the_401_page_of_a_gateway_the_outcome_is_unknown() -> None:
@@ -98,7 +98,7 @@ def test_after_the_401_page_of_a_gateway_the_outcome_is_unknown() -> None:
     ("status", "sent"), [(400, False), (401, False), (404, False), (429, False), (408, True), (500, True), (302, True)]
 )
 def test_only_a_4xx_other_than_408_proves_that_the_request_failed(status, sent):
-    assert classified(status).sent is sent
+    assert classify(status).sent is sent
 
 
 SHAPES = [
@@ -124,23 +124,23 @@ SHAPES = [
 @pytest.mark.parametrize(("raw", "line"), SHAPES)
 @pytest.mark.field_case(35)
 def test_the_user_sees_the_errors_in_every_shape(raw, line):
-    failure = classified(400, {"title": "Bad Request", "detail": "look", "errors": raw, "traceId": TRACE})
+    failure = classify(400, {"title": "Bad Request", "detail": "look", "errors": raw, "traceId": TRACE})
     assert failure.detail == f"look | Validation: {line}"
     assert failure.text == f"Bad Request: look | Validation: {line} (HTTP 400, trace {TRACE})"
-    assert classified(400, {"title": "Bad Request", "errors": raw}).detail == f"Validation: {line}"
+    assert classify(400, {"title": "Bad Request", "errors": raw}).detail == f"Validation: {line}"
 
 
 @pytest.mark.field_case(35)
 def test_an_error_nested_in_another_object():
     body = {"error": {"title": "Bad Request", "errors": [BAD_NAME], "traceId": TRACE}}
-    failure = classified(400, body)
+    failure = classify(400, body)
     assert (failure.cause, failure.title, failure.trace) == (Cause.SEMANTIC, "Bad Request", TRACE)
     assert failure.detail == "Validation: Name: Location Value: string not found."
 
 
 @pytest.mark.field_case(35)
 def test_the_http_status_overrides_the_one_in_the_body():
-    failure = classified(503, {"title": "Bad Request", "status": 400, "errors": [BAD_NAME]})
+    failure = classify(503, {"title": "Bad Request", "status": 400, "errors": [BAD_NAME]})
     assert (failure.cause, failure.status) == (Cause.TECHNICAL, 503)
 
 
@@ -149,45 +149,45 @@ def test_only_the_visible_text_of_html_is_shown():
     page = (
         b"<html><head><style>b{}</style><title>502</title></head><body><h1>Bad&nbsp;Gateway</h1>\n<script>x()</script>"
     )
-    failure = classified(502, page, HTML)
+    failure = classify(502, page, HTML)
     assert failure.text == "Unknown API error: 502 Bad Gateway (HTTP 502)"
     assert (failure.title, failure.detail) == ("Unknown API error", "502 Bad Gateway")
 
 
 @pytest.mark.field_case(35)
 def test_plain_text_invalid_utf8_and_arrays():
-    assert classified(500, b"out of \xff order", {}).detail == "out of \ufffd order"
-    assert classified(400, b'["first", 2]', JSON).detail == '["first", 2]'
-    assert classified(500, b"", {}).text == "Unknown API error (HTTP 500)"
-    assert classified(400, b'\xef\xbb\xbf{"title": "Marked"}', JSON).title == "Marked"
+    assert classify(500, b"out of \xff order", {}).detail == "out of \ufffd order"
+    assert classify(400, b'["first", 2]', JSON).detail == '["first", 2]'
+    assert classify(500, b"", {}).text == "Unknown API error (HTTP 500)"
+    assert classify(400, b'\xef\xbb\xbf{"title": "Marked"}', JSON).title == "Marked"
 
 
 @pytest.mark.field_case(35)
 def test_a_body_of_two_megabytes_keeps_the_field_and_the_trace():
     body = {"title": "T" * 2_000_000, "detail": "d" * 2_000_000, "errors": [BAD_NAME], "traceId": TRACE}
-    failure = classified(400, body)
+    failure = classify(400, body)
     assert len(failure.text) <= 1024
     assert "Name: Location Value: string not found." in failure.text
     assert failure.text.endswith(f"(HTTP 400, trace {TRACE})")
-    assert len(classified(500, b"<" * 2_000_000, HTML).text) <= 1024
-    assert classified(400, b"[" * 200_000, JSON).cause is Cause.NOT_READY
-    assert classified(400, b'{"a":' * 200_000, JSON).cause is Cause.NOT_READY
+    assert len(classify(500, b"<" * 2_000_000, HTML).text) <= 1024
+    assert classify(400, b"[" * 200_000, JSON).cause is Cause.NOT_READY
+    assert classify(400, b'{"a":' * 200_000, JSON).cause is Cause.NOT_READY
 
 
 @pytest.mark.field_case(36)
 def test_a_problem_with_the_account_is_not_an_error_in_the_spec():
     entry = {"field": "Ecommerce.SubscriptionServices.OrderId", "message": "invalid"}
-    failure = classified(400, errors(entry))
+    failure = classify(400, validation_error_body(entry))
     assert failure.cause is Cause.ACCOUNT
     assert "Ecommerce.SubscriptionServices.OrderId: invalid" in failure.text
-    assert classified(400, errors(entry, BAD_NAME)).cause is Cause.SEMANTIC
-    assert classified(402).cause is Cause.TRANSIENT
+    assert classify(400, validation_error_body(entry, BAD_NAME)).cause is Cause.SEMANTIC
+    assert classify(402).cause is Cause.TRANSIENT
 
 
 @pytest.mark.field_case(85)
 def test_control_characters_and_line_breaks_are_removed():
     detail = 'in\x1b[31mred\x1b[0m\n{"level":"error"}\r\n\t %s {0} \x00\u202e\ud800 \x1b]0;title\x07end' + "x" * 100_000
-    failure = classified(400, {"title": "a\nb", "detail": detail})
+    failure = classify(400, {"title": "a\nb", "detail": detail})
     assert failure.title == "a b"
     assert failure.detail.startswith('inred {"level":"error"} %s {0} endxxx')
     assert len(failure.detail) == 1024
@@ -239,7 +239,7 @@ def test_an_exception_without_text_is_shown_by_its_class():
     assert connection_failure(ReadError(""), "api.example").text == "the request to api.example failed: ReadError"
 
 
-JSONISH = st.recursive(
+JSON_VALUES = st.recursive(
     st.none() | st.booleans() | st.integers() | st.floats() | st.text(),
     lambda inner: (
         st.lists(inner) | st.dictionaries(st.sampled_from(["errors", "title", "field", "error"]) | st.text(), inner)
@@ -249,7 +249,7 @@ JSONISH = st.recursive(
 
 @given(
     status=st.integers(300, 599),
-    body=st.binary() | JSONISH.map(lambda value: json.dumps(value).encode()),
+    body=st.binary() | JSON_VALUES.map(lambda value: json.dumps(value).encode()),
     headers=st.dictionaries(st.sampled_from(["content-type", "retry-after", "date"]), st.text()),
 )
 def test_every_response_can_be_classified(status, body, headers):

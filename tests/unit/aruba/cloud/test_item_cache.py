@@ -9,142 +9,152 @@ from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Reading
-from tests.unit.aruba.cloud.script import HTML, NOT_FOUND, P1, PROBLEM, VPCS, Reply, World, row, shelf
+from tests.unit.aruba.cloud.harness import (
+    HTML,
+    NOT_FOUND,
+    PROBLEM,
+    PROJECT_PATH,
+    VPCS,
+    CloudHarness,
+    Reply,
+    resource_json,
+    vpc_collection,
+)
 
-MANY = [f"v{n}" for n in range(250)]
-GONE = Reply(404, NOT_FOUND, PROBLEM)
-EMPTY = Reply(200, {"total": 0, "values": []})
+VPC_IDS = [f"v{n}" for n in range(250)]
+NOT_FOUND_REPLY = Reply(404, NOT_FOUND, PROBLEM)
+EMPTY_LIST = Reply(200, {"total": 0, "values": []})
 
 
-def routes(**answers):
+def routes(**responses):
     """Returns a handler with a response for each path; the default is an empty list."""
-    paths = {f"{VPCS}/v1": "item", VPCS: "listing", P1: "project", "/projects": "projects"}
-    return lambda asked: answers.get(paths.get(asked.path, ""), EMPTY)
+    paths = {f"{VPCS}/v1": "item", VPCS: "listing", PROJECT_PATH: "project", "/projects": "projects"}
+    return lambda request: responses.get(paths.get(request.path, ""), EMPTY_LIST)
 
 
 async def test_many_reads_from_one_collection_share_one_listing():
-    world = World(shelf(MANY[:80]))
-    world.net.latency = 0.2
-    point = world.ago(1)
-    readings = await asyncio.gather(*(world.item(name, point) for name in MANY[:80]))
-    assert [reading.live for reading in readings] == [Live(row(name)) for name in MANY[:80]]
-    assert (world.api.count(), world.api.count("GET", VPCS)) == (1, 1)
+    harness = CloudHarness(vpc_collection(VPC_IDS[:80]))
+    harness.net.latency = 0.2
+    since = harness.ago(1)
+    readings = await asyncio.gather(*(harness.get(name, since) for name in VPC_IDS[:80]))
+    assert [reading.live for reading in readings] == [Live(resource_json(name)) for name in VPC_IDS[:80]]
+    assert (harness.api.count(), harness.api.count("GET", VPCS)) == (1, 1)
 
 
 @pytest.mark.parametrize("broken", [Reply(500), Reply(403, {}, PROBLEM), Reply(200, "<html>", HTML)])
 async def test_if_the_collection_cannot_be_listed_the_resource_is_read_by_id(broken):
-    world = World(routes(item=Reply(200, row("v1")), listing=broken))
-    assert (await world.item("v1", world.ago())).live == Live(row("v1"))
+    harness = CloudHarness(routes(item=Reply(200, resource_json("v1")), listing=broken))
+    assert (await harness.get("v1", harness.ago())).live == Live(resource_json("v1"))
 
 
 async def test_if_no_read_works_the_failure_of_the_listing_is_reported():
-    world = World(routes(item=Reply(500), listing=Reply(403, {}, PROBLEM)))
-    failure = await world.item("v1", world.ago())
+    harness = CloudHarness(routes(item=Reply(500), listing=Reply(403, {}, PROBLEM)))
+    failure = await harness.get("v1", harness.ago())
     assert isinstance(failure, Failure)
     assert failure.cause is Cause.FORBIDDEN
 
 
 async def test_a_throttled_listing_is_not_followed_by_another_request():
-    world = World(routes(item=Reply(200, row("v1")), listing=Reply(429)))
-    failure = await world.item("v1", world.ago())
+    harness = CloudHarness(routes(item=Reply(200, resource_json("v1")), listing=Reply(429)))
+    failure = await harness.get("v1", harness.ago())
     assert isinstance(failure, Failure)
-    assert world.api.count("GET", f"{VPCS}/v1") == 0
+    assert harness.api.count("GET", f"{VPCS}/v1") == 0
 
 
 async def test_a_resource_missing_from_a_listing_is_reported_as_not_seen():
-    world = World(shelf(["v1"]))
-    assert await world.item("v2", world.ago()) == Reading(None, world.clock.now())
-    assert world.api.count() == 1
+    harness = CloudHarness(vpc_collection(["v1"]))
+    assert await harness.get("v2", harness.ago()) == Reading(None, harness.clock.now())
+    assert harness.api.count() == 1
 
 
 async def test_a_few_reads_from_a_long_collection_use_a_get_for_each_id():
-    world = World(shelf(MANY))
-    assert (await world.item("v1", world.ago())).live == Live(row("v1"))
-    assert world.api.count() == 3  # the number of pages is not known yet, so it reads a listing
+    harness = CloudHarness(vpc_collection(VPC_IDS))
+    assert (await harness.get("v1", harness.ago())).live == Live(resource_json("v1"))
+    assert harness.api.count() == 3  # the number of pages is not known yet, so it reads a listing
     await asyncio.sleep(60)
-    point = world.ago()
+    since = harness.ago()
     for name in ("v1", "v1", "v2", "v9"):
-        assert (await world.item(name, point)).live == Live(row(name))
-    assert [world.api.count("GET", f"{VPCS}/{name}") for name in ("v1", "v2", "v9")] == [1, 1, 0]
-    assert world.api.count("GET", VPCS) == 6  # for the third ID, a listing of three pages is no longer more expensive
-    for name in MANY:
-        await world.item(name, point)
-    assert world.api.count() == 8
+        assert (await harness.get(name, since)).live == Live(resource_json(name))
+    assert [harness.api.count("GET", f"{VPCS}/{name}") for name in ("v1", "v2", "v9")] == [1, 1, 0]
+    assert harness.api.count("GET", VPCS) == 6  # for the third ID, a listing of three pages is no longer more expensive
+    for name in VPC_IDS:
+        await harness.get(name, since)
+    assert harness.api.count() == 8
 
 
 async def test_later_callers_reuse_a_recent_get():
-    world = World(shelf(["v1"]))
-    point = world.ago()
-    await world.item("v1", point, proof=True)
-    assert (await world.item("v1", point)).live == Live(row("v1"))
-    assert (await world.item("v1", point, proof=True)).live == Live(row("v1"))
-    assert world.api.count() == 1
+    harness = CloudHarness(vpc_collection(["v1"]))
+    since = harness.ago()
+    await harness.get("v1", since, proof=True)
+    assert (await harness.get("v1", since)).live == Live(resource_json("v1"))
+    assert (await harness.get("v1", since, proof=True)).live == Live(resource_json("v1"))
+    assert harness.api.count() == 1
     await asyncio.sleep(1)
-    await world.item("v1", world.ago(), proof=True)
-    assert world.api.count() == 2
+    await harness.get("v1", harness.ago(), proof=True)
+    assert harness.api.count() == 2
 
 
 async def test_parallel_reads_with_proof_share_one_get():
-    world = World(shelf(["v1"]))
-    world.net.latency = 0.2
-    point = world.ago()
-    readings = await asyncio.gather(*(world.item("v1", point, proof=True) for _ in range(20)))
-    assert {reading.started for reading in readings} == {point}
-    assert world.api.count() == 1
+    harness = CloudHarness(vpc_collection(["v1"]))
+    harness.net.latency = 0.2
+    since = harness.ago()
+    readings = await asyncio.gather(*(harness.get("v1", since, proof=True) for _ in range(20)))
+    assert {reading.started for reading in readings} == {since}
+    assert harness.api.count() == 1
 
 
 async def test_a_caller_does_not_join_a_get_that_started_too_early():
-    world = World(lambda asked: Reply(200, row("v1"), delay=1.0))
-    await world.cloud.reserve("t", world.deadline())
-    first = asyncio.create_task(world.item("v1", world.ago(), proof=True))
+    harness = CloudHarness(lambda request: Reply(200, resource_json("v1"), delay=1.0))
+    await harness.cloud.reserve("t", harness.deadline())
+    first = asyncio.create_task(harness.get("v1", harness.ago(), proof=True))
     await asyncio.sleep(0.5)
-    point = world.ago()
-    assert (await world.item("v1", point, proof=True)).started == point > (await first).started
-    assert world.api.count() == 2
+    since = harness.ago()
+    assert (await harness.get("v1", since, proof=True)).started == since > (await first).started
+    assert harness.api.count() == 2
 
 
 async def test_a_clock_set_back_does_not_make_a_cached_read_newer():
-    world = World(shelf(["v1"]))
-    assert (await world.item("v1", world.ago(), proof=True)).live is not None
-    world.clock.off = timedelta(minutes=-10)
-    world.api.handler = routes(item=GONE, project=Reply(200, row("p1")))
+    harness = CloudHarness(vpc_collection(["v1"]))
+    assert (await harness.get("v1", harness.ago(), proof=True)).live is not None
+    harness.clock.offset = timedelta(minutes=-10)
+    harness.api.handler = routes(item=NOT_FOUND_REPLY, project=Reply(200, resource_json("p1")))
     await asyncio.sleep(1)
-    assert await world.item("v1", world.ago(), proof=True) == Reading(None, world.clock.now())
+    assert await harness.get("v1", harness.ago(), proof=True) == Reading(None, harness.clock.now())
 
 
 async def test_a_clock_set_forward_does_not_make_a_cached_read_older():
-    world = World(shelf(["v1"]))
-    await world.item("v1", world.ago(), proof=True)
+    harness = CloudHarness(vpc_collection(["v1"]))
+    await harness.get("v1", harness.ago(), proof=True)
     await asyncio.sleep(20)
-    world.clock.off = timedelta(minutes=10)
-    assert (await world.item("v1", world.ago(30), proof=True)).started == world.ago(20)
-    assert world.api.count() == 1
+    harness.clock.offset = timedelta(minutes=10)
+    assert (await harness.get("v1", harness.ago(30), proof=True)).started == harness.ago(20)
+    assert harness.api.count() == 1
 
 
 @pytest.mark.field_case(40)
 async def test_ids_are_compared_without_regard_to_case():
-    world = World(shelf(["ABC1"]))
-    assert (await world.item("abc1", world.ago())).live == Live(row("ABC1"))
-    world.api.handler = lambda asked: Reply(200, row("ABC1"))
-    assert (await world.item("abc1", world.ago(), proof=True)).live == Live(row("ABC1"))
+    harness = CloudHarness(vpc_collection(["ABC1"]))
+    assert (await harness.get("abc1", harness.ago())).live == Live(resource_json("ABC1"))
+    harness.api.handler = lambda request: Reply(200, resource_json("ABC1"))
+    assert (await harness.get("abc1", harness.ago(), proof=True)).live == Live(resource_json("ABC1"))
 
 
-@pytest.mark.parametrize("answer", [GONE, Reply(404, None, {})])
-async def test_a_404_from_the_api_proves_absence_with_one_request(answer):
+@pytest.mark.parametrize("response", [NOT_FOUND_REPLY, Reply(404, None, {})])
+async def test_a_404_from_the_api_proves_absence_with_one_request(response):
     """The check of the project is a separate call."""
-    world = World(routes(item=answer))
-    assert await world.item("v1", world.ago(), proof=True) == Reading(None, world.clock.now())
-    assert [asked.path for asked in world.api.asked] == [f"{VPCS}/v1"]
+    harness = CloudHarness(routes(item=response))
+    assert await harness.get("v1", harness.ago(), proof=True) == Reading(None, harness.clock.now())
+    assert [request.path for request in harness.api.requests] == [f"{VPCS}/v1"]
 
 
 async def test_a_404_from_the_api_proves_the_absence_of_a_project():
-    world = World(routes(project=GONE))
-    assert await world.item("p1", world.ago(), proof=True, path="/projects") == Reading(None, world.clock.now())
-    assert [asked.path for asked in world.api.asked] == [P1]
+    harness = CloudHarness(routes(project=NOT_FOUND_REPLY))
+    assert await harness.get("p1", harness.ago(), proof=True, path="/projects") == Reading(None, harness.clock.now())
+    assert [request.path for request in harness.api.requests] == [PROJECT_PATH]
 
 
 @pytest.mark.parametrize(
-    ("answer", "cause"),
+    ("response", "cause"),
     [
         (Reply(404, b"<html>nothing here</html>", HTML), Cause.TECHNICAL),
         (Reply(404, {"message": "no Route matched"}), Cause.TECHNICAL),
@@ -154,46 +164,47 @@ async def test_a_404_from_the_api_proves_the_absence_of_a_project():
     ],
 )
 @pytest.mark.field_case(14)
-async def test_a_404_that_is_not_from_the_api_does_not_prove_absence(answer, cause):
-    world = World(lambda asked: answer)
+async def test_a_404_that_is_not_from_the_api_does_not_prove_absence(response, cause):
+    harness = CloudHarness(lambda request: response)
     for path, name in ((VPCS, "v1"), ("/projects", "p1")):
-        assert (await world.item(name, world.ago(), proof=True, path=path)).cause is cause
+        assert (await harness.get(name, harness.ago(), proof=True, path=path)).cause is cause
 
 
 @pytest.mark.parametrize("proof", [True, False])
 @pytest.mark.field_case(6)
 async def test_a_resource_in_the_state_deleted_is_gone(proof):
-    gone = row("v1") | {"status": {"state": "Deleted"}}
-    world = World(lambda asked: Reply(200, gone if asked.path != VPCS else {"total": 1, "values": [gone]}))
-    assert (await world.item("v1", world.ago(), proof=proof)).live is None
+    gone = resource_json("v1") | {"status": {"state": "Deleted"}}
+    harness = CloudHarness(lambda request: Reply(200, gone if request.path != VPCS else {"total": 1, "values": [gone]}))
+    assert (await harness.get("v1", harness.ago(), proof=proof)).live is None
 
 
 @pytest.mark.field_case(57)
 async def test_a_resource_in_the_state_deleting_still_exists():
-    world = World(routes(item=Reply(200, row("v1") | {"status": {"state": "Deleting"}})))
-    assert (await world.item("v1", world.ago(), proof=True)).live.state == "Deleting"
+    harness = CloudHarness(routes(item=Reply(200, resource_json("v1") | {"status": {"state": "Deleting"}})))
+    assert (await harness.get("v1", harness.ago(), proof=True)).live.state == "Deleting"
 
 
 @pytest.mark.parametrize(
-    "reply", [Reply(200), Reply(204, None, {}), Reply(200, []), Reply(200, {}), EMPTY, Reply(200, row("v2"))]
+    "reply",
+    [Reply(200), Reply(204, None, {}), Reply(200, []), Reply(200, {}), EMPTY_LIST, Reply(200, resource_json("v2"))],
 )
 async def test_a_response_without_the_requested_resource_is_a_failure(reply):
-    world = World(routes(item=reply))
-    assert (await world.item("v1", world.ago(), proof=True)).cause is Cause.TECHNICAL
+    harness = CloudHarness(routes(item=reply))
+    assert (await harness.get("v1", harness.ago(), proof=True)).cause is Cause.TECHNICAL
 
 
 async def test_failures_are_not_cached():
-    world = World(lambda asked: Reply(500))
-    point = world.ago()
-    assert isinstance(await world.item("v1", point, proof=True), Failure)
-    world.api.handler = shelf(["v1"])
-    assert (await world.item("v1", point, proof=True)).live == Live(row("v1"))
+    harness = CloudHarness(lambda request: Reply(500))
+    since = harness.ago()
+    assert isinstance(await harness.get("v1", since, proof=True), Failure)
+    harness.api.handler = vpc_collection(["v1"])
+    assert (await harness.get("v1", since, proof=True)).live == Live(resource_json("v1"))
 
 
 async def test_a_project_is_read_from_the_list_of_projects():
-    world = World(routes(projects=Reply(200, {"total": 1, "values": [row("p1")]})))
-    assert (await world.item("p1", world.ago(), path="/projects")).live == Live(row("p1"))
-    assert [asked.path for asked in world.api.asked] == ["/projects"]
+    harness = CloudHarness(routes(projects=Reply(200, {"total": 1, "values": [resource_json("p1")]})))
+    assert (await harness.get("p1", harness.ago(), path="/projects")).live == Live(resource_json("p1"))
+    assert [request.path for request in harness.api.requests] == ["/projects"]
 
 
 async def test_a_reading_names_the_account() -> None:

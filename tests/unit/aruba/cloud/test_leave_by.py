@@ -1,4 +1,4 @@
-"""A write is sent before `leave_by` or not at all, because its fence is valid only until then (protocol §5)."""
+"""A write is sent before the time `leave_by` or not at all. Later, another replica may send its own create."""
 
 import asyncio
 from unittest.mock import Mock
@@ -9,23 +9,23 @@ from hooks.aruba.cloud import session
 from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.live import Live
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectTimeout
-from tests.unit.aruba.cloud.script import Reply, World
+from tests.unit.aruba.cloud.harness import CloudHarness, Reply
 
-HELD_UP = "the request was delayed for too long and was not sent"
+DELAYED_MESSAGE = "the request was delayed for too long and was not sent"
 
 
 def assert_not_sent_in_time(failure):
-    assert (failure.cause, failure.sent, failure.retry_after, failure.text) == (Cause.BUSY, False, 1.0, HELD_UP)
+    assert (failure.cause, failure.sent, failure.retry_after, failure.text) == (Cause.BUSY, False, 1.0, DELAYED_MESSAGE)
 
 
 async def test_a_create_is_not_repeated_after_a_401():
-    """It may have had an effect all the same. The token is replaced, so that the next pass can try again."""
-    world = World(lambda asked: Reply(401 if asked.bearer == "token-1" else 201, {}, delay=1.0))
-    await world.cloud.reserve("t", world.deadline())
-    failure = await world.send(seconds=20.0, leave_within=5.0)
+    """The create may have had an effect. The token is replaced, so that the next pass can try again."""
+    harness = CloudHarness(lambda request: Reply(401 if request.bearer_token == "token-1" else 201, {}, delay=1.0))
+    await harness.cloud.reserve("t", harness.deadline())
+    failure = await harness.send(seconds=20.0, leave_within=5.0)
     assert failure.cause is Cause.CREDENTIALS
-    assert (world.api.count(), world.login.count()) == (1, 2)
-    assert await world.send(seconds=20.0, leave_within=5.0) == Live({})
+    assert (harness.api.count(), harness.login.count()) == (1, 2)
+    assert await harness.send(seconds=20.0, leave_within=5.0) == Live({})
 
 
 @pytest.mark.parametrize("meanwhile", ["no token", "no connection", "another key", "no key"])
@@ -35,131 +35,131 @@ async def test_no_later_failure_hides_that_a_create_got_a_401(meanwhile, body):
 
     def refuse(_asked):
         if meanwhile == "no token":
-            world.keycloak.override = Reply(503)
+            harness.keycloak.override = Reply(503)
         elif meanwhile == "no connection":
-            world.net.cut("login")
+            harness.net.cut("login")
         else:
-            world.keycloak.clients["id-2"] = "secret-2"
-            world.pair = ("id-2", "secret-2") if meanwhile == "another key" else ("", "")
+            harness.keycloak.clients["id-2"] = "secret-2"
+            harness.credentials = ("id-2", "secret-2") if meanwhile == "another key" else ("", "")
         return Reply(401, body)
 
-    world = World(refuse)
-    failure = await world.send(leave_within=5.0)
-    assert (world.api.count(), failure.status) == (1, 401)
+    harness = CloudHarness(refuse)
+    failure = await harness.send(leave_within=5.0)
+    assert (harness.api.count(), failure.status) == (1, 401)
     assert failure.sent or failure.unexplained
 
 
 @pytest.mark.parametrize(("entry", "waits"), [({"message": "exists"}, True), ("exists", True), ({"field": "a"}, False)])
 async def test_only_a_faulty_field_explains_a_refusal(entry, waits):
-    world = World(lambda asked: Reply(409, {"title": "Conflict", "errors": [entry]}))
-    assert (await world.send(leave_within=5.0)).unexplained is waits
+    harness = CloudHarness(lambda request: Reply(409, {"title": "Conflict", "errors": [entry]}))
+    assert (await harness.send(leave_within=5.0)).unexplained is waits
 
 
 async def test_a_refusal_that_is_cut_off_may_be_that_of_a_gateway():
-    world = World(lambda asked: Reply(403, b"Request blocked", cut="body"))
-    sending = asyncio.create_task(world.send(leave_within=5.0))
+    harness = CloudHarness(lambda request: Reply(403, b"Request blocked", cut="body"))
+    sending = asyncio.create_task(harness.send(leave_within=5.0))
     await asyncio.sleep(1)
-    world.net.cut("cloud")
+    harness.net.cut("cloud")
     assert (await sending).sent
 
 
 async def test_a_page_with_an_impossible_character_reference_leaves_the_result_unknown():
-    world = World(lambda asked: Reply(504, b"<p>&#" + b"1" * 5000))
-    failure = await world.send(leave_within=5.0)
+    harness = CloudHarness(lambda request: Reply(504, b"<p>&#" + b"1" * 5000))
+    failure = await harness.send(leave_within=5.0)
     assert (failure.status, failure.sent) == (504, True)
 
 
 async def test_a_fault_after_the_request_is_not_taken_for_an_invalid_path(monkeypatch):
     monkeypatch.setattr(session, "to_failure", Mock(side_effect=ValueError("a bug")))
     with pytest.raises(ValueError, match="a bug"):
-        await World(lambda asked: Reply(504)).send(leave_within=5.0)
+        await CloudHarness(lambda request: Reply(504)).send(leave_within=5.0)
 
 
 async def test_the_response_may_arrive_after_leave_by():
-    world = World(lambda asked: Reply(201, {}, delay=6.0))
-    assert await world.send(leave_within=1.0) == Live({})
+    harness = CloudHarness(lambda request: Reply(201, {}, delay=6.0))
+    assert await harness.send(leave_within=1.0) == Live({})
 
 
 @pytest.mark.parametrize(("delay", "sent"), [(3.0, 0), (1.0, 1)])
 async def test_a_write_is_not_sent_if_its_token_arrives_too_late(delay, sent):
-    world = World()
-    world.keycloak.delay = delay
-    answer = await world.send(leave_within=2.0)
-    assert world.api.count() == sent
+    harness = CloudHarness()
+    harness.keycloak.delay = delay
+    response = await harness.send(leave_within=2.0)
+    assert harness.api.count() == sent
     if sent:
-        assert answer == Live({})
+        assert response == Live({})
     else:
-        assert_not_sent_in_time(answer)
+        assert_not_sent_in_time(response)
 
 
 async def test_a_write_is_not_sent_if_its_credential_arrives_too_late():
-    class Slow:
+    class SlowCredentials:
         async def get_credential(self, tenant, seconds):
             await asyncio.sleep(3.0)
             return await source.get_credential(tenant, seconds)
 
-    world = World()
-    source = world.cloud._credentials
-    world.cloud = world.made(Slow())
-    assert_not_sent_in_time(await world.send(leave_within=2.0))
-    assert world.api.count() == 0
+    harness = CloudHarness()
+    source = harness.cloud._credentials
+    harness.cloud = harness.new_client(SlowCredentials())
+    assert_not_sent_in_time(await harness.send(leave_within=2.0))
+    assert harness.api.count() == 0
 
 
 async def test_a_write_is_not_sent_if_the_rate_limit_delays_it_too_long():
-    world = World(rate=1.0)
-    await world.send()
-    assert_not_sent_in_time(await world.send(leave_within=0.5))
-    assert world.api.count() == 1
+    harness = CloudHarness(rate=1.0)
+    await harness.send()
+    assert_not_sent_in_time(await harness.send(leave_within=0.5))
+    assert harness.api.count() == 1
 
 
 async def test_a_write_that_gives_up_waiting_frees_its_slot():
-    world = World(lambda asked: Reply(201, {}, delay=1.5), flight=1)
-    first = asyncio.create_task(world.send())
+    harness = CloudHarness(lambda request: Reply(201, {}, delay=1.5), max_in_flight=1)
+    first = asyncio.create_task(harness.send())
     await asyncio.sleep(0.1)
-    assert_not_sent_in_time(await world.send(leave_within=1.0))
+    assert_not_sent_in_time(await harness.send(leave_within=1.0))
     assert await first == Live({})
-    assert await world.send(leave_within=1.0) == Live({})
-    assert world.api.count() == 2
+    assert await harness.send(leave_within=1.0) == Live({})
+    assert harness.api.count() == 2
 
 
-class Unreachable(AsyncBaseTransport):
+class ConnectTimeoutTransport(AsyncBaseTransport):
     """A transport whose connections to the API all time out."""
 
     def __init__(self, inner):
         self.inner = inner
-        self.allowed = []
+        self.timeouts = []
 
     async def handle_async_request(self, request):
         if request.url.host != "cloud":
             return await self.inner.handle_async_request(request)
         times = request.extensions["timeout"]
-        self.allowed.append((times["pool"], times["connect"]))
+        self.timeouts.append((times["pool"], times["connect"]))
         await asyncio.sleep(times["connect"])
         raise ConnectTimeout("no connection")
 
 
-def unreachable():
-    world = World()
-    transport = Unreachable(world.net)
-    world.http = AsyncClient(transport=transport)
-    world.cloud = world.made(world.cloud._credentials)
-    return world, transport
+def harness_without_connections():
+    harness = CloudHarness()
+    transport = ConnectTimeoutTransport(harness.net)
+    harness.http = AsyncClient(transport=transport)
+    harness.cloud = harness.new_client(harness.cloud._credentials)
+    return harness, transport
 
 
 async def test_connect_timeouts_end_before_leave_by():
-    world, transport = unreachable()
-    failure = await world.send(seconds=20.0, leave_within=3.0)
+    harness, transport = harness_without_connections()
+    failure = await harness.send(seconds=20.0, leave_within=3.0)
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
-    assert transport.allowed == [(1.0, 1.0), pytest.approx((2 / 3, 2 / 3))]
+    assert transport.timeouts == [(1.0, 1.0), pytest.approx((2 / 3, 2 / 3))]
 
 
 async def test_without_leave_by_the_connect_timeouts_are_the_default_ones():
-    world, transport = unreachable()
-    await world.send(seconds=20.0)
-    assert transport.allowed == [(2.0, 5.0), (2.0, 5.0)]
+    harness, transport = harness_without_connections()
+    await harness.send(seconds=20.0)
+    assert transport.timeouts == [(2.0, 5.0), (2.0, 5.0)]
 
 
 async def test_a_failed_connection_is_not_retried_after_leave_by():
-    world, transport = unreachable()
-    assert_not_sent_in_time(await world.send(seconds=20.0, leave_within=0.05))
-    assert len(transport.allowed) == 1
+    harness, transport = harness_without_connections()
+    assert_not_sent_in_time(await harness.send(seconds=20.0, leave_within=0.05))
+    assert len(transport.timeouts) == 1

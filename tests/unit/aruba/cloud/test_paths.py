@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from hooks.aruba.cloud import paths
 from hooks.common.http import URL
 
-BAD = [
+INVALID_IDS = [
     "",
     ".",
     "..",
@@ -26,17 +26,17 @@ BAD = [
     "é",
     "a;b",
 ]
-GOOD = st.from_regex(r"[A-Za-z0-9_-][A-Za-z0-9._~-]{0,30}", fullmatch=True)
+VALID_IDS = st.from_regex(r"[A-Za-z0-9_-][A-Za-z0-9._~-]{0,30}", fullmatch=True)
 
 
-@pytest.mark.parametrize("bad", BAD)
+@pytest.mark.parametrize("bad", INVALID_IDS)
 @pytest.mark.field_case(9)
 def test_an_invalid_id_raises(bad):
     with pytest.raises(ValueError, match="is not valid in the path"):
         paths.item_path("/projects", bad)
 
 
-@pytest.mark.parametrize("bad", [bad for bad in BAD if bad != "a/b"])
+@pytest.mark.parametrize("bad", [bad for bad in INVALID_IDS if bad != "a/b"])
 @pytest.mark.field_case(9)
 def test_a_path_with_an_invalid_segment_raises(bad):
     with pytest.raises(ValueError, match="path"):
@@ -60,7 +60,7 @@ def test_an_accepted_id_becomes_one_unchanged_segment_of_the_url(text):
     assert (url.host, url.query, url.fragment) == ("api.example", b"", "")
 
 
-@given(st.lists(GOOD, min_size=1))
+@given(st.lists(VALID_IDS, min_size=1))
 def test_plain_segments_are_accepted(parts):
     path = "/" + "/".join(parts)
     assert paths.validate(path) == path

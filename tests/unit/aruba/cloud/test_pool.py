@@ -44,8 +44,8 @@ class Server:
 @pytest.mark.real_time
 @pytest.mark.field_case(88)
 async def test_the_pool_still_works_after_many_cancelled_calls():
-    there = Server()
-    server = await asyncio.start_server(there.handle, "127.0.0.1", 0)
+    responder = Server()
+    server = await asyncio.start_server(responder.handle, "127.0.0.1", 0)
     base = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
     clock = SystemClock()
     async with AsyncClient(limits=PoolLimits(max_connections=10)) as http:
@@ -56,14 +56,14 @@ async def test_the_pool_still_works_after_many_cancelled_calls():
             return cloud.write("t", Call("PUT", "/projects/p1", {}), Deadline(clock.monotonic() + 8))
 
         for turn in range(300):
-            one = asyncio.create_task(call())
+            task = asyncio.create_task(call())
             for _ in range(turn % 13):  # cancels before connecting, while connecting, or during the response
                 await asyncio.sleep(0)
-            one.cancel()
-            await asyncio.gather(one, return_exceptions=True)
-        answers = await asyncio.gather(*(call() for _ in range(10)))
+            task.cancel()
+            await asyncio.gather(task, return_exceptions=True)
+        responses = await asyncio.gather(*(call() for _ in range(10)))
         await cloud.drain(5)
-    await asyncio.gather(*there.handlers)
+    await asyncio.gather(*responder.handlers)
     server.close()
     await server.wait_closed()
-    assert all(isinstance(answer, Live) for answer in answers), answers
+    assert all(isinstance(response, Live) for response in responses), responses

@@ -1,4 +1,4 @@
-"""The check of the project after a 404: it exists, others do, or nothing is visible (protocol §7.3, cases 14, 55)."""
+"""The check of the project after a 404: it exists, others do, or nothing is visible (protocol §7.3)."""
 
 from __future__ import annotations
 
@@ -9,45 +9,57 @@ import pytest
 
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call, ProjectVisibility
-from tests.unit.aruba.cloud.script import CREATE, HTML, NOT_FOUND, P1, PROBLEM, VPCS, Reply, World, row
+from tests.unit.aruba.cloud.harness import (
+    CREATE,
+    HTML,
+    NOT_FOUND,
+    PROBLEM,
+    PROJECT_PATH,
+    VPCS,
+    CloudHarness,
+    Reply,
+    resource_json,
+)
 
 PROJECTS = "/projects"
-GONE = Reply(404, NOT_FOUND, PROBLEM)
-EMPTY = Reply(200, {"total": 0, "values": []})
+NOT_FOUND_REPLY = Reply(404, NOT_FOUND, PROBLEM)
+EMPTY_LIST = Reply(200, {"total": 0, "values": []})
 FORBIDDEN = Reply(403, {"title": "Forbidden"})
 SIGN_IN = Reply(200, b"<html>sign in</html>", HTML)
-THERE = Reply(200, row("p1"))
-NOTHING = {
-    "an empty list": EMPTY,
+PROJECT_FOUND = Reply(200, resource_json("p1"))
+EMPTY_LIST_REPLIES = {
+    "an empty list": EMPTY_LIST,
     "a list without a total": Reply(200, {"values": None}),
     "no content": Reply(204, None, {}),
-    "a 404": GONE,
+    "a 404": NOT_FOUND_REPLY,
     "a bare 404": Reply(404, None, {}),
 }
 """All responses that mean an empty list (api §5.1)."""
 
 
-def listed(*names: str, total: int | None = None) -> Reply:
-    return Reply(200, {"total": len(names) if total is None else total, "values": [row(name) for name in names]})
+def list_reply(*names: str, total: int | None = None) -> Reply:
+    return Reply(
+        200, {"total": len(names) if total is None else total, "values": [resource_json(name) for name in names]}
+    )
 
 
-def cloud(project: Reply = GONE, projects: Reply = EMPTY, **others: Reply) -> World:
+def harness_with(project: Reply = NOT_FOUND_REPLY, projects: Reply = EMPTY_LIST, **others: Reply) -> CloudHarness:
     """A cloud with these responses for the project and the list of projects; `others` by path or method."""
-    answers = {P1: project, PROJECTS: projects, **others}
-    return World(lambda asked: answers.get(asked.method) or answers.get(asked.path, GONE))
+    responses = {PROJECT_PATH: project, PROJECTS: projects, **others}
+    return CloudHarness(lambda request: responses.get(request.method) or responses.get(request.path, NOT_FOUND_REPLY))
 
 
-async def visibility(world: World, path: str = VPCS, name: str = "v1", age: float = 0.0) -> Any:
-    return await world.cloud.project_visibility("t", path, name, world.ago(age), world.deadline())
+async def visibility(harness: CloudHarness, path: str = VPCS, name: str = "v1", age: float = 0.0) -> Any:
+    return await harness.cloud.project_visibility("t", path, name, harness.ago(age), harness.deadline())
 
 
-def paths(world: World) -> list[str]:
-    return [asked.path for asked in world.api.asked]
+def requested_paths(harness: CloudHarness) -> list[str]:
+    return [request.path for request in harness.api.requests]
 
 
-def comparable(answer: Any) -> Any:
+def comparable(response: Any) -> Any:
     """The result as the tables below write it: a `ProjectVisibility`, or cause and text of a failure."""
-    return (answer.cause, answer.text) if isinstance(answer, Failure) else answer
+    return (response.cause, response.text) if isinstance(response, Failure) else response
 
 
 class Case(NamedTuple):
@@ -59,255 +71,275 @@ class Case(NamedTuple):
     calls: list[str]
 
 
-LISTED = (Cause.TECHNICAL, "the Aruba API lists project p1 but returns 404 for it")
-UNRELIABLE = (Cause.TECHNICAL, "project p1 was not found, and the list of projects is incomplete")
-NO_LIST = (Cause.TECHNICAL, "the response to a list request (HTTP 200) is not a list")
-NO_RIGHT = (Cause.FORBIDDEN, "Forbidden (HTTP 403)")
-IN_TROUBLE = (Cause.TECHNICAL, "Unknown API error (HTTP 500)")
+LISTED_BUT_404 = (Cause.TECHNICAL, "the Aruba API lists project p1 but returns 404 for it")
+"""This and the following constants are the cause and the text of an expected failure."""
+INCOMPLETE_LIST = (Cause.TECHNICAL, "project p1 was not found, and the list of projects is incomplete")
+NOT_A_LIST = (Cause.TECHNICAL, "the response to a list request (HTTP 200) is not a list")
+NO_PERMISSION = (Cause.FORBIDDEN, "Forbidden (HTTP 403)")
+SERVER_ERROR = (Cause.TECHNICAL, "Unknown API error (HTTP 500)")
 LISTS = {
-    "the project is listed": (listed("p1"), LISTED, 1),
-    "the project is listed among others": (listed("p2", "p1"), LISTED, 1),
-    "the ID is listed in upper case": (listed("P1"), LISTED, 1),
-    "fewer rows than `total`": (listed("p2", total=5), UNRELIABLE, 6),
-    "a forbidden list": (FORBIDDEN, NO_RIGHT, 1),
-    "a list with status 500": (Reply(500), IN_TROUBLE, 1),
+    "the project is listed": (list_reply("p1"), LISTED_BUT_404, 1),
+    "the project is listed among others": (list_reply("p2", "p1"), LISTED_BUT_404, 1),
+    "the ID is listed in upper case": (list_reply("P1"), LISTED_BUT_404, 1),
+    "fewer rows than `total`": (list_reply("p2", total=5), INCOMPLETE_LIST, 6),
+    "a forbidden list": (FORBIDDEN, NO_PERMISSION, 1),
+    "a list with status 500": (Reply(500), SERVER_ERROR, 1),
     "a list with status 503": (Reply(503), (Cause.TECHNICAL, "Unknown API error (HTTP 503)"), 2),
-    "a login page": (SIGN_IN, NO_LIST, 1),
-    "a response without a list": (Reply(200, row("p1")), NO_LIST, 1),
+    "a login page": (SIGN_IN, NOT_A_LIST, 1),
+    "a response without a list": (Reply(200, resource_json("p1")), NOT_A_LIST, 1),
 }
 """The response for the list of projects, the expected result if the project is missing, and the number of requests."""
 CASES = {
-    "the project is found": Case(THERE, FORBIDDEN, ProjectVisibility.PROJECT_EXISTS, [P1, f"{VPCS}/v1"]),
-    "others are listed": Case(GONE, listed("p2"), ProjectVisibility.PROJECT_GONE, [P1, PROJECTS]),
+    "the project is found": Case(
+        PROJECT_FOUND, FORBIDDEN, ProjectVisibility.PROJECT_EXISTS, [PROJECT_PATH, f"{VPCS}/v1"]
+    ),
+    "others are listed": Case(
+        NOT_FOUND_REPLY, list_reply("p2"), ProjectVisibility.PROJECT_GONE, [PROJECT_PATH, PROJECTS]
+    ),
     "a 404 without a body, others are listed": Case(
-        Reply(404, None, {}), listed("p2", "p3"), ProjectVisibility.PROJECT_GONE, [P1, PROJECTS]
+        Reply(404, None, {}), list_reply("p2", "p3"), ProjectVisibility.PROJECT_GONE, [PROJECT_PATH, PROJECTS]
     ),
     "the project is in the state Deleted": Case(
-        Reply(200, row("p1") | {"status": {"state": "Deleted"}}),
-        listed("p2"),
+        Reply(200, resource_json("p1") | {"status": {"state": "Deleted"}}),
+        list_reply("p2"),
         ProjectVisibility.PROJECT_GONE,
-        [P1, PROJECTS],
+        [PROJECT_PATH, PROJECTS],
     ),
-    **{word: Case(GONE, reply, ProjectVisibility.NOTHING_VISIBLE, [P1, PROJECTS]) for word, reply in NOTHING.items()},
-    **{word: Case(GONE, reply, said, [P1] + [PROJECTS] * calls) for word, (reply, said, calls) in LISTS.items()},
-    "the project is forbidden": Case(FORBIDDEN, EMPTY, NO_RIGHT, [P1]),
-    "the project returns status 500": Case(Reply(500), EMPTY, IN_TROUBLE, [P1]),
+    **{
+        case_name: Case(NOT_FOUND_REPLY, reply, ProjectVisibility.NOTHING_VISIBLE, [PROJECT_PATH, PROJECTS])
+        for case_name, reply in EMPTY_LIST_REPLIES.items()
+    },
+    **{
+        case_name: Case(NOT_FOUND_REPLY, reply, result, [PROJECT_PATH] + [PROJECTS] * calls)
+        for case_name, (reply, result, calls) in LISTS.items()
+    },
+    "the project is forbidden": Case(FORBIDDEN, EMPTY_LIST, NO_PERMISSION, [PROJECT_PATH]),
+    "the project returns status 500": Case(Reply(500), EMPTY_LIST, SERVER_ERROR, [PROJECT_PATH]),
     "a 404 in HTML": Case(
-        Reply(404, b"<html>no</html>", HTML), EMPTY, (Cause.TECHNICAL, "Unknown API error: no (HTTP 404)"), [P1]
+        Reply(404, b"<html>no</html>", HTML),
+        EMPTY_LIST,
+        (Cause.TECHNICAL, "Unknown API error: no (HTTP 404)"),
+        [PROJECT_PATH],
     ),
     "another project is returned": Case(
-        Reply(200, row("p2")),
-        EMPTY,
-        (Cause.TECHNICAL, f"the response to GET {P1} (HTTP 200) does not contain this resource"),
-        [P1],
+        Reply(200, resource_json("p2")),
+        EMPTY_LIST,
+        (Cause.TECHNICAL, f"the response to GET {PROJECT_PATH} (HTTP 200) does not contain this resource"),
+        [PROJECT_PATH],
     ),
 }
 
 
-@pytest.mark.parametrize("word", CASES)
+@pytest.mark.parametrize("case_name", CASES)
 @pytest.mark.field_case(14)
-async def test_what_is_visible_after_a_404_for_a_resource(word: str) -> None:
-    case = CASES[word]
-    world = cloud(case.project, case.projects)
-    assert comparable(await visibility(world)) == case.expected
-    assert paths(world) == case.calls
+async def test_what_is_visible_after_a_404_for_a_resource(case_name: str) -> None:
+    case = CASES[case_name]
+    harness = harness_with(case.project, case.projects)
+    assert comparable(await visibility(harness)) == case.expected
+    assert requested_paths(harness) == case.calls
 
 
-@pytest.mark.parametrize("word", LISTS)
+@pytest.mark.parametrize("case_name", LISTS)
 @pytest.mark.field_case(14)
-async def test_for_a_project_the_list_of_projects_must_respond(word: str) -> None:
-    projects, expected, calls = LISTS[word]
-    world = cloud(THERE, projects)
-    assert comparable(await visibility(world, PROJECTS, "p1")) == expected
-    assert paths(world) == [PROJECTS] * calls
+async def test_for_a_project_the_list_of_projects_must_respond(case_name: str) -> None:
+    projects, expected, calls = LISTS[case_name]
+    harness = harness_with(PROJECT_FOUND, projects)
+    assert comparable(await visibility(harness, PROJECTS, "p1")) == expected
+    assert requested_paths(harness) == [PROJECTS] * calls
 
 
 async def test_for_a_missing_project_other_projects_are_listed() -> None:
-    world = cloud(projects=listed("p2"))
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS
-    assert paths(world) == [PROJECTS]
+    harness = harness_with(projects=list_reply("p2"))
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS
+    assert requested_paths(harness) == [PROJECTS]
 
 
-@pytest.mark.parametrize("word", NOTHING)
-async def test_an_empty_list_does_not_prove_that_an_unseen_project_is_gone(word: str) -> None:
-    world = cloud(projects=NOTHING[word])
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.NOTHING_VISIBLE
-    assert paths(world) == [PROJECTS]
+@pytest.mark.parametrize("case_name", EMPTY_LIST_REPLIES)
+async def test_an_empty_list_does_not_prove_that_an_unseen_project_is_gone(case_name: str) -> None:
+    harness = harness_with(projects=EMPTY_LIST_REPLIES[case_name])
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.NOTHING_VISIBLE
+    assert requested_paths(harness) == [PROJECTS]
 
 
-async def _known(world: World) -> None:
+async def _let_client_see_project(harness: CloudHarness) -> None:
     """Lets the client read the project once."""
-    answers, world.api.handler = world.api.handler, lambda asked: THERE
-    await _project(world)
-    world.api.handler = answers
+    responses, harness.api.handler = harness.api.handler, lambda request: PROJECT_FOUND
+    await _get_project(harness)
+    harness.api.handler = responses
 
 
 async def test_an_empty_list_proves_that_the_only_known_project_is_gone() -> None:
-    world = cloud(projects=EMPTY)
-    await _known(world)
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.LAST_PROJECT_GONE
+    harness = harness_with(projects=EMPTY_LIST)
+    await _let_client_see_project(harness)
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.LAST_PROJECT_GONE
 
 
-async def _get(world: World) -> None:
-    assert (await world.item("v1", world.ago(), proof=True)).live is not None
+async def _get_resource(harness: CloudHarness) -> None:
+    assert (await harness.get("v1", harness.ago(), proof=True)).live is not None
 
 
-async def _list(world: World) -> None:
-    assert (await world.listing(world.ago())).rows
+async def _list_resources(harness: CloudHarness) -> None:
+    assert (await harness.list(harness.ago())).rows
 
 
-async def _created(world: World) -> None:
-    assert not isinstance(await world.send(CREATE), Failure)
+async def _create_resource(harness: CloudHarness) -> None:
+    assert not isinstance(await harness.send(CREATE), Failure)
 
 
-SHOWS = {
-    "a resource read": (_get, {f"{VPCS}/v1": Reply(200, row("v1"))}),
-    "a list with a row": (_list, {VPCS: listed("v1")}),
-    "a creation": (_created, {"POST": Reply(201, row("v1"))}),
+SIGNS_OF_USE = {
+    "a resource read": (_get_resource, {f"{VPCS}/v1": Reply(200, resource_json("v1"))}),
+    "a list with a row": (_list_resources, {VPCS: list_reply("v1")}),
+    "a creation": (_create_resource, {"POST": Reply(201, resource_json("v1"))}),
 }
+"""Requests that show that the project contains something, with the replies for them."""
 
 
 @pytest.mark.parametrize("proof", ["empty", "404"])
-@pytest.mark.parametrize("word", SHOWS)
+@pytest.mark.parametrize("case_name", SIGNS_OF_USE)
 @pytest.mark.field_case(14)
-async def test_a_project_that_was_not_empty_lately_cannot_be_gone(word: str, proof: str) -> None:
+async def test_a_project_that_was_not_empty_lately_cannot_be_gone(case_name: str, proof: str) -> None:
     """The API deletes only empty projects, so for 15 minutes an empty response is not accepted."""
-    look, answers = SHOWS[word]
-    world = cloud(projects=EMPTY if proof == "empty" else GONE, **answers)
-    await look(world)
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.NOTHING_VISIBLE
+    make_request, responses = SIGNS_OF_USE[case_name]
+    harness = harness_with(projects=EMPTY_LIST if proof == "empty" else NOT_FOUND_REPLY, **responses)
+    await make_request(harness)
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.NOTHING_VISIBLE
     await asyncio.sleep(450)
-    await _known(world)
+    await _let_client_see_project(harness)
     await asyncio.sleep(450)
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.NOTHING_VISIBLE
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.NOTHING_VISIBLE
     await asyncio.sleep(2)
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.LAST_PROJECT_GONE
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.LAST_PROJECT_GONE
 
 
 async def test_a_project_that_was_not_empty_is_gone_if_others_are_listed() -> None:
-    world = cloud(projects=listed("p2"), **{VPCS: listed("v1")})
-    await _list(world)
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS
+    harness = harness_with(projects=list_reply("p2"), **{VPCS: list_reply("v1")})
+    await _list_resources(harness)
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS
 
 
-async def _empty(world: World) -> None:
-    assert not (await world.listing(world.ago(), proof=True)).rows
+async def _list_empty_collection(harness: CloudHarness) -> None:
+    assert not (await harness.list(harness.ago(), proof=True)).rows
 
 
-async def _project(world: World) -> None:
-    assert (await world.item("p1", world.ago(), proof=True, path=PROJECTS)).live is not None
+async def _get_project(harness: CloudHarness) -> None:
+    assert (await harness.get("p1", harness.ago(), proof=True, path=PROJECTS)).live is not None
 
 
-async def _projects(world: World) -> None:
-    assert (await world.listing(world.ago(), path=PROJECTS)).rows
+async def _list_projects(harness: CloudHarness) -> None:
+    assert (await harness.list(harness.ago(), path=PROJECTS)).rows
 
 
-async def _elsewhere(world: World) -> None:
-    assert (await world.listing(world.ago(), path="/projects/p2/providers/Aruba.Network/vpcs")).rows
+async def _list_in_other_project(harness: CloudHarness) -> None:
+    assert (await harness.list(harness.ago(), path="/projects/p2/providers/Aruba.Network/vpcs")).rows
 
 
-async def _deleted(world: World) -> None:
-    assert not isinstance(await world.send(Call("DELETE", f"{VPCS}/v1")), Failure)
+async def _delete_resource(harness: CloudHarness) -> None:
+    assert not isinstance(await harness.send(Call("DELETE", f"{VPCS}/v1")), Failure)
 
 
-async def _refused(world: World) -> None:
-    assert isinstance(await world.send(CREATE), Failure)
+async def _send_rejected_create(harness: CloudHarness) -> None:
+    assert isinstance(await harness.send(CREATE), Failure)
 
 
-async def _new_project(world: World) -> None:
-    assert not isinstance(await world.send(Call("POST", PROJECTS, {})), Failure)
+async def _create_project(harness: CloudHarness) -> None:
+    assert not isinstance(await harness.send(Call("POST", PROJECTS, {})), Failure)
 
 
-async def _lost(world: World) -> None:
-    assert (await world.item("v1", world.ago(), proof=True)).live is None
+async def _get_missing_resource(harness: CloudHarness) -> None:
+    assert (await harness.get("v1", harness.ago(), proof=True)).live is None
 
 
-SHOWS_NOT = {
-    "an empty list": (_empty, {VPCS: EMPTY}),
-    "a list that is not found": (_empty, {VPCS: GONE}),
-    "the project itself": (_project, {P1: THERE}),
-    "the list of projects": (_projects, {PROJECTS: listed("p1")}),
-    "another project": (_elsewhere, {"/projects/p2/providers/Aruba.Network/vpcs": listed("v1")}),
-    "a deletion": (_deleted, {"DELETE": Reply(202, None, {})}),
-    "a creation that was refused": (_refused, {"POST": Reply(400, {"title": "Bad Request"})}),
-    "the creation of a project": (_new_project, {"POST": Reply(201, row("p1"))}),
-    "a resource that is not found": (_lost, {}),
+NO_SIGNS_OF_USE = {
+    "an empty list": (_list_empty_collection, {VPCS: EMPTY_LIST}),
+    "a list that is not found": (_list_empty_collection, {VPCS: NOT_FOUND_REPLY}),
+    "the project itself": (_get_project, {PROJECT_PATH: PROJECT_FOUND}),
+    "the list of projects": (_list_projects, {PROJECTS: list_reply("p1")}),
+    "another project": (_list_in_other_project, {"/projects/p2/providers/Aruba.Network/vpcs": list_reply("v1")}),
+    "a deletion": (_delete_resource, {"DELETE": Reply(202, None, {})}),
+    "a creation that was refused": (_send_rejected_create, {"POST": Reply(400, {"title": "Bad Request"})}),
+    "the creation of a project": (_create_project, {"POST": Reply(201, resource_json("p1"))}),
+    "a resource that is not found": (_get_missing_resource, {}),
 }
+"""Requests that do not show that, with the replies for them."""
 
 
-@pytest.mark.parametrize("word", SHOWS_NOT)
-async def test_responses_that_do_not_show_that_the_project_was_in_use(word: str) -> None:
-    look, answers = SHOWS_NOT[word]
-    world = cloud(**answers)
-    await _known(world)
-    await look(world)
-    world.api.handler = lambda asked: EMPTY if asked.path == PROJECTS else GONE
+@pytest.mark.parametrize("case_name", NO_SIGNS_OF_USE)
+async def test_responses_that_do_not_show_that_the_project_was_in_use(case_name: str) -> None:
+    make_request, responses = NO_SIGNS_OF_USE[case_name]
+    harness = harness_with(**responses)
+    await _let_client_see_project(harness)
+    await make_request(harness)
+    harness.api.handler = lambda request: EMPTY_LIST if request.path == PROJECTS else NOT_FOUND_REPLY
     await asyncio.sleep(1)
-    assert await visibility(world, PROJECTS, "p1") is ProjectVisibility.LAST_PROJECT_GONE
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.LAST_PROJECT_GONE
 
 
 async def test_earlier_contents_matter_only_for_the_project_itself() -> None:
     """For a missing resource the result stays NOTHING_VISIBLE."""
-    world = cloud(**{VPCS: listed("v1")})
-    await _list(world)
-    assert await visibility(world, VPCS, "v2") is ProjectVisibility.NOTHING_VISIBLE
-    assert paths(world) == [VPCS, P1, PROJECTS]
+    harness = harness_with(**{VPCS: list_reply("v1")})
+    await _list_resources(harness)
+    assert await visibility(harness, VPCS, "v2") is ProjectVisibility.NOTHING_VISIBLE
+    assert requested_paths(harness) == [VPCS, PROJECT_PATH, PROJECTS]
 
 
 async def test_parallel_checks_share_their_requests() -> None:
-    world = cloud()
-    world.net.latency = 0.2
-    point = world.ago()
-    asking = (world.cloud.project_visibility("t", VPCS, f"v{n}", point, world.deadline()) for n in range(20))
-    assert set(await asyncio.gather(*asking)) == {ProjectVisibility.NOTHING_VISIBLE}
-    assert paths(world) == [P1, PROJECTS]
+    harness = harness_with()
+    harness.net.latency = 0.2
+    since = harness.ago()
+    checks = (harness.cloud.project_visibility("t", VPCS, f"v{n}", since, harness.deadline()) for n in range(20))
+    assert set(await asyncio.gather(*checks)) == {ProjectVisibility.NOTHING_VISIBLE}
+    assert requested_paths(harness) == [PROJECT_PATH, PROJECTS]
 
 
 async def test_a_recent_result_is_reused_if_it_is_new_enough() -> None:
-    world = cloud(THERE)
-    assert await visibility(world) is ProjectVisibility.PROJECT_EXISTS
+    harness = harness_with(PROJECT_FOUND)
+    assert await visibility(harness) is ProjectVisibility.PROJECT_EXISTS
     await asyncio.sleep(2)
-    assert await visibility(world, name="v2", age=2) is ProjectVisibility.PROJECT_EXISTS
-    assert paths(world) == [P1, f"{VPCS}/v1", f"{VPCS}/v2"]
-    assert await visibility(world, name="v3", age=1) is ProjectVisibility.PROJECT_EXISTS
-    assert paths(world)[3:] == [P1, f"{VPCS}/v3"]
+    assert await visibility(harness, name="v2", age=2) is ProjectVisibility.PROJECT_EXISTS
+    assert requested_paths(harness) == [PROJECT_PATH, f"{VPCS}/v1", f"{VPCS}/v2"]
+    assert await visibility(harness, name="v3", age=1) is ProjectVisibility.PROJECT_EXISTS
+    assert requested_paths(harness)[3:] == [PROJECT_PATH, f"{VPCS}/v3"]
 
 
-@pytest.mark.parametrize(("name", "shown"), [("v1", {f"{VPCS}/v1": Reply(200, row("v1"))}), ("", {VPCS: listed("v1")})])
+@pytest.mark.parametrize(
+    ("name", "replies"), [("v1", {f"{VPCS}/v1": Reply(200, resource_json("v1"))}), ("", {VPCS: list_reply("v1")})]
+)
 @pytest.mark.field_case(14)
-async def test_a_gateway_is_repaired_after_a_wrong_404(name: str, shown: dict[str, Reply]) -> None:
+async def test_a_gateway_is_repaired_after_a_wrong_404(name: str, replies: dict[str, Reply]) -> None:
     """The project answers, but by then the API shows the resource too."""
-    answer = await visibility(cloud(THERE, **shown), name=name)
+    response = await visibility(harness_with(PROJECT_FOUND, **replies), name=name)
     text = f"the Aruba API did not show {VPCS}/v1 at first, but shows it now"
-    assert comparable(answer) == (Cause.TECHNICAL, text)
+    assert comparable(response) == (Cause.TECHNICAL, text)
 
 
 async def test_an_empty_list_is_read_again_after_the_project_has_answered() -> None:
-    world = cloud(THERE, **{VPCS: EMPTY})
-    assert await visibility(world, name="") is ProjectVisibility.PROJECT_EXISTS
-    assert paths(world) == [P1, VPCS]
+    harness = harness_with(PROJECT_FOUND, **{VPCS: EMPTY_LIST})
+    assert await visibility(harness, name="") is ProjectVisibility.PROJECT_EXISTS
+    assert requested_paths(harness) == [PROJECT_PATH, VPCS]
 
 
 async def test_a_tenant_that_is_visible_again_is_detected_by_the_next_check() -> None:
-    world = cloud()
-    assert await visibility(world) is ProjectVisibility.NOTHING_VISIBLE
+    harness = harness_with()
+    assert await visibility(harness) is ProjectVisibility.NOTHING_VISIBLE
     await asyncio.sleep(1)
-    world.api.handler = lambda asked: {P1: THERE, PROJECTS: listed("p1")}.get(asked.path, GONE)
-    assert await visibility(world) is ProjectVisibility.PROJECT_EXISTS
+    harness.api.handler = lambda request: {PROJECT_PATH: PROJECT_FOUND, PROJECTS: list_reply("p1")}.get(
+        request.path, NOT_FOUND_REPLY
+    )
+    assert await visibility(harness) is ProjectVisibility.PROJECT_EXISTS
 
 
 async def test_failures_are_not_cached() -> None:
-    world = cloud(Reply(500))
-    point = world.ago()
-    assert isinstance(await world.cloud.project_visibility("t", VPCS, "v1", point, world.deadline()), Failure)
-    world.api.handler = lambda asked: THERE if asked.path == P1 else GONE
+    harness = harness_with(Reply(500))
+    since = harness.ago()
+    assert isinstance(await harness.cloud.project_visibility("t", VPCS, "v1", since, harness.deadline()), Failure)
+    harness.api.handler = lambda request: PROJECT_FOUND if request.path == PROJECT_PATH else NOT_FOUND_REPLY
     assert (
-        await world.cloud.project_visibility("t", VPCS, "v1", point, world.deadline())
+        await harness.cloud.project_visibility("t", VPCS, "v1", since, harness.deadline())
         is ProjectVisibility.PROJECT_EXISTS
     )
 
 
 async def test_a_caller_with_little_time_gets_a_failure() -> None:
-    world = cloud(Reply(200, row("p1"), delay=5.0))
-    said = await world.cloud.project_visibility("t", VPCS, "v1", world.ago(), world.deadline(2))
-    assert comparable(said) == (Cause.TECHNICAL, f"the Aruba API did not answer GET {P1} within 2 s")
+    harness = harness_with(Reply(200, resource_json("p1"), delay=5.0))
+    result = await harness.cloud.project_visibility("t", VPCS, "v1", harness.ago(), harness.deadline(2))
+    assert comparable(result) == (Cause.TECHNICAL, f"the Aruba API did not answer GET {PROJECT_PATH} within 2 s")

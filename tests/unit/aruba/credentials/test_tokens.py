@@ -12,62 +12,62 @@ from hooks.aruba.credentials.tenant_cache import REJECTED_BACKOFF, CacheAges, Te
 from hooks.aruba.credentials.vault_reader import LookupOutcome, VaultLookup
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
-from tests.unit.aruba.cloud.script import CREATE, Reply, World
+from tests.unit.aruba.cloud.harness import CREATE, CloudHarness, Reply
 
 
 @pytest.mark.parametrize("jump", [timedelta(hours=1), timedelta(hours=-1)])
 @pytest.mark.field_case(76)
 async def test_a_clock_jump_does_not_change_the_lifetime_of_a_token(jump: timedelta) -> None:
-    world = World()
-    await world.send()
-    world.clock.off = jump
+    harness = CloudHarness()
+    await harness.send()
+    harness.clock.offset = jump
     await asyncio.sleep(60)
-    await world.send()
-    assert world.login.count() == 1
+    await harness.send()
+    assert harness.login.count() == 1
     await asyncio.sleep(3600)
-    await world.send()
-    assert world.login.count() == 2
+    await harness.send()
+    assert harness.login.count() == 2
 
 
-class Vault:
+class FakeVault:
     """A fake Vault with one credential for all tenants; `reads` counts the lookups."""
 
     def __init__(self, pair: Credential) -> None:
-        self.pair = pair
+        self.credentials = pair
         self.reads = 0
 
     def look_up(self, tenant: str) -> VaultLookup:
         self.reads += 1
-        return VaultLookup(LookupOutcome.OK, self.pair)
+        return VaultLookup(LookupOutcome.OK, self.credentials)
 
 
-async def at_once(look_up, tenant):
+async def look_up_without_thread(look_up, tenant):
     return look_up(tenant)
 
 
 @pytest.mark.field_case(79)
 async def test_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
     """100 requests are in flight when the credential is replaced. None fails, and one lookup and one token suffice."""
-    world, vault = World(), Vault(Credential("id-1", "secret-1"))
-    cloud = world.made(TenantCredentialCache(vault.look_up, CacheAges, world.clock, at_once))
-    assert await cloud.write("t-100", CREATE, world.deadline()) == Live({})
+    harness, vault = CloudHarness(), FakeVault(Credential("id-1", "secret-1"))
+    cloud = harness.new_client(TenantCredentialCache(vault.look_up, CacheAges, harness.clock, look_up_without_thread))
+    assert await cloud.write("t-100", CREATE, harness.deadline()) == Live({})
     await asyncio.sleep(REJECTED_BACKOFF)
-    vault.pair, world.keycloak.clients = Credential("id-2", "secret-2"), {"id-2": "secret-2"}
-    world.api.handler = lambda asked: Reply(401 if asked.bearer == "token-1" else 200, {}, delay=0.02)
-    answers = await asyncio.gather(*(cloud.write("t-100", CREATE, world.deadline()) for _ in range(100)))
-    assert answers == [Live({})] * 100
+    vault.credentials, harness.keycloak.clients = Credential("id-2", "secret-2"), {"id-2": "secret-2"}
+    harness.api.handler = lambda request: Reply(401 if request.bearer_token == "token-1" else 200, {}, delay=0.02)
+    responses = await asyncio.gather(*(cloud.write("t-100", CREATE, harness.deadline()) for _ in range(100)))
+    assert responses == [Live({})] * 100
     assert vault.reads == 2
-    assert list(world.keycloak.owner.values()) == ["id-1", "id-2"]
+    assert list(harness.keycloak.client_by_token.values()) == ["id-1", "id-2"]
 
 
 @pytest.mark.field_case(79)
 async def test_a_rejected_credential_is_not_looked_up_with_every_call() -> None:
-    world, vault = World(), Vault(Credential("id-1", "wrong"))
-    cloud = world.made(TenantCredentialCache(vault.look_up, CacheAges, world.clock, at_once))
+    harness, vault = CloudHarness(), FakeVault(Credential("id-1", "wrong"))
+    cloud = harness.new_client(TenantCredentialCache(vault.look_up, CacheAges, harness.clock, look_up_without_thread))
     for _ in range(60):
-        failure = await cloud.write("t-100", CREATE, world.deadline())
+        failure = await cloud.write("t-100", CREATE, harness.deadline())
         assert isinstance(failure, Failure)
         assert failure.cause is Cause.CREDENTIALS
         await asyncio.sleep(1)
     assert vault.reads <= 60 / REJECTED_BACKOFF + 2
-    assert world.api.count() == 0
+    assert harness.api.count() == 0

@@ -20,12 +20,12 @@ from hooks.common.webhook_api.replies import RetryLater, SyncReply
 from hooks.common.webhook_api.requests import SyncCall
 
 
-def always(reply: SyncReply | RetryLater) -> AsyncMock:
+def always_replying(reply: SyncReply | RetryLater) -> AsyncMock:
     return AsyncMock(return_value=reply)
 
 
 async def delayed_reply(pauses: ReplyDelayer, call: SyncCall, reply: SyncReply | RetryLater) -> None:
-    if (delay := pauses.delay(call, await pauses.reconcile_through_polls(call, always(reply)))) is not None:
+    if (delay := pauses.delay(call, await pauses.reconcile_through_polls(call, always_replying(reply)))) is not None:
         await delay
 
 
@@ -71,13 +71,15 @@ async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(reason: str
     status = {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     call, pauses = SyncCall.model_validate({"parent": parent}), ReplyDelayer(asyncio.sleep, replicas=1)
-    reconcile = always(SyncReply(status=status, resyncAfterSeconds=due))
+    reconcile = always_replying(SyncReply(status=status, resyncAfterSeconds=due))
     await asyncio.gather(*(pauses.reconcile_through_polls(call, reconcile) for _ in range(30)))
     assert reconcile.await_count == 30 + MAX_POLL_WAITERS * more
 
 
-@pytest.mark.parametrize(("reason", "in_a_crowd"), [("Synchronizing", SHORT_DELAY), ("ShallSynchronize", LONG_DELAY)])
-async def test_in_a_crowd_only_the_last_step_of_a_reference_is_urgent(reason: str, in_a_crowd: float) -> None:
+@pytest.mark.parametrize(("reason", "busy_delay"), [("Synchronizing", SHORT_DELAY), ("ShallSynchronize", LONG_DELAY)])
+async def test_with_many_waiting_calls_only_the_last_step_of_a_reference_is_urgent(
+    reason: str, busy_delay: float
+) -> None:
     status, pauses = {"phase": "Pending"}, []
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     owner = {"metadata": {}, "status": {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}}
@@ -89,4 +91,4 @@ async def test_in_a_crowd_only_the_last_step_of_a_reference_is_urgent(reason: st
 
     waiting, reply = ReplyDelayer(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
     await asyncio.gather(*(delayed_reply(waiting, call, reply) for _ in range(MAX_WAITING_WORKERS)))
-    assert (pauses[0], pauses[-1]) == (SHORT_DELAY, in_a_crowd * BUSY_FACTOR)
+    assert (pauses[0], pauses[-1]) == (SHORT_DELAY, busy_delay * BUSY_FACTOR)

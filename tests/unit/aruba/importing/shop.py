@@ -11,9 +11,9 @@ from hooks.aruba.model.live import Live
 from tests.support.types import Object
 
 CATALOG = discover()
-PLACE = ImportTarget("shop")
-P = "/projects/p1"
-NET, COMPUTE, STORAGE = (f"{P}/providers/Aruba.{name}" for name in ("Network", "Compute", "Storage"))
+TARGET = ImportTarget("shop")
+PROJECT = "/projects/p1"
+NET, COMPUTE, STORAGE = (f"{PROJECT}/providers/Aruba.{name}" for name in ("Network", "Compute", "Storage"))
 VPC = f"{NET}/vpcs/v1"
 GROUP = f"{VPC}/securityGroups/g1"
 PATHS = {
@@ -48,7 +48,7 @@ SERVER = {
 BOOT = {"sizeGb": 30, "billingPeriod": "Hour", "dataCenter": "ITBG-2", "bootable": True, "image": "LU24-001"}
 
 
-def found(kind: str, resource_id: str, properties: Object | None = None, **more: Any) -> FoundResource:
+def found_resource(kind: str, resource_id: str, properties: Object | None = None, **more: Any) -> FoundResource:
     """Returns a resource. `more` can replace `state`, `name`, `tags`, `region` (None omits it), `path` and `data`."""
     region = more.get("region", "ITBG-Bergamo")
     metadata: Object = {"id": resource_id, "name": more.get("name", f"{kind.lower()}-{resource_id}")}
@@ -57,7 +57,7 @@ def found(kind: str, resource_id: str, properties: Object | None = None, **more:
         metadata["location"] = {"value": region}
     body = {"metadata": metadata, "properties": deepcopy(properties or {}), "data": more.get("data")}
     if kind != "Project":
-        body["status"] = {"state": more.get("state", "Active"), "failureReason": more.get("trouble")}
+        body["status"] = {"state": more.get("state", "Active"), "failureReason": more.get("failure_reason")}
     return FoundResource(CATALOG[kind], more.get("path", PATHS[kind]), Live(body))
 
 
@@ -65,33 +65,33 @@ def shop() -> dict[str, FoundResource]:
     """Returns the resources by ID. The second volume has no zone, and children have no region."""
     subnet = {"type": "Advanced", "network": {"address": "10.20.1.0/24"}, "dhcp": {"enabled": True}, "default": False}
     rows = [
-        found("Project", "p1", {"description": None, "default": False}),
-        found("VPC", "v1", {"default": False}),
-        found("Subnet", "s1", subnet, region=None),
-        found("SecurityGroup", "g1", {"default": False}, region=None),
-        found("SecurityRule", "r1", RULE, region=None),
-        found("KeyPair", "k1", {"value": "ssh-ed25519 AAAA ops"}),
-        found("ElasticIP", "e1", {"billingPlan": {"billingPeriod": "hourly"}}, state="Used"),
-        found("BlockStorage", "b1", BOOT, state="Used"),
-        found("BlockStorage", "b2", {"sizeGb": 50, "billingPeriod": "Hour", "dataCenter": None}, state="Used"),
-        found("CloudServer", "c1", SERVER),
+        found_resource("Project", "p1", {"description": None, "default": False}),
+        found_resource("VPC", "v1", {"default": False}),
+        found_resource("Subnet", "s1", subnet, region=None),
+        found_resource("SecurityGroup", "g1", {"default": False}, region=None),
+        found_resource("SecurityRule", "r1", RULE, region=None),
+        found_resource("KeyPair", "k1", {"value": "ssh-ed25519 AAAA ops"}),
+        found_resource("ElasticIP", "e1", {"billingPlan": {"billingPeriod": "hourly"}}, state="Used"),
+        found_resource("BlockStorage", "b1", BOOT, state="Used"),
+        found_resource("BlockStorage", "b2", {"sizeGb": 50, "billingPeriod": "Hour", "dataCenter": None}, state="Used"),
+        found_resource("CloudServer", "c1", SERVER),
     ]
     return {row.live.id: row for row in rows}
 
 
-def selected(rows: dict[str, FoundResource] | list[FoundResource]) -> ImportResult:
-    return build_import(CATALOG, list(rows.values()) if isinstance(rows, dict) else rows, PLACE)
+def import_resources(rows: dict[str, FoundResource] | list[FoundResource]) -> ImportResult:
+    return build_import(CATALOG, list(rows.values()) if isinstance(rows, dict) else rows, TARGET)
 
 
-def manifests(made: ImportResult) -> dict[str, Object]:
+def manifests(result: ImportResult) -> dict[str, Object]:
     """Returns the manifests by resource ID."""
-    return {item.found.live.id: item.manifest for item in made.imported}
+    return {item.found.live.id: item.manifest for item in result.imported}
 
 
-def reasons(made: ImportResult) -> dict[str, str]:
+def skip_reasons(result: ImportResult) -> dict[str, str]:
     """Returns the reasons for the resources that are left out, by ID."""
-    return {item.found.live.id: item.reason for item in made.skipped}
+    return {item.found.live.id: item.reason for item in result.skipped}
 
 
-def spec(made: ImportResult, resource_id: str) -> Object:
-    return dict(manifests(made)[resource_id]["spec"])
+def imported_spec(result: ImportResult, resource_id: str) -> Object:
+    return dict(manifests(result)[resource_id]["spec"])

@@ -11,9 +11,9 @@ from hooks.aruba.model.kind import Collection, Kind, Names, Translation
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, Seen, To
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec, Schema
-from tests.unit.aruba.importing.shop import PLACE, found, reasons, shop, spec
+from tests.unit.aruba.importing.shop import TARGET, found_resource, imported_spec, shop, skip_reasons
 
-WIRE = {"Small": "S1", "Large": "L9", "Default": "D0"}
+API_SIZES = {"Small": "S1", "Large": "L9", "Default": "D0"}
 TOYS = "/projects/p1/providers/Aruba.Toys/vpcs/v1/toys"
 
 
@@ -49,12 +49,12 @@ class ToySpec(RegionalSpec):
 
 
 def _write(body):
-    return {**body, "size": WIRE[body["size"]]}
+    return {**body, "size": API_SIZES[body["size"]]}
 
 
 def _plain(values):
     code = values.get("code")
-    return {**values, "size": WIRE.get(values.get("size"), values.get("size")), "code": code and f"<{code}>"}
+    return {**values, "size": API_SIZES.get(values.get("size"), values.get("size")), "code": code and f"<{code}>"}
 
 
 def _read(live):
@@ -79,16 +79,16 @@ def toy(**properties):
     return FoundResource(TOY, TOYS, Live(body))
 
 
-def made(**properties):
-    return build_import(CATALOG, [*shop().values(), toy(**properties)], PLACE)
+def import_toy(**properties):
+    return build_import(CATALOG, [*shop().values(), toy(**properties)], TARGET)
 
 
 def test_translated_values_nested_fields_and_references():
-    rows = [*shop().values(), found("KeyPair", "k0", {"value": "ssh-rsa A"}, name="zed")]
+    rows = [*shop().values(), found_resource("KeyPair", "k0", {"value": "ssh-rsa A"}, name="zed")]
     result = build_import(
-        CATALOG, [*rows, toy(size="L9", note="", parts=["a", "b"], wheels={"count": 4}, keys=["k1", "k0"])], PLACE
+        CATALOG, [*rows, toy(size="L9", note="", parts=["a", "b"], wheels={"count": 4}, keys=["k1", "k0"])], TARGET
     )
-    assert spec(result, "t1") == {
+    assert imported_spec(result, "t1") == {
         "region": "ITBG-Bergamo",
         "projectReference": {"name": "project-p1", "namespace": "shop"},
         "size": "Large",
@@ -100,12 +100,12 @@ def test_translated_values_nested_fields_and_references():
 
 
 def test_a_missing_part_is_left_out_of_the_spec():
-    assert "wheels" not in spec(made(size="S1"), "t1")
+    assert "wheels" not in imported_spec(import_toy(size="S1"), "t1")
 
 
 def test_a_value_that_would_change_on_import_is_reported():
-    assert reasons(made(size="S1", code="a"))["t1"] == "spec.code would be <a>, but the cloud has [a]"
+    assert skip_reasons(import_toy(size="S1", code="a"))["t1"] == "spec.code would be <a>, but the cloud has [a]"
 
 
 def test_a_value_without_a_translation_is_reported():
-    assert "spec.size" in reasons(made(size="X5"))["t1"]
+    assert "spec.size" in skip_reasons(import_toy(size="X5"))["t1"]

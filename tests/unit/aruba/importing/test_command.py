@@ -17,31 +17,31 @@ from hooks.common.http import AsyncClient, clients
 from hooks.fakes.aruba_cloud import Simulator
 from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
-from tests.unit.cli.installed import KINDS, Installed
+from tests.unit.cli.installed import KINDS, InstalledCluster
 
 SECRET = "aruba-local-secret"
 
 
-class Site:
+class CloudWithProject:
     """A project with resources, and the environment variables for the command."""
 
     def __init__(self):
         self.simulator = Simulator(SystemClock())
-        self.world = asyncio.run(self._furnish())
-        self.project = self.world.project
+        self.foreign = asyncio.run(self._create_project())
+        self.project = self.foreign.project
 
     def client(self):
         return AsyncClient(transport=Loopback({"cloud.test": self.simulator.app}), base_url="http://cloud.test")
 
-    async def _furnish(self):
+    async def _create_project(self):
         async with self.client() as http:
             return await make_foreign_project(http, server=False)
 
     def admin(self, method, path, body=None):
         async def ask():
             async with self.client() as http:
-                self.world.http = http
-                return await self.world.admin(method, path, body)
+                self.foreign.http = http
+                return await self.foreign.admin(method, path, body)
 
         return asyncio.run(ask())
 
@@ -50,41 +50,41 @@ class Site:
 
 
 @pytest.fixture
-def site(monkeypatch, tmp_path):
+def cloud(monkeypatch, tmp_path):
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.delenv("KUBECONFIG", raising=False)
-    made = Site()
-    monkeypatch.setattr(clients, "outbound_client", made.client)
+    created = CloudWithProject()
+    monkeypatch.setattr(clients, "outbound_client", created.client)
     monkeypatch.setenv("ARUBA_API_GATEWAY", "http://cloud.test")
     monkeypatch.setenv("ARUBA_KEYCLOAK_URL", "http://cloud.test/auth")
     monkeypatch.setenv("ARUBA_CLIENT_ID", "aruba-local")
     monkeypatch.setenv("ARUBA_CLIENT_SECRET", SECRET)
-    return made
+    return created
 
 
-def ended(capsys, *words):
+def run_import(capsys, *words):
     code = main(["import", *words])
     out, err = capsys.readouterr()
     assert SECRET not in out + err
     return code, out, err
 
 
-def test_manifests_go_to_stdout_and_the_api_is_only_read(site, capsys):
-    code, out, err = ended(capsys, "--project", site.project, "--namespace", "shop", "--tenant", "ARU-1")
+def test_manifests_go_to_stdout_and_the_api_is_only_read(cloud, capsys):
+    code, out, err = run_import(capsys, "--project", cloud.project, "--namespace", "shop", "--tenant", "ARU-1")
     documents = [item for item in yaml.safe_load_all(out) if item]
     assert (code, err) == (0, "")
-    assert len(documents) == len(site.admin("GET", "state")["resources"]) == 19
+    assert len(documents) == len(cloud.admin("GET", "state")["resources"]) == 19
     assert documents[0]["kind"] == "Project"
     assert {document["metadata"]["namespace"] for document in documents} == {"shop"}
     assert {document["spec"]["tenant"] for document in documents} == {"ARU-1"}
     assert "the default VPC" in out
-    assert {call["method"] for call in site.calls()} == {"GET"}
+    assert {call["method"] for call in cloud.calls()} == {"GET"}
 
 
-def test_left_out_resources_are_in_both_outputs_and_the_exit_code_is_1(site, capsys):
-    site.admin("POST", f"resources/{site.world.id('KeyPair', 'Ops-Laptop')}", {"properties": {"value": None}})
-    site.admin("POST", f"resources/{site.world.id('ElasticIP', 'Spare-Ip')}", {"state": "Failed"})
-    code, out, err = ended(capsys, "--project", site.project)
+def test_left_out_resources_are_in_both_outputs_and_the_exit_code_is_1(cloud, capsys):
+    cloud.admin("POST", f"resources/{cloud.foreign.id('KeyPair', 'Ops-Laptop')}", {"properties": {"value": None}})
+    cloud.admin("POST", f"resources/{cloud.foreign.id('ElasticIP', 'Spare-Ip')}", {"state": "Failed"})
+    code, out, err = run_import(capsys, "--project", cloud.project)
     lines = err.splitlines()
     assert (code, len(lines)) == (1, 2)
     assert all(f"# {line}\n" in out for line in lines)
@@ -93,9 +93,9 @@ def test_left_out_resources_are_in_both_outputs_and_the_exit_code_is_1(site, cap
     assert not [item for item in yaml.safe_load_all(out) if item and item["kind"] == "KeyPair"]
 
 
-def test_each_object_gets_its_own_file(site, capsys, tmp_path):
+def test_each_object_gets_its_own_file(cloud, capsys, tmp_path):
     folder = tmp_path / "made" / "here"
-    code, out, err = ended(capsys, "--project", site.project, "--output", str(folder))
+    code, out, err = run_import(capsys, "--project", cloud.project, "--output", str(folder))
     assert (code, out) == (0, "")
     assert f"kubectl apply -f {folder}" in err
     files = sorted(path.name for path in folder.iterdir())
@@ -104,69 +104,69 @@ def test_each_object_gets_its_own_file(site, capsys, tmp_path):
     assert yaml.safe_load((folder / "vpc-shop-net.yaml").read_text())["kind"] == "VPC"
 
 
-def test_existing_files_are_overwritten_only_with_force(site, capsys, tmp_path):
+def test_existing_files_are_overwritten_only_with_force(cloud, capsys, tmp_path):
     (tmp_path / "vpc-shop-net.yaml").write_text("mine")
-    code, _, err = ended(capsys, "--project", site.project, "--output", str(tmp_path))
+    code, _, err = run_import(capsys, "--project", cloud.project, "--output", str(tmp_path))
     assert (code, err.count("\n")) == (2, 1)
     assert "vpc-shop-net.yaml exists" in err
     assert [path.name for path in tmp_path.iterdir()] == ["vpc-shop-net.yaml"]
-    assert ended(capsys, "--project", site.project, "--output", str(tmp_path), "--force")[0] == 0
+    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path), "--force")[0] == 0
     assert "mine" not in (tmp_path / "vpc-shop-net.yaml").read_text()
 
 
-def test_left_out_resources_are_listed_in_a_file_that_kubectl_ignores(site, capsys, tmp_path):
-    site.admin("POST", f"resources/{site.world.id('ElasticIP', 'Spare-Ip')}", {"state": "Deleting"})
-    assert ended(capsys, "--project", site.project, "--output", str(tmp_path))[0] == 1
+def test_left_out_resources_are_listed_in_a_file_that_kubectl_ignores(cloud, capsys, tmp_path):
+    cloud.admin("POST", f"resources/{cloud.foreign.id('ElasticIP', 'Spare-Ip')}", {"state": "Deleting"})
+    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path))[0] == 1
     assert "Spare-Ip" in (tmp_path / "left-out.txt").read_text()
-    site.admin("POST", f"resources/{site.world.id('ElasticIP', 'Spare-Ip')}", {"state": "NotUsed"})
-    assert ended(capsys, "--project", site.project, "--output", str(tmp_path), "--force")[0] == 0
+    cloud.admin("POST", f"resources/{cloud.foreign.id('ElasticIP', 'Spare-Ip')}", {"state": "NotUsed"})
+    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path), "--force")[0] == 0
     assert not (tmp_path / "left-out.txt").exists()
 
 
-def test_an_invalid_output_directory_is_rejected(site, capsys, tmp_path):
+def test_an_invalid_output_directory_is_rejected(cloud, capsys, tmp_path):
     (tmp_path / "file").write_text("")
-    code, _, err = ended(capsys, "--project", site.project, "--output", str(tmp_path / "file" / "inside"))
+    code, _, err = run_import(capsys, "--project", cloud.project, "--output", str(tmp_path / "file" / "inside"))
     assert (code, err.count("\n")) == (2, 1)
     assert "--output" in err
 
 
 @pytest.mark.parametrize("project", ["f" * 24, "../secrets", "Shop Prod"])
-def test_an_unknown_project_ends_with_2_and_one_line(site, capsys, project):
-    code, out, err = ended(capsys, "--project", project)
+def test_an_unknown_project_ends_with_2_and_one_line(cloud, capsys, project):
+    code, out, err = run_import(capsys, "--project", project)
     assert (code, out, err.count("\n")) == (2, "", 1)
     assert project in err
 
 
-def test_the_message_about_an_unknown_project(site, capsys):
+def test_the_message_about_an_unknown_project(cloud, capsys):
     assert (
         "was not found: it does not exist, or this API key has no access to it"
-        in ended(capsys, "--project", "f" * 24)[2]
+        in run_import(capsys, "--project", "f" * 24)[2]
     )
 
 
-def test_settings_can_come_from_files_as_for_serve(site, capsys, monkeypatch, tmp_path):
+def test_settings_can_come_from_files_as_for_serve(cloud, capsys, monkeypatch, tmp_path):
     monkeypatch.delenv("ARUBA_CLIENT_SECRET")
-    code, out, err = ended(capsys, "--project", site.project)
+    code, out, err = run_import(capsys, "--project", cloud.project)
     assert (code, out) == (2, "")
     assert err.startswith("client-secret: missing")
     (tmp_path / "client-secret").write_text(SECRET)
-    assert ended(capsys, "--project", site.project, "--secret-dir", str(tmp_path))[0] == 0
+    assert run_import(capsys, "--project", cloud.project, "--secret-dir", str(tmp_path))[0] == 0
 
 
-def test_wrong_credentials_end_with_2_and_one_line(site, capsys, monkeypatch):
+def test_wrong_credentials_end_with_2_and_one_line(cloud, capsys, monkeypatch):
     monkeypatch.setenv("ARUBA_CLIENT_ID", "nobody")
-    code, out, err = ended(capsys, "--project", site.project)
+    code, out, err = run_import(capsys, "--project", cloud.project)
     assert (code, out, err.count("\n")) == (2, "", 1)
     assert "client" in err.lower()
 
 
-def test_an_invalid_namespace_is_rejected(site, capsys):
-    code, _, err = ended(capsys, "--project", site.project, "--namespace", "Shop_1")
+def test_an_invalid_namespace_is_rejected(cloud, capsys):
+    code, _, err = run_import(capsys, "--project", cloud.project, "--namespace", "Shop_1")
     assert (code, err.count("\n")) == (2, 1)
     assert "Shop_1" in err
 
 
-def test_a_closed_pipe_causes_no_traceback(site, capsys, monkeypatch, tmp_path):
+def test_a_closed_pipe_causes_no_traceback(cloud, capsys, monkeypatch, tmp_path):
     class Closed(io.StringIO):
         def write(self, text):
             raise BrokenPipeError
@@ -176,7 +176,7 @@ def test_a_closed_pipe_causes_no_traceback(site, capsys, monkeypatch, tmp_path):
 
     with (tmp_path / "stdout").open("w") as file:
         monkeypatch.setattr("sys.stdout", Closed())
-        assert main(["import", "--project", site.project]) == 2
+        assert main(["import", "--project", cloud.project]) == 2
     assert "pipe was closed" in capsys.readouterr().err
 
 
@@ -187,16 +187,16 @@ def test_the_option_project_is_required(capsys):
     assert "--project" in capsys.readouterr().err
 
 
-def test_one_resource_comes_with_what_it_refers_to(site, capsys):
-    out = ended(capsys, "--project", site.project, "--resource", "elasticip/spare-ip")[1]
+def test_one_resource_comes_with_what_it_refers_to(cloud, capsys):
+    out = run_import(capsys, "--project", cloud.project, "--resource", "elasticip/spare-ip")[1]
     assert [item["kind"] for item in yaml.safe_load_all(out)] == ["Project", "ElasticIP"]
-    code, out, err = ended(capsys, "--project", site.project, "--resource", "nope")
+    code, out, err = run_import(capsys, "--project", cloud.project, "--resource", "nope")
     assert (code, out, "matches nothing" in err) == (2, "", True)
 
 
-def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(site, capsys, monkeypatch):
-    cluster = Installed()
-    for plural, name, resource in (("projects", "mine", site.project), ("elasticips", "spare-ip", "another")):
+def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(cloud, capsys, monkeypatch):
+    cluster = InstalledCluster()
+    for plural, name, resource in (("projects", "mine", cloud.project), ("elasticips", "spare-ip", "another")):
         meta = {"name": name, "namespace": "team", "uid": name}
         item = {"metadata": meta, "spec": {"tenant": "ARU-7"}, "status": {"resourceID": resource}}
         cluster.paths[f"{KINDS}/{plural}"] = {"items": [item]}
@@ -204,24 +204,24 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(si
         "hooks.cli.import_.existing.open_client",
         lambda args: (AsyncClient(transport=cluster, base_url="http://kube.test"), "default"),
     )
-    row = ended(capsys, "--list", "--context", "c")[1].splitlines()[1].split()
-    assert (row[0], row[-1]) == (site.project, "team/mine")
-    code, out, _ = ended(capsys, "--project", site.project, "--resource", "Spare-Ip", "--context", "c")
-    (made,) = yaml.safe_load_all(out)
-    assert (code, made["spec"]["tenant"], made["metadata"]["namespace"]) == (0, "ARU-7", "team")
-    assert made["metadata"]["name"].startswith("spare-ip-")
-    code, out, _ = ended(capsys, "--project", site.project, "-n", "other", "--context", "c")
+    row = run_import(capsys, "--list", "--context", "c")[1].splitlines()[1].split()
+    assert (row[0], row[-1]) == (cloud.project, "team/mine")
+    code, out, _ = run_import(capsys, "--project", cloud.project, "--resource", "Spare-Ip", "--context", "c")
+    (created,) = yaml.safe_load_all(out)
+    assert (code, created["spec"]["tenant"], created["metadata"]["namespace"]) == (0, "ARU-7", "team")
+    assert created["metadata"]["name"].startswith("spare-ip-")
+    code, out, _ = run_import(capsys, "--project", cloud.project, "-n", "other", "--context", "c")
     references = [entry["spec"]["projectReference"] for entry in yaml.safe_load_all(out)]
     assert (code, references) == (0, [{"name": "mine", "namespace": "team"}] * 18)
 
 
-def with_database_server(site):
-    rows = {row["kind"]: row for row in reversed(site.admin("GET", "state")["resources"])}
+def with_database_server(cloud):
+    rows = {row["kind"]: row for row in reversed(cloud.admin("GET", "state")["resources"])}
     vpc = rows["VPC"]["uri"]
-    inside = {row["kind"]: row["uri"] for row in site.admin("GET", "state")["resources"] if row["uri"].startswith(vpc)}
+    inside = {row["kind"]: row["uri"] for row in cloud.admin("GET", "state")["resources"] if row["uri"].startswith(vpc)}
     network = {"vpcUri": vpc, "subnetUri": inside["Subnet"], "securityGroupUri": inside["SecurityGroup"]}
-    new = {"kind": "DBaaS", "projectId": site.project, "name": "shop", "properties": {"networking": network}}
-    site.admin("POST", "resources", new)
+    new = {"kind": "DBaaS", "projectId": cloud.project, "name": "shop", "properties": {"networking": network}}
+    cloud.admin("POST", "resources", new)
 
 
 def printed_commands(err):
@@ -229,14 +229,14 @@ def printed_commands(err):
 
 
 @pytest.mark.parametrize("output", ["-", "imp"])
-def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(site, capsys, monkeypatch, tmp_path, output):
+def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, capsys, monkeypatch, tmp_path, output):
     monkeypatch.chdir(tmp_path)
-    with_database_server(site)
-    code, _, err = ended(capsys, "--project", site.project, "-n", "shop", "--output", output)
+    with_database_server(cloud)
+    code, _, err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--output", output)
     assert (code, "--set enableGroups.databases=true" in err) == (0, True)
     assert printed_commands(err)[:3] == [
         "kubectl create namespace shop",
-        f"kubectl annotate namespace shop {GRANTS}={site.project}",
+        f"kubectl annotate namespace shop {GRANTS}={cloud.project}",
         f"kubectl apply -f {'imported.yaml' if output == '-' else output}",
     ]
 
@@ -244,38 +244,38 @@ def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(site, caps
 @pytest.mark.parametrize(
     ("present", "value"), [("", "{id}"), ("aaa, bbb", "aaa,bbb,{id} --overwrite"), ("*", None), ("aaa,{id}", None)]
 )
-def test_the_steps_keep_what_the_namespaces_allow_already(site, capsys, monkeypatch, present, value):
-    with_database_server(site)
-    cluster = Installed(("databases",))
+def test_the_steps_keep_what_the_namespaces_allow_already(cloud, capsys, monkeypatch, present, value):
+    with_database_server(cloud)
+    cluster = InstalledCluster(("databases",))
     cluster.paths[KINDS] = {"resources": [{"kind": "DBaaS"}]}
     project = {"metadata": {"name": "mine", "namespace": "team", "uid": "1"}, "spec": {}}
-    cluster.paths[f"{KINDS}/projects"] = {"items": [project | {"status": {"resourceID": site.project}}]}
-    annotations = {GRANTS: present.format(id=site.project)} if present else {}
+    cluster.paths[f"{KINDS}/projects"] = {"items": [project | {"status": {"resourceID": cloud.project}}]}
+    annotations = {GRANTS: present.format(id=cloud.project)} if present else {}
     cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"annotations": annotations}}
     cluster.paths["/api/v1/namespaces/team"] = {"metadata": {"annotations": {REFERENCE_GRANTS: "blue"}}}
     monkeypatch.setattr(
         "hooks.cli.import_.existing.open_client",
         lambda args: (AsyncClient(transport=cluster, base_url="http://kube.test"), "default"),
     )
-    err = ended(capsys, "--project", site.project, "-n", "shop", "--context", "c")[2]
-    adoption = [f"kubectl annotate namespace shop {GRANTS}={value.format(id=site.project)}"] if value else []
+    err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c")[2]
+    adoption = [f"kubectl annotate namespace shop {GRANTS}={value.format(id=cloud.project)}"] if value else []
     references = f"kubectl annotate namespace team {REFERENCE_GRANTS}=blue,shop --overwrite"
     assert printed_commands(err)[:-2] == [*adoption, references]
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
 
 
-def test_without_manifests_it_advises_no_apply(site, capsys, tmp_path):
-    site.admin("POST", f"resources/{site.project}", {"metadata": {"tags": [owner_tag("another-object")]}})
-    code, _, err = ended(capsys, "--project", site.project, "--output", str(tmp_path))
+def test_without_manifests_it_advises_no_apply(cloud, capsys, tmp_path):
+    cloud.admin("POST", f"resources/{cloud.project}", {"metadata": {"tags": [owner_tag("another-object")]}})
+    code, _, err = run_import(capsys, "--project", cloud.project, "--output", str(tmp_path))
     assert (code, "nothing to apply" in err, "kubectl" in err) == (1, True, False)
 
 
 def test_without_the_cluster_there_are_manifests_and_an_exit_code_that_stops_scripts(
-    site, capsys, monkeypatch, tmp_path
+    cloud, capsys, monkeypatch, tmp_path
 ):
     monkeypatch.setenv("KUBECONFIG", "/nowhere")
-    code, out, err = ended(capsys, "--project", site.project)
+    code, out, err = run_import(capsys, "--project", cloud.project)
     assert (code, "kind: Project" in out, "--no-cluster" in err) == (2, True, True)
-    assert ended(capsys, "--project", site.project, "--output", str(tmp_path / "old"), "--force")[0] == 2
+    assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path / "old"), "--force")[0] == 2
     assert not (tmp_path / "old").exists()
-    assert ended(capsys, "--list", "--no-cluster")[0] == 0
+    assert run_import(capsys, "--list", "--no-cluster")[0] == 0

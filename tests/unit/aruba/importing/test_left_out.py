@@ -11,103 +11,112 @@ from tests.unit.aruba.importing.shop import (
     NET,
     SERVER,
     STORAGE,
-    found,
+    found_resource,
+    import_resources,
     manifests,
-    reasons,
-    selected,
     shop,
+    skip_reasons,
 )
 
 
 def test_a_key_pair_without_a_value_and_the_server_that_uses_it():
-    made = selected(shop() | {"k1": found("KeyPair", "k1", {}, name="Ops")})
-    assert reasons(made) == {
+    result = import_resources(shop() | {"k1": found_resource("KeyPair", "k1", {}, name="Ops")})
+    assert skip_reasons(result) == {
         "k1": "the cloud returns no value for spec.value",
         "c1": "it refers to KeyPair Ops (k1), which is left out",
     }
-    assert str(made.skipped[0]) == "KeyPair Ops (k1) is left out: the cloud returns no value for spec.value"
+    assert str(result.skipped[0]) == "KeyPair Ops (k1) is left out: the cloud returns no value for spec.value"
 
 
 def test_a_server_whose_boot_volume_is_missing_in_the_response():
     server = {name: value for name, value in SERVER.items() if name != "bootVolume"}
-    assert "spec.bootVolumeReference" in reasons(selected(shop() | {"c1": found("CloudServer", "c1", server)}))["c1"]
+    assert (
+        "spec.bootVolumeReference"
+        in skip_reasons(import_resources(shop() | {"c1": found_resource("CloudServer", "c1", server)}))["c1"]
+    )
 
 
 @pytest.mark.parametrize("state", ["Failed", "Disabled"])
 def test_the_reason_for_a_failed_resource_comes_from_the_cloud(state):
-    rows = shop() | {"v1": found("VPC", "v1", state=state, trouble="PaymentRequired")}
-    told = reasons(selected(rows))
-    assert told.pop("v1") == f"the cloud reports {state}: PaymentRequired"
-    assert set(told) == {"s1", "g1", "r1", "c1"}
-    assert all("which is left out" in why for why in told.values())
+    rows = shop() | {"v1": found_resource("VPC", "v1", state=state, failure_reason="PaymentRequired")}
+    reasons = skip_reasons(import_resources(rows))
+    assert reasons.pop("v1") == f"the cloud reports {state}: PaymentRequired"
+    assert set(reasons) == {"s1", "g1", "r1", "c1"}
+    assert all("which is left out" in why for why in reasons.values())
 
 
 def test_a_resource_that_is_being_deleted():
-    told = reasons(selected(shop() | {"e1": found("ElasticIP", "e1", state="Deleting")}))
-    assert told["e1"] == "it is being deleted in the cloud"
-    assert set(told) == {"e1", "c1"}
+    reasons = skip_reasons(import_resources(shop() | {"e1": found_resource("ElasticIP", "e1", state="Deleting")}))
+    assert reasons["e1"] == "it is being deleted in the cloud"
+    assert set(reasons) == {"e1", "c1"}
 
 
 def test_a_resource_of_another_object_needs_take_over():
-    rows = shop() | {"k1": found("KeyPair", "k1", {"value": "ssh-rsa A"}, tags=[owner_tag("some-uid")])}
-    told = reasons(selected(rows))
-    assert owner_tag("some-uid") in told["k1"]
-    assert "--take-over" in told["k1"]
-    assert set(told) == {"k1", "c1"}
+    rows = shop() | {"k1": found_resource("KeyPair", "k1", {"value": "ssh-rsa A"}, tags=[owner_tag("some-uid")])}
+    reasons = skip_reasons(import_resources(rows))
+    assert owner_tag("some-uid") in reasons["k1"]
+    assert "--take-over" in reasons["k1"]
+    assert set(reasons) == {"k1", "c1"}
 
 
 def test_a_resource_that_is_being_updated_is_imported_with_a_remark():
-    made = selected(shop() | {"v1": found("VPC", "v1", state="Updating")})
-    assert reasons(made) == {}
-    assert "Updating" in next(item.remarks[0] for item in made.imported if item.found.live.id == "v1")
+    result = import_resources(shop() | {"v1": found_resource("VPC", "v1", state="Updating")})
+    assert skip_reasons(result) == {}
+    assert "Updating" in next(item.remarks[0] for item in result.imported if item.found.live.id == "v1")
 
 
 def test_a_reference_to_a_missing_resource():
     gone = SERVER | {"keyPair": {"uri": f"{COMPUTE}/keyPairs/gone"}}
-    told = reasons(selected(shop() | {"c1": found("CloudServer", "c1", gone)}))
-    assert told == {"c1": "it refers to KeyPair gone, which was not found in this project"}
+    reasons = skip_reasons(import_resources(shop() | {"c1": found_resource("CloudServer", "c1", gone)}))
+    assert reasons == {"c1": "it refers to KeyPair gone, which was not found in this project"}
 
 
 def test_two_addresses_for_a_field_that_allows_one():
     links = [*SERVER["linkedResources"], {"uri": f"{NET}/elasticIps/e2"}]
     rows = shop() | {
-        "e2": found("ElasticIP", "e2", {"billingPlan": {"billingPeriod": "Hour"}}, state="Used"),
-        "c1": found("CloudServer", "c1", SERVER | {"linkedResources": links}),
+        "e2": found_resource("ElasticIP", "e2", {"billingPlan": {"billingPeriod": "Hour"}}, state="Used"),
+        "c1": found_resource("CloudServer", "c1", SERVER | {"linkedResources": links}),
     }
-    told = reasons(selected(rows))
-    assert set(told) == {"c1"}
-    assert "spec.elasticIPReference can refer to one resource only" in told["c1"]
+    reasons = skip_reasons(import_resources(rows))
+    assert set(reasons) == {"c1"}
+    assert "spec.elasticIPReference can refer to one resource only" in reasons["c1"]
 
 
 def test_a_value_that_the_schema_does_not_allow():
-    told = reasons(selected(shop() | {"b1": found("BlockStorage", "b1", BOOT | {"billingPeriod": "Week"})}))
-    assert "spec.billingPeriod" in told["b1"]
-    assert set(told) == {"b1", "c1"}
+    reasons = skip_reasons(
+        import_resources(shop() | {"b1": found_resource("BlockStorage", "b1", BOOT | {"billingPeriod": "Week"})})
+    )
+    assert "spec.billingPeriod" in reasons["b1"]
+    assert set(reasons) == {"b1", "c1"}
 
 
 def test_validation_errors_are_reported_as_the_engine_words_them():
-    told = reasons(selected(shop() | {"k1": found("KeyPair", "k1", {"value": "ssh-rsa A"}, region="ITMI-Milan")}))
-    assert told == {"c1": "spec.region is 'ITBG-Bergamo', but KeyPair shop/keypair-k1 has 'ITMI-Milan'"}
+    reasons = skip_reasons(
+        import_resources(shop() | {"k1": found_resource("KeyPair", "k1", {"value": "ssh-rsa A"}, region="ITMI-Milan")})
+    )
+    assert reasons == {"c1": "spec.region is 'ITBG-Bergamo', but KeyPair shop/keypair-k1 has 'ITMI-Milan'"}
 
 
 def test_a_resource_that_belongs_to_another_vpc():
-    row = found("SecurityGroup", "g1", {"vpc": {"uri": f"{NET}/vpcs/other"}})
-    assert "the cloud shows it in VPC other" in reasons(selected(shop() | {"g1": row}))["g1"]
+    row = found_resource("SecurityGroup", "g1", {"vpc": {"uri": f"{NET}/vpcs/other"}})
+    assert "the cloud shows it in VPC other" in skip_reasons(import_resources(shop() | {"g1": row}))["g1"]
 
 
 def test_a_reason_is_always_one_line():
-    row = found("VPC", "v1", state="Failed", trouble="a\n---\nkind: Secret", name="x\ny: z")
-    made = selected(shop() | {"v1": row})
-    assert all("\n" not in str(left) for left in made.skipped)
+    row = found_resource("VPC", "v1", state="Failed", failure_reason="a\n---\nkind: Secret", name="x\ny: z")
+    result = import_resources(shop() | {"v1": row})
+    assert all("\n" not in str(left) for left in result.skipped)
 
 
 def test_a_left_out_resource_does_not_change_the_names_of_others():
     """A failed resource gets no manifest, so another one with the same name keeps its plain name."""
-    rows = shop() | {"k2": found("KeyPair", "k2", state="Failed", name="keypair-k1")}
-    assert manifests(selected(rows))["k1"]["metadata"]["name"] == "keypair-k1"
+    rows = shop() | {"k2": found_resource("KeyPair", "k2", state="Failed", name="keypair-k1")}
+    assert manifests(import_resources(rows))["k1"]["metadata"]["name"] == "keypair-k1"
 
 
 def test_a_server_with_a_volume_that_no_listing_contains():
     links = [*SERVER["linkedResources"], {"uri": f"{STORAGE}/blockStorages/b9"}]
-    told = reasons(selected(shop() | {"c1": found("CloudServer", "c1", SERVER | {"linkedResources": links})}))
-    assert told == {"c1": "it refers to BlockStorage b9, which was not found in this project"}
+    reasons = skip_reasons(
+        import_resources(shop() | {"c1": found_resource("CloudServer", "c1", SERVER | {"linkedResources": links})})
+    )
+    assert reasons == {"c1": "it refers to BlockStorage b9, which was not found in this project"}

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from hooks.aruba.importing.names import assign_names
-from tests.unit.aruba.importing.shop import found
+from tests.unit.aruba.importing.shop import found_resource
 
 VALID = re.compile(r"[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?")
 IDS = ("66a10244f62b99c686572a9f", "66a10244f62b99c686572aa0")
@@ -35,32 +35,35 @@ def names(*rows):
     ],
 )
 def test_a_cloud_name_becomes_a_valid_kubernetes_name(cloud, expected):
-    assert names(found("VPC", IDS[0], name=cloud)) == [expected]
+    assert names(found_resource("VPC", IDS[0], name=cloud)) == [expected]
     assert VALID.fullmatch(expected)
 
 
 def test_equal_names_get_a_suffix_from_the_id_in_any_order():
-    rows = [found("VPC", IDS[0], name="Shop"), found("VPC", IDS[1], name="shop")]
+    rows = [found_resource("VPC", IDS[0], name="Shop"), found_resource("VPC", IDS[1], name="shop")]
     assert names(*rows) == ["shop-572a9f", "shop-572aa0"]
     assert names(*reversed(rows)) == ["shop-572aa0", "shop-572a9f"]
 
 
 def test_equal_names_of_different_kinds_are_unchanged():
-    assert names(found("VPC", IDS[0], name="shop"), found("KeyPair", IDS[1], name="shop")) == ["shop", "shop"]
+    assert names(found_resource("VPC", IDS[0], name="shop"), found_resource("KeyPair", IDS[1], name="shop")) == [
+        "shop",
+        "shop",
+    ]
 
 
 def test_names_stay_unique_if_suffixes_are_equal():
     rows = [
-        found("VPC", "1" + IDS[0], name="shop"),
-        found("VPC", "2" + IDS[0], name="shop"),
-        found("VPC", IDS[1], name="shop-572a9f"),
+        found_resource("VPC", "1" + IDS[0], name="shop"),
+        found_resource("VPC", "2" + IDS[0], name="shop"),
+        found_resource("VPC", IDS[1], name="shop-572a9f"),
     ]
-    made = names(*rows)
-    assert len(set(made)) == 3
-    assert all(VALID.fullmatch(name) and len(name) <= 63 for name in made)
+    result = names(*rows)
+    assert len(set(result)) == 3
+    assert all(VALID.fullmatch(name) and len(name) <= 63 for name in result)
 
 
 def test_long_equal_names_stay_within_the_limit():
-    made = names(*(found("VPC", item, name="x" * 70) for item in IDS))
-    assert len(set(made)) == 2
-    assert all(len(name) == 63 for name in made)
+    result = names(*(found_resource("VPC", item, name="x" * 70) for item in IDS))
+    assert len(set(result)) == 2
+    assert all(len(name) == 63 for name in result)

@@ -12,7 +12,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.common.http import AsyncClient, ConnectError
 from tests.support.time import LoopClock
-from tests.unit.aruba.cloud.script import VPCS, row
+from tests.unit.aruba.cloud.harness import VPCS, resource_json
 
 
 @pytest.fixture
@@ -27,36 +27,36 @@ async def listing():
     settings = Settings(
         api_gateway="http://cloud", keycloak_url="http://login", client_id="id-1", client_secret="secret-1"
     )
-    told = []
-    async with AsyncClient() as http, RetryingCloud(settings, http, LoopClock(), "", told.append) as it:
-        return await it.list_resources(VPCS), told
+    messages = []
+    async with AsyncClient() as http, RetryingCloud(settings, http, LoopClock(), "", messages.append) as retrying:
+        return await retrying.list_resources(VPCS), messages
 
 
 @pytest.mark.parametrize("reply", [{"status_code": 503}, {"status_code": 429, "headers": {"retry-after": "7"}}])
 async def test_a_temporary_failure_is_retried(cloud, reply):
     cloud.add_response(**reply)
     cloud.add_response(**reply)
-    cloud.add_response(json={"total": 2, "values": [row("a"), row("b")]})
-    answer, told = await listing()
-    assert isinstance(answer, Listing)
-    assert [live.id for live in answer.rows] == ["a", "b"]
-    assert "next attempt in" in told[0]
+    cloud.add_response(json={"total": 2, "values": [resource_json("a"), resource_json("b")]})
+    result, messages = await listing()
+    assert isinstance(result, Listing)
+    assert [live.id for live in result.rows] == ["a", "b"]
+    assert "next attempt in" in messages[0]
 
 
 async def test_a_long_retry_after_ends_the_command(cloud):
     cloud.add_response(429, headers={"retry-after": "500"})
-    answer, told = await listing()
-    assert (answer.cause, told) == (Cause.THROTTLED, [])
+    result, messages = await listing()
+    assert (result.cause, messages) == (Cause.THROTTLED, [])
 
 
 async def test_an_unreachable_cloud_ends_the_command_after_some_attempts(cloud):
     cloud.add_exception(ConnectError("refused"), is_reusable=True)
-    answer, told = await listing()
-    assert isinstance(answer, Failure)
-    assert len(told) == 3
+    result, messages = await listing()
+    assert isinstance(result, Failure)
+    assert len(messages) == 3
 
 
 async def test_a_forbidden_request_is_not_retried(cloud):
     cloud.add_response(403, json={"title": "Forbidden", "status": 403})
-    answer, told = await listing()
-    assert (answer.cause, told) == (Cause.FORBIDDEN, [])
+    result, messages = await listing()
+    assert (result.cause, messages) == (Cause.FORBIDDEN, [])

@@ -14,12 +14,12 @@ from tests.unit.aruba.importing.shop import (
     PATHS,
     RULE,
     SERVER,
-    found,
+    found_resource,
+    import_resources,
+    imported_spec,
     manifests,
-    reasons,
-    selected,
     shop,
-    spec,
+    skip_reasons,
 )
 
 
@@ -28,10 +28,10 @@ def ref(name):
 
 
 def test_a_whole_project_is_imported():
-    made = selected(shop())
-    assert made.skipped == ()
-    assert set(manifests(made)) == set(shop())
-    assert spec(made, "c1") == {
+    result = import_resources(shop())
+    assert result.skipped == ()
+    assert set(manifests(result)) == set(shop())
+    assert imported_spec(result, "c1") == {
         "region": "ITBG-Bergamo",
         "projectReference": ref("project-p1"),
         "zone": "ITBG-2",
@@ -48,7 +48,7 @@ def test_a_whole_project_is_imported():
 
 def test_every_object_comes_after_the_ones_that_it_refers_to():
     seen = set()
-    for item in selected(dict(reversed(shop().items()))).imported:
+    for item in import_resources(dict(reversed(shop().items()))).imported:
         for field in item.found.kind.references:
             value = item.manifest["spec"].get(field.name) or []
             for named in value if isinstance(value, list) else [value]:
@@ -57,14 +57,14 @@ def test_every_object_comes_after_the_ones_that_it_refers_to():
 
 
 def test_annotations_have_the_id_and_the_cloud_name_if_it_differs():
-    rows = shop() | {"v1": found("VPC", "v1", {"default": False}, name="Shop Net")}
-    made = manifests(selected(rows))
-    assert made["v1"]["metadata"] == {
+    rows = shop() | {"v1": found_resource("VPC", "v1", {"default": False}, name="Shop Net")}
+    result = manifests(import_resources(rows))
+    assert result["v1"]["metadata"] == {
         "name": "shop-net",
         "namespace": "shop",
         "annotations": {"arubacloud.com/resource-id": "v1", "arubacloud.com/resource-name": "Shop Net"},
     }
-    assert made["k1"]["metadata"]["annotations"] == {"arubacloud.com/resource-id": "k1"}
+    assert result["k1"]["metadata"]["annotations"] == {"arubacloud.com/resource-id": "k1"}
 
 
 RULES = [
@@ -80,67 +80,69 @@ RULES = [
 
 @pytest.mark.parametrize(("shown", "expected"), RULES)
 def test_protocol_and_port_of_a_rule_are_converted_to_the_specs_values(shown, expected):
-    row = found("SecurityRule", "r1", RULE | {"port": None} | shown, region=None)
-    made = spec(selected(shop() | {"r1": row}), "r1")
-    assert {name: made[name] for name in ("protocol", "port") if name in made} == expected
-    assert made["target"] == {"type": "Ip", "value": ANYWHERE["value"]}
+    row = found_resource("SecurityRule", "r1", RULE | {"port": None} | shown, region=None)
+    result = imported_spec(import_resources(shop() | {"r1": row}), "r1")
+    assert {name: result[name] for name in ("protocol", "port") if name in result} == expected
+    assert result["target"] == {"type": "Ip", "value": ANYWHERE["value"]}
 
 
 def test_a_target_group_is_written_as_the_operators_path():
     target = {"kind": "securityGroup", "value": GROUP.replace("securityGroups", "securitygroups")}
-    made = spec(selected(shop() | {"r1": found("SecurityRule", "r1", RULE | {"target": target})}), "r1")
-    assert made["target"] == {"type": "SecurityGroup", "value": GROUP}
+    result = imported_spec(
+        import_resources(shop() | {"r1": found_resource("SecurityRule", "r1", RULE | {"target": target})}), "r1"
+    )
+    assert result["target"] == {"type": "SecurityGroup", "value": GROUP}
 
 
 def test_old_billing_periods_are_converted_and_empty_descriptions_omitted():
-    made = selected(shop())
-    assert spec(made, "e1")["billingPeriod"] == "Hour"
-    assert spec(made, "p1") == {}
-    rows = shop() | {"p1": found("Project", "p1", {"description": "Web shop"})}
-    assert spec(selected(rows), "p1") == {"description": "Web shop"}
+    result = import_resources(shop())
+    assert imported_spec(result, "e1")["billingPeriod"] == "Hour"
+    assert imported_spec(result, "p1") == {}
+    rows = shop() | {"p1": found_resource("Project", "p1", {"description": "Web shop"})}
+    assert imported_spec(import_resources(rows), "p1") == {"description": "Web shop"}
 
 
 def test_owner_tags_are_not_part_of_the_spec():
     tag = owner_tag("some-uid")
-    rows = shop() | {"k1": found("KeyPair", "k1", {"value": "ssh-rsa A"}, tags=["shop", tag, "k8s-other"])}
-    made = build_import(CATALOG, list(rows.values()), ImportTarget("shop", take_over=True))
-    assert spec(made, "k1")["tags"] == ["shop", "k8s-other"]
-    assert manifests(made)["k1"]["metadata"]["annotations"]["arubacloud.com/adoption-policy"] == "always"
-    remarks = {item.found.live.id: item.remarks for item in made.imported}
+    rows = shop() | {"k1": found_resource("KeyPair", "k1", {"value": "ssh-rsa A"}, tags=["shop", tag, "k8s-other"])}
+    result = build_import(CATALOG, list(rows.values()), ImportTarget("shop", take_over=True))
+    assert imported_spec(result, "k1")["tags"] == ["shop", "k8s-other"]
+    assert manifests(result)["k1"]["metadata"]["annotations"]["arubacloud.com/adoption-policy"] == "always"
+    remarks = {item.found.live.id: item.remarks for item in result.imported}
     assert tag in remarks["k1"][0]
-    assert "tags" not in spec(made, "v1")
-    assert "arubacloud.com/adoption-policy" not in manifests(made)["v1"]["metadata"]["annotations"]
+    assert "tags" not in imported_spec(result, "v1")
+    assert "arubacloud.com/adoption-policy" not in manifests(result)["v1"]["metadata"]["annotations"]
 
 
 def test_a_missing_region_comes_from_related_resources_but_no_zone():
     rows = {key: row for key, row in shop().items() if row.kind.names.kind != "CloudServer"}
-    rows["v1"] = found("VPC", "v1", region="ITMI-Milan")
-    made = selected(rows)
-    assert [spec(made, item)["region"] for item in ("s1", "g1", "r1")] == ["ITMI-Milan"] * 3
-    assert spec(selected(shop()), "b2")["zone"] == spec(made, "b2")["zone"] == ""
+    rows["v1"] = found_resource("VPC", "v1", region="ITMI-Milan")
+    result = import_resources(rows)
+    assert [imported_spec(result, item)["region"] for item in ("s1", "g1", "r1")] == ["ITMI-Milan"] * 3
+    assert imported_spec(import_resources(shop()), "b2")["zone"] == imported_spec(result, "b2")["zone"] == ""
 
 
 def test_a_region_is_spelt_like_the_one_of_the_owner():
-    rows = shop() | {"s1": found("Subnet", "s1", shop()["s1"].live.body["properties"], region="itbg-bergamo")}
-    made = selected(rows)
-    assert reasons(made) == {}
-    assert spec(made, "s1")["region"] == "ITBG-Bergamo"
+    rows = shop() | {"s1": found_resource("Subnet", "s1", shop()["s1"].live.body["properties"], region="itbg-bergamo")}
+    result = import_resources(rows)
+    assert skip_reasons(result) == {}
+    assert imported_spec(result, "s1")["region"] == "ITBG-Bergamo"
 
 
 def test_the_tenant_is_set_only_if_it_is_given():
-    made = build_import(CATALOG, list(shop().values()), ImportTarget("shop", "ARU-1"))
-    assert {item.manifest["spec"]["tenant"] for item in made.imported} == {"ARU-1"}
-    assert not any("tenant" in item.manifest["spec"] for item in selected(shop()).imported)
+    result = build_import(CATALOG, list(shop().values()), ImportTarget("shop", "ARU-1"))
+    assert {item.manifest["spec"]["tenant"] for item in result.imported} == {"ARU-1"}
+    assert not any("tenant" in item.manifest["spec"] for item in import_resources(shop()).imported)
 
 
 def test_resources_that_the_platform_creates_get_a_remark():
-    rule = found("SecurityRule", "r1", RULE, data={"private": {"unremovable": True}})
+    rule = found_resource("SecurityRule", "r1", RULE, data={"private": {"unremovable": True}})
     rows = shop() | {
-        "g1": found("SecurityGroup", "g1", {"default": True}),
+        "g1": found_resource("SecurityGroup", "g1", {"default": True}),
         "r1": rule,
-        "b1": found("BlockStorage", "b1", BOOT, state="Used", managed="KaaS"),
+        "b1": found_resource("BlockStorage", "b1", BOOT, state="Used", managed="KaaS"),
     }
-    remarks = {item.found.live.id: " / ".join(item.remarks) for item in selected(rows).imported}
+    remarks = {item.found.live.id: " / ".join(item.remarks) for item in import_resources(rows).imported}
     assert "the default SecurityGroup" in remarks["g1"]
     assert "it belongs to the default SecurityGroup" in remarks["r1"]
     assert "does not allow its deletion" in remarks["r1"]
@@ -150,9 +152,12 @@ def test_resources_that_the_platform_creates_get_a_remark():
 
 def test_a_server_without_an_address_and_data_volumes():
     links = [link for link in SERVER["linkedResources"] if link["uri"] == GROUP]
-    made = spec(selected(shop() | {"c1": found("CloudServer", "c1", SERVER | {"linkedResources": links})}), "c1")
-    assert "elasticIPReference" not in made
-    assert "dataVolumeReferences" not in made
+    result = imported_spec(
+        import_resources(shop() | {"c1": found_resource("CloudServer", "c1", SERVER | {"linkedResources": links})}),
+        "c1",
+    )
+    assert "elasticIPReference" not in result
+    assert "dataVolumeReferences" not in result
 
 
 def test_the_paths_of_these_tests_match_the_kinds():

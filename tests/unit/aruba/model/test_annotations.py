@@ -12,8 +12,8 @@ from hooks.common.kube_types.object_meta import ObjectMeta
 
 
 def meta(**annotations: str) -> ObjectMeta:
-    noted = {f"arubacloud.com/{key.replace('_', '-')}": value for key, value in annotations.items()}
-    return ObjectMeta(name="thing-a", uid="uid", annotations=noted)
+    prefixed = {f"arubacloud.com/{key.replace('_', '-')}": value for key, value in annotations.items()}
+    return ObjectMeta(name="thing-a", uid="uid", annotations=prefixed)
 
 
 @pytest.mark.parametrize(("value", "expected"), [("", ""), ("2026-07-01", "2026-07-01"), ("x" * 200, "x" * 128)])

@@ -21,19 +21,19 @@ ONLY_SENT = {"userData", "userDataFrom.secretKeyRef", "target.securityGroupRefer
 @pytest.mark.parametrize("name", sorted(KINDS))
 def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: str) -> None:
     kind = KINDS[name]
-    placed = {kind.parent_field(word).name for word in kind.collection.placeholders}
+    in_path = {kind.parent_field(word).name for word in kind.collection.placeholders}
     ignored = {f.name: f.ignored.why for f in kind.fields if f.ignored is not None}
     compared = {f.name for f in kind.fields if f.compared}
-    assert placed == set(kind_data(name).in_path)
+    assert in_path == set(kind_data(name).in_path)
     named = {f.name for f in kind.references if kind.collection.by_name and kind.collection.by_name.field == f.name}
     rotated = set(kind.rotation.fields if kind.rotation else ())
     named |= {"connectionSecret.name"} if kind.output else set()
     named |= {kind.resize.policy} if kind.resize else set()
-    named |= {f.name for f in kind.references if kind.invocation} - placed
+    named |= {f.name for f in kind.references if kind.invocation} - in_path
     assert set(ignored) == IGNORED | named | {f.name for f in kind.fields if f.seed or f.on_delete}
     assert all(len(why.split()) > 3 for why in ignored.values())
     supplying = {f.name for f in kind.fields if f.within}  # compared as the range that they give
-    assert compared == {f.name for f in kind.fields} - placed - set(ignored) - ONLY_SENT - rotated - supplying
+    assert compared == {f.name for f in kind.fields} - in_path - set(ignored) - ONLY_SENT - rotated - supplying
     assert ("tags" in compared) == (kind.collection.flat is None and kind.invocation is None)
     assert kind.mutable - rotated <= compared
 
@@ -44,31 +44,31 @@ class Inner(Schema):
     open: bool = False
 
 
-class Plain(CommonSpec):
+class UnmarkedFieldSpec(CommonSpec):
     """A field without any mark."""
 
     size: int = 1
 
 
-class Deep(CommonSpec):
+class UnmarkedNestedSpec(CommonSpec):
     """A nested field without any mark."""
 
     inner: Inner = Inner()
 
 
-class Loose(CommonSpec):
+class LooseReferenceSpec(CommonSpec):
     """A reference that is not part of the path."""
 
     userReference: Annotated[Ref | None, To("User")] = None  # noqa: N815 - as Kubernetes spells it
 
 
-class Late(CommonSpec):
+class WriteOnlySpec(CommonSpec):
     """A field that is written and never read."""
 
     secret: Annotated[str, At("secret"), Ignored("the cloud never shows it")] = ""
 
 
-class Whole(CommonSpec):
+class ValidSpec(CommonSpec):
     """A field for each valid declaration."""
 
     size: Annotated[int, At("size")] = 1
@@ -82,32 +82,37 @@ def toy(spec: type[CommonSpec], path: str = "/toys", **more: Any) -> Kind:
     return Kind(Names("Toy", "toys", "ty", "aruty"), spec, CommonStatus, Collection(path), sample={}, **more)
 
 
-@pytest.mark.parametrize(("spec", "field"), [(Plain, "size"), (Deep, "inner.open"), (Loose, "userReference")])
+@pytest.mark.parametrize(
+    ("spec", "field"),
+    [(UnmarkedFieldSpec, "size"), (UnmarkedNestedSpec, "inner.open"), (LooseReferenceSpec, "userReference")],
+)
 def test_a_kind_with_an_undeclared_field_is_rejected(spec: type[CommonSpec], field: str) -> None:
-    with pytest.raises(ValueError, match=r"^Toy: .* is neither compared, nor on the path, nor Ignored\(why\)$") as told:
+    with pytest.raises(
+        ValueError, match=r"^Toy: .* is neither compared, nor on the path, nor Ignored\(why\)$"
+    ) as raised:
         toy(spec)
-    assert str(told.value).split()[1] == field
+    assert str(raised.value).split()[1] == field
 
 
 def test_each_way_to_declare_a_field_is_accepted() -> None:
-    kind = toy(Whole, "/users/{user}/toys", changes=(Put(("size", "word", "tags")),))
+    kind = toy(ValidSpec, "/users/{user}/toys", changes=(Put(("size", "word", "tags")),))
     assert {f.name for f in kind.fields if f.compared} == {"tags", "size", "word", "shown"}
     assert kind.mutable == {"size", "word", "tags"}
 
 
 def test_only_references_named_by_the_path_are_part_of_it() -> None:
-    assert toy(Loose, "/users/{user}/toys").parent_field("user").name == "userReference"
+    assert toy(LooseReferenceSpec, "/users/{user}/toys").parent_field("user").name == "userReference"
     with pytest.raises(ValueError, match=r"^Toy: the path needs \{owner\}, but no reference leads there$"):
-        toy(Loose, "/owners/{owner}/users/{user}/toys")
+        toy(LooseReferenceSpec, "/owners/{owner}/users/{user}/toys")
 
 
 @pytest.mark.parametrize("change", [Put(("secret",)), Action("turn", "secret", "on", "off")])
 def test_a_change_of_a_field_that_cannot_be_read_back_is_rejected(change: Put | Action) -> None:
     with pytest.raises(ValueError, match=r"^Toy: the changed field secret cannot be read back$"):
-        toy(Late, changes=(change,))
-    assert toy(Late).mutable == frozenset()
+        toy(WriteOnlySpec, changes=(change,))
+    assert toy(WriteOnlySpec).mutable == frozenset()
 
 
 def test_a_change_of_an_unknown_field_is_rejected() -> None:
     with pytest.raises(ValueError, match=r"^Toy: a change names the unknown field sizes$"):
-        toy(Late, changes=(Put(("sizes",)),))
+        toy(WriteOnlySpec, changes=(Put(("sizes",)),))

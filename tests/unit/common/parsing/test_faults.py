@@ -4,28 +4,28 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.common.parsing import parser as of_commands
+from hooks.common.parsing import parser as command_parser
 from hooks.common.parsing.documents import read_json, read_map, read_objects, read_values
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_files
-from hooks.component.render import parser as of_worker
+from hooks.component.render import parser as worker_parser
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pipeline import combine_values
 from tests.support.rendering import build_render_job
 from tests.support.yaml_forms import HEAD
 
-BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 40))
+ALIAS_BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 40))
 
 
-def faults(files, *more, **options):
+def read_errors(files, *more, **options):
     with pytest.raises(InvalidFileError) as raised:
         read_objects(files, *more, **options)
     return raised.value.args
 
 
-@pytest.mark.parametrize("parse", [of_commands.parse, of_worker.parse], ids=["commands", "worker"])
+@pytest.mark.parametrize("parse", [command_parser.parse, worker_parser.parse], ids=["commands", "worker"])
 @pytest.mark.parametrize(
-    ("body", "said"),
+    ("body", "message"),
     [
         (b"a:\n\tb: 1\n", "line 11: the line is indented with a tab"),
         (b"a:\n  b: 1\n  \tc: 1\n", "line 12: the line is indented with a tab"),
@@ -48,20 +48,20 @@ def faults(files, *more, **options):
         (b"a: !!int x\n", "!!int"),
         (b"a: !!binary '?'\n", "base64"),
         (b"a: " + b"[" * 300 + b"]" * 300, "more than 200 levels"),
-        (BOMB.encode(), "excessive aliasing"),
+        (ALIAS_BOMB.encode(), "excessive aliasing"),
         (HEAD.encode(), "line 10: the key apiVersion is repeated"),
     ],
 )
-def test_the_cause_is_named(body, said, parse):
-    (fault,) = faults({"a.yaml": f"{HEAD}---\n{HEAD}".encode() + body}, parse=parse)
+def test_the_cause_is_named(body, message, parse):
+    (fault,) = read_errors({"a.yaml": f"{HEAD}---\n{HEAD}".encode() + body}, parse=parse)
     assert fault.startswith("a.yaml, ")
-    assert said in fault
+    assert message in fault
     assert "hidden" not in fault
 
 
 def test_all_faults_of_all_files_are_named_at_once(tmp_path):
     files = {"a": "a: [\n---\n- 1\n", "b": HEAD, **read_files([tmp_path / "none", tmp_path]), "c": " a: 1\nb: 2\n"}
-    assert faults(files) == (
+    assert read_errors(files) == (
         "a, document 1, near line 2: did not find expected node content",
         "a, document 2, near line 3: this is a list, but an object is needed",
         f"cannot read {tmp_path}/none: No such file or directory",
@@ -78,7 +78,7 @@ def test_with_notes_only_what_is_meant_as_an_object_must_be_one():
     files = {"values": "a: 1", "patch": "- op: add", "Chart": "apiVersion: v2", "joined": HEAD * 2}
     assert [name for name, _ in read_objects(files, notes.append)] == ["joined"]
     assert [note.partition(",")[0] for note in notes] == list(files)
-    assert "kind must be set" in faults({"a": "apiVersion: example.com/v1"}, notes.append)[0]
+    assert "kind must be set" in read_errors({"a": "apiVersion: example.com/v1"}, notes.append)[0]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "utf-32-be"])

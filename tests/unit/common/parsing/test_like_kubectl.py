@@ -7,38 +7,38 @@ import subprocess
 
 import pytest
 
-from hooks.common.parsing import parser as of_commands
+from hooks.common.parsing import parser as command_parser
 from hooks.common.parsing.documents import read_objects
-from hooks.component.render import parser as of_worker
+from hooks.component.render import parser as worker_parser
 from hooks.component.render.sandbox import kubectl_path
 from tests.support.yaml_forms import MANIFESTS
 
-END = {"apiVersion": "example.com/v1", "kind": "End", "metadata": {"name": "end"}}
+END_MARKER = {"apiVersion": "example.com/v1", "kind": "End", "metadata": {"name": "end"}}
 
 
 @pytest.fixture(scope="module")
-def by_kubectl(tmp_path_factory):
+def kubectl_results(tmp_path_factory):
     """One run for all forms. A file of its own marks the end of each."""
     folder = tmp_path_factory.mktemp("forms")
     for number, content in enumerate(MANIFESTS.values()):
         (folder / f"{number:03}-a.yaml").write_bytes(content)
-        (folder / f"{number:03}-b.yaml").write_text(json.dumps(END))
+        (folder / f"{number:03}-b.yaml").write_text(json.dumps(END_MARKER))
     words = [kubectl_path(), "annotate", "--local", "-f", str(folder), "none-", "-o", "jsonpath={@}{'\\n'}"]
     done = subprocess.run(words, capture_output=True, env={"KUBERC": "off"}, check=False)
     assert (done.returncode, done.stderr) == (0, b"")
     groups = [[]]
     for item in map(json.loads, done.stdout.splitlines()):
         assert not item["metadata"].pop("annotations", None)
-        groups[-1].append(item) if item != END else groups.append([])
+        groups[-1].append(item) if item != END_MARKER else groups.append([])
     return dict(zip(MANIFESTS, groups[:-1], strict=True))
 
 
-@pytest.mark.parametrize("parse", [of_commands.parse, of_worker.parse], ids=["commands", "worker"])
-def test_each_form_gives_what_kubectl_gives(by_kubectl, parse):
+@pytest.mark.parametrize("parse", [command_parser.parse, worker_parser.parse], ids=["commands", "worker"])
+def test_each_form_gives_what_kubectl_gives(kubectl_results, parse):
     for name, content in MANIFESTS.items():
-        found = [one for _, one in read_objects({name: content}, parse=parse)]
+        found = [item for _, item in read_objects({name: content}, parse=parse)]
         assert found, name
         # As text, because 1, 1.0 and true are equal in Python.
-        assert json.dumps(found, sort_keys=True, indent=0) == json.dumps(by_kubectl[name], sort_keys=True, indent=0), (
-            name
-        )
+        assert json.dumps(found, sort_keys=True, indent=0) == json.dumps(
+            kubectl_results[name], sort_keys=True, indent=0
+        ), name

@@ -28,15 +28,16 @@ CA = trustme.CA().cert_pem.bytes().decode()
 
 
 @pytest.fixture(params=["utf-8-sig", "utf-16"])
-def saved(request):
+def as_windows_saves(request):
+    """Returns a function that encodes a text with Windows line ends and a byte order mark."""
     return lambda text: text.replace("\n", "\r\n").encode(request.param)
 
 
 @pytest.fixture
-def file(saved, tmp_path):
+def file(as_windows_saves, tmp_path):
     def write(name, text):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_bytes(saved(text))
+        (tmp_path / name).write_bytes(as_windows_saves(text))
         return tmp_path / name
 
     return write
@@ -48,15 +49,15 @@ def test_settings_and_keys(file):
     assert (settings.client_id, settings.client_secret) == ("me", "example")
 
 
-def test_the_api_key_of_install(file, saved):
+def test_the_api_key_of_install(file, as_windows_saves):
     key = Credential("me", "example")
-    assert from_secret({"client-id": saved("me\n"), "client-secret": saved("example")}) == key
+    assert from_secret({"client-id": as_windows_saves("me\n"), "client-secret": as_windows_saves("example")}) == key
     assert read_offered_key(str(file("id", "me\n")), None, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}) == key
     with pytest.raises(CommandError, match="stored API key cannot be read"):
         from_secret({"client-id": b"me", "client-secret": b"\xe8"})
 
 
-def test_a_kubeconfig_and_the_files_that_it_names(file, saved):
+def test_a_kubeconfig_and_the_files_that_it_names(file, as_windows_saves):
     def text(cluster, user):
         named = {"contexts": {"context": {"cluster": "a", "user": "a"}}, "users": {"user": user}}
         named["clusters"] = {"cluster": {"server": "https://kube.test", **cluster}}
@@ -66,8 +67,8 @@ def test_a_kubeconfig_and_the_files_that_it_names(file, saved):
     file("ca.pem", CA), file("token", "example\n")
     access = read_kubeconfig(file("config", text({"certificate-authority": "ca.pem"}, {"tokenFile": "token"})))
     assert (access.authority, BearerToken(access.token).current()) == (CA, "example")
-    inline = text({"certificate-authority-data": b64encode(saved(CA)).decode()}, {})
-    assert parse_untrusted(decode_text(saved(inline))).authority == CA
+    inline = text({"certificate-authority-data": b64encode(as_windows_saves(CA)).decode()}, {})
+    assert parse_untrusted(decode_text(as_windows_saves(inline))).authority == CA
 
 
 def test_a_certificate_and_timings(file, capsys):
@@ -80,9 +81,9 @@ def test_journals(file, tmp_path):
     probe = ProbeJournal.begin("account", EPOCH)
     assert ProbeJournal.load(file("probe.json", probe.model_dump_json(indent=2))) == probe
     journal = UndeleteJournal("server", {"XDG_STATE_HOME": str(tmp_path)})
-    held = {"kind": "Project", "metadata": {"name": "a", "namespace": "b"}, "spec": {}}
-    path = file("aruba-hooks/undelete/server/a.json", json.dumps([held], indent=2))
-    assert [item.raw for item in journal.load_unfinished(discover())[path]] == [held]
+    deleted_object = {"kind": "Project", "metadata": {"name": "a", "namespace": "b"}, "spec": {}}
+    path = file("aruba-hooks/undelete/server/a.json", json.dumps([deleted_object], indent=2))
+    assert [item.raw for item in journal.load_unfinished(discover())[path]] == [deleted_object]
     file("aruba-hooks/undelete/server/b.json", "[\n{"), file("aruba-hooks/undelete/server/c.json", "[{}]")
     with pytest.raises(CommandError, match=r"b.json, line 2: this is not valid JSON.*c.json is not a list of"):
         journal.load_unfinished(discover())
@@ -111,7 +112,7 @@ SOURCES = {
 
 
 @pytest.mark.parametrize("name", SOURCES)
-def test_sources(name, saved):
+def test_sources(name, as_windows_saves):
     expected = render_objects(SOURCES[name])
     assert expected
-    assert render_objects({path: saved(text) for path, text in SOURCES[name].items()}) == expected
+    assert render_objects({path: as_windows_saves(text) for path, text in SOURCES[name].items()}) == expected

@@ -31,23 +31,23 @@ LIVE: Object = {
 }
 
 
-class Kube:
+class FakeKube:
     async def get_object(self, *_where: Any) -> Object:
         return LIVE
 
 
-async def check(shown: Object) -> Any:
-    parent = Parent.model_validate(shown)
-    kube: Any = Kube()
+async def check(object_in_call: Object) -> Any:
+    parent = Parent.model_validate(object_in_call)
+    kube: Any = FakeKube()
     deadline: Any = None
     return await check_fresh(kube, "vpcs", parent, deadline, compare_content=True)
 
 
 def with_change(part: str, **more: Any) -> Object:
     """Returns the live object with changes in one part. None removes a field."""
-    made = deepcopy(LIVE)
-    made[part] = {name: value for name, value in {**made[part], **more}.items() if value is not None}
-    return made
+    changed = deepcopy(LIVE)
+    changed[part] = {name: value for name, value in {**changed[part], **more}.items() if value is not None}
+    return changed
 
 
 async def test_an_equal_object_is_accepted() -> None:
@@ -72,7 +72,7 @@ async def test_different_metadata_is_stale(more: Object) -> None:
 
 
 @pytest.mark.parametrize(
-    "shown",
+    "object_in_call",
     [
         with_change("spec", tenant="t-200"),
         with_change("spec", tags=["one-tag", "two-tags"]),
@@ -81,12 +81,12 @@ async def test_different_metadata_is_stale(more: Object) -> None:
         with_change("status", conditions=[{"type": "Pending", "status": "False"}]),
     ],
 )
-async def test_different_values_are_stale(shown: Object) -> None:
-    assert isinstance(await check(shown), Stale)
+async def test_different_values_are_stale(object_in_call: Object) -> None:
+    assert isinstance(await check(object_in_call), Stale)
 
 
 @pytest.mark.parametrize(
-    "shown",
+    "object_in_call",
     [
         with_change("spec", tags=None),
         with_change("spec", colour="blue"),
@@ -94,6 +94,6 @@ async def test_different_values_are_stale(shown: Object) -> None:
         with_change("status", conditions=[{"type": "Pending"}]),
     ],
 )
-async def test_missing_or_additional_fields_mean_another_schema(shown: Object) -> None:
+async def test_missing_or_additional_fields_mean_another_schema(object_in_call: Object) -> None:
     """The live object is used instead."""
-    assert await check(shown) == SchemaChanged(LIVE)
+    assert await check(object_in_call) == SchemaChanged(LIVE)

@@ -11,45 +11,48 @@ from hooks.common.webhook_api.requests import Parent
 CREATING = SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=1)
 
 
-def shown(version: str, phase: str) -> Parent:
+def parent_in_call(version: str, phase: str) -> Parent:
     meta = {"name": "net", "namespace": "default", "uid": "u-1", "resourceVersion": version}
     return Parent.model_validate({"apiVersion": "a/v1", "kind": "VPC", "metadata": meta, "status": {"phase": phase}})
 
 
 def test_only_the_replied_status_is_current() -> None:
     replies = ReplyCache(lambda: 0.0)
-    assert replies.classify(shown("1", "Pending")) is CallFreshness.UNKNOWN
-    replies.record(shown("1", "Pending"), CREATING)
-    assert replies.classify(shown("2", "Creating")) is CallFreshness.CURRENT
-    assert replies.classify(shown("3", "Active")) is CallFreshness.UNKNOWN
+    assert replies.classify(parent_in_call("1", "Pending")) is CallFreshness.UNKNOWN
+    replies.record(parent_in_call("1", "Pending"), CREATING)
+    assert replies.classify(parent_in_call("2", "Creating")) is CallFreshness.CURRENT
+    assert replies.classify(parent_in_call("3", "Active")) is CallFreshness.UNKNOWN
 
 
 def test_a_lost_reply_costs_one_call_at_most() -> None:
     now = 0.0
     replies = ReplyCache(lambda: now)
-    replies.record(shown("1", "Pending"), CREATING)
-    assert [replies.classify(shown("1", "Pending")) for _ in range(2)] == [CallFreshness.BEHIND, CallFreshness.UNKNOWN]
-    replies.record(shown("1", "Pending"), CREATING)
+    replies.record(parent_in_call("1", "Pending"), CREATING)
+    assert [replies.classify(parent_in_call("1", "Pending")) for _ in range(2)] == [
+        CallFreshness.BEHIND,
+        CallFreshness.UNKNOWN,
+    ]
+    replies.record(parent_in_call("1", "Pending"), CREATING)
     now += MIN_LAG + 1
-    assert replies.classify(shown("1", "Pending")) is CallFreshness.UNKNOWN
+    assert replies.classify(parent_in_call("1", "Pending")) is CallFreshness.UNKNOWN
 
 
 def test_the_same_status_in_another_version_may_have_overwritten_a_newer_one() -> None:
     replies = ReplyCache(lambda: 0.0)
-    replies.record(shown("2", "Creating"), CREATING)
-    assert replies.classify(shown("2", "Creating")) is CallFreshness.CURRENT
-    assert replies.classify(shown("4", "Creating")) is CallFreshness.UNKNOWN
+    replies.record(parent_in_call("2", "Creating"), CREATING)
+    assert replies.classify(parent_in_call("2", "Creating")) is CallFreshness.CURRENT
+    assert replies.classify(parent_in_call("4", "Creating")) is CallFreshness.UNKNOWN
 
 
 @pytest.mark.parametrize(
-    ("requeue", "lag", "view"),
+    ("requeue", "lag", "freshness"),
     [(30, 9, CallFreshness.BEHIND), (8, 7.9, CallFreshness.UNKNOWN), (300, 11, CallFreshness.UNKNOWN)],
 )
 def test_a_slow_cache_needs_no_read_unless_the_call_may_be_the_requeue(
-    requeue: int, lag: float, view: CallFreshness
+    requeue: int, lag: float, freshness: CallFreshness
 ) -> None:
     now = 0.0
     replies = ReplyCache(lambda: now)
-    replies.record(shown("1", "Pending"), SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=requeue))
+    replies.record(parent_in_call("1", "Pending"), SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=requeue))
     now += lag
-    assert replies.classify(shown("1", "Pending")) is view
+    assert replies.classify(parent_in_call("1", "Pending")) is freshness

@@ -6,25 +6,27 @@ from hooks.__main__ import main
 from hooks.aruba.settings import Settings as ArubaSettings
 from hooks.cli.local.stack import load_settings
 from hooks.component.settings import Settings as ComponentSettings
-from tests.unit.common.settings.test_watched import make, write
+from tests.unit.common.settings.test_watched import start_watcher, write_settings
 
 KEYS = {"client-id": "id", "client-secret": "example"}
-PROTECTING = {
+PROTECTIVE_SETTINGS = {
     ArubaSettings: "api-gateway keycloak-url tenant-policy reference-policy adoption-scope mode "
     "adoption-policy delete-policy on-external-delete drift-policy suspend deletion-protection",
     ComponentSettings: "mode remote-clusters cross-namespace-dependencies cross-namespace-sources http-sources",
 }
 
 
-@pytest.mark.parametrize("kind", PROTECTING)
+@pytest.mark.parametrize("settings_class", PROTECTIVE_SETTINGS)
 @pytest.mark.parametrize("text", ["", "\ufeff \r\n"])
-def test_only_settings_that_protect_something_must_not_be_empty(kind, text):
-    keys = {spec.name.replace("_", "-") for spec in kind.all_fields()} - KEYS.keys()
-    as_files = kind.load(dict.fromkeys(keys, text), KEYS, {})
-    as_variables = kind.load({}, KEYS, {kind.variable(key): text for key in keys})
+def test_only_settings_that_protect_something_must_not_be_empty(settings_class, text):
+    keys = {spec.name.replace("_", "-") for spec in settings_class.all_fields()} - KEYS.keys()
+    as_files = settings_class.load(dict.fromkeys(keys, text), KEYS, {})
+    as_variables = settings_class.load({}, KEYS, {settings_class.variable(key): text for key in keys})
     for loaded in (as_files, as_variables):
         assert loaded.settings is None
-        assert [fault.partition(": empty (")[0] for fault in loaded.faults] == PROTECTING[kind].split()
+        assert [fault.partition(": empty (")[0] for fault in loaded.faults] == PROTECTIVE_SETTINGS[
+            settings_class
+        ].split()
 
 
 def test_the_first_source_that_exists_decides():
@@ -36,8 +38,8 @@ def test_the_first_source_that_exists_decides():
 
 
 def test_a_file_that_becomes_empty_leaves_the_last_value_in_force(tmp_path):
-    watcher = make(tmp_path, mode="observe")
-    write(tmp_path / "config", mode="")
+    watcher = start_watcher(tmp_path, mode="observe")
+    write_settings(tmp_path / "config", mode="")
     watcher.refresh()
     assert (watcher.current.mode, len(watcher.faults)) == ("observe", 1)
 

@@ -1,3 +1,5 @@
+"""The JSON log: its fields, its levels, and that it hides secrets."""
+
 from __future__ import annotations
 
 import asyncio
@@ -11,7 +13,8 @@ import pytest
 from hooks.common.telemetry.log import HIDDEN, MAX_FIELD_LENGTH, create_logger, log_context, redirect_loggers
 
 
-def make(level="info"):
+def new_logger(level="info"):
+    """Returns a logger, and a function that returns the records that it has written."""
     out = io.StringIO()
     rome = timezone(timedelta(hours=2))
     log = create_logger(out, level, lambda: datetime(2026, 7, 1, 10, 0, 0, 250_000, tzinfo=rome))
@@ -19,7 +22,7 @@ def make(level="info"):
 
 
 def test_a_line_has_the_go_operators_field_names_and_utc():
-    log, lines = make()
+    log, lines = new_logger()
     log.warning("phase transition", fromPhase="Creating", toPhase="Active")
     assert lines() == [
         {
@@ -34,14 +37,14 @@ def test_a_line_has_the_go_operators_field_names_and_utc():
 
 @pytest.mark.parametrize(("level", "count"), [("trace", 4), ("debug", 4), ("info", 3), ("warn", 2), ("error", 1)])
 def test_lines_below_the_level_are_dropped(level, count):
-    log, lines = make(level)
-    for say in (log.debug, log.info, log.warning, log.error):
-        say("x")
+    log, lines = new_logger(level)
+    for write in (log.debug, log.info, log.warning, log.error):
+        write("x")
     assert len(lines()) == count
 
 
 def test_special_characters_stay_within_their_field():
-    log, lines = make()
+    log, lines = new_logger()
     log.info("x", text='a\n{"level": "ERROR", "message": "fake"}\x1b[31m %s {}', big="é" * 100_000)
     (line,) = lines()
     assert line["text"].startswith('a\n{"level"')
@@ -54,7 +57,7 @@ def test_special_characters_stay_within_their_field():
      "X-Vault-Token", "Set-Cookie", "private_key"],
 )  # fmt: skip
 def test_a_field_named_like_a_secret_is_hidden_at_any_depth(key):
-    log, lines = make()
+    log, lines = new_logger()
     log.info("x", **{key: "s3cr3t"}, nested={"a": [{key: "s3cr3t"}]})
     assert lines()[0][key] == HIDDEN
     assert "s3cr3t" not in json.dumps(lines())
@@ -72,7 +75,7 @@ def test_a_field_named_like_a_secret_is_hidden_at_any_depth(key):
     ],
 )
 def test_a_secret_inside_a_text_is_hidden(text):
-    log, lines = make()
+    log, lines = new_logger()
     log.info("x", body=text)
     log.error("y", exc_info=ValueError(text))
     assert "s3cr3t" not in json.dumps(lines())
@@ -81,21 +84,21 @@ def test_a_secret_inside_a_text_is_hidden(text):
 
 @pytest.mark.parametrize("key", ["tokens", "secretName", "collection", "client_id", "tenant"])
 def test_other_fields_are_shown(key):
-    log, lines = make()
+    log, lines = new_logger()
     log.info("x", **{key: "plain"})
     assert lines()[0][key] == "plain"
 
 
 async def test_each_task_has_its_own_context():
-    log, lines = make()
+    log, lines = new_logger()
 
-    async def one(name):
+    async def log_in_context(name):
         with log_context(name=name, namespace=None):
             await asyncio.sleep(1)
             log.info("call")
         log.info("after")
 
-    await asyncio.gather(one("a"), one("b"))
+    await asyncio.gather(log_in_context("a"), log_in_context("b"))
     assert [(line["message"], line.get("name")) for line in lines()] == [
         ("call", "a"), ("after", None), ("call", "b"), ("after", None),
     ]  # fmt: skip
@@ -103,16 +106,18 @@ async def test_each_task_has_its_own_context():
 
 
 def test_libraries_write_to_the_same_log():
-    log, lines = make()
-    theirs = logging.getLogger("test_libraries_write_to_the_same_log")
-    redirect_loggers(log, [theirs.name])
-    theirs.info("started")
-    theirs.error("broke %s", "x")
-    assert [(line["message"], line["logger"], line["level"]) for line in lines()] == [("broke x", theirs.name, "ERROR")]
+    log, lines = new_logger()
+    library_logger = logging.getLogger("test_libraries_write_to_the_same_log")
+    redirect_loggers(log, [library_logger.name])
+    library_logger.info("started")
+    library_logger.error("broke %s", "x")
+    assert [(line["message"], line["logger"], line["level"]) for line in lines()] == [
+        ("broke x", library_logger.name, "ERROR")
+    ]
 
 
 def test_an_exception_has_its_traceback():
-    log, lines = make()
+    log, lines = new_logger()
     try:
         1 / 0  # noqa: B018
     except ZeroDivisionError:
@@ -122,7 +127,7 @@ def test_an_exception_has_its_traceback():
 
 
 def test_a_closed_log_causes_no_error():
-    gone = io.StringIO()
-    log = create_logger(gone, "info", lambda: datetime(2026, 7, 1, tzinfo=UTC))
-    gone.close()
+    closed = io.StringIO()
+    log = create_logger(closed, "info", lambda: datetime(2026, 7, 1, tzinfo=UTC))
+    closed.close()
     log.info("a line for nobody")

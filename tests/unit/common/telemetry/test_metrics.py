@@ -1,3 +1,5 @@
+"""The names and labels of the metrics that both operators have."""
+
 from __future__ import annotations
 
 import pytest

@@ -29,11 +29,11 @@ CLUSTER = ApiResources(SERVED)
 def manifest(kind: str, name: str, api_version: str = "v1", namespace: str = "", **fields: Any) -> Raw:
     """Returns a manifest. Fields with underscores are annotations of the operator: `apply_order="1"`."""
     meta: Raw = {"name": name} | ({"namespace": namespace} if namespace else {})
-    notes = {PREFIX + key.replace("_", "-"): fields.pop(key) for key in list(fields) if "_" in key}
+    annotations = {PREFIX + key.replace("_", "-"): fields.pop(key) for key in list(fields) if "_" in key}
     return {
         "apiVersion": api_version,
         "kind": kind,
-        "metadata": meta | ({"annotations": notes} if notes else {}),
+        "metadata": meta | ({"annotations": annotations} if annotations else {}),
         **fields,
     }
 
@@ -59,28 +59,28 @@ def widget(**fields: Any) -> Raw:
     return manifest("Widget", "w", "x.io/v1", **fields)
 
 
-def defaults(**spec: Any) -> DependentDefaults:
+def component_defaults(**spec: Any) -> DependentDefaults:
     """Returns the defaults of a Component in the Namespace `home`."""
     found = read_defaults(ComponentSpec.model_validate({"sourceRef": {}} | spec), "home", "c0ffee")
     assert isinstance(found, DependentDefaults)
     return found
 
 
-def read(*objects: Any, cluster: ApiResources = CLUSTER, **spec: Any) -> tuple[Dependent, ...]:
+def valid_dependents(*objects: Any, cluster: ApiResources = CLUSTER, **spec: Any) -> tuple[Dependent, ...]:
     """Returns the dependents of valid manifests."""
-    found = read_dependents(objects, defaults(**spec), cluster)
+    found = read_dependents(objects, component_defaults(**spec), cluster)
     assert not isinstance(found, Fault), found.text
     return found
 
 
-def faults(*objects: Any, cluster: ApiResources = CLUSTER, **spec: Any) -> Fault:
+def validation_fault(*objects: Any, cluster: ApiResources = CLUSTER, **spec: Any) -> Fault:
     """Returns the faults of invalid manifests."""
-    found = read_dependents(objects, defaults(**spec), cluster)
+    found = read_dependents(objects, component_defaults(**spec), cluster)
     assert isinstance(found, Fault), found
     return found
 
 
-def stored(dependent: Dependent) -> Item:
+def inventory_entry(dependent: Dependent) -> Item:
     """Returns the record of a dependent in the inventory."""
     return Item(
         **dependent.key._asdict(),
@@ -96,10 +96,10 @@ def stored(dependent: Dependent) -> Item:
     )
 
 
-def written(dependent: Dependent, owner: OwnerId) -> Raw:
+def applied_object(dependent: Dependent, owner: OwnerId) -> Raw:
     """Returns the live object after this owner has applied the manifest."""
     meta = dependent.body["metadata"]
-    marks = {OWNER_ID: owner.text, DIGEST: dependent.digest}
+    ownership = {OWNER_ID: owner.text, DIGEST: dependent.digest}
     labels = {**(meta.get("labels") or {}), OWNER_ID: owner.label}
-    annotations = {**(meta.get("annotations") or {}), **marks}
+    annotations = {**(meta.get("annotations") or {}), **ownership}
     return {**dependent.body, "metadata": {**meta, "labels": labels, "annotations": annotations}}

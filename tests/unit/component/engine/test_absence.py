@@ -19,12 +19,19 @@ from hooks.component.model.status import Item
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import DynamicClient
 from tests.support.component.cluster import KUBE, FakeCluster
-from tests.unit.component.engine.manifests import config_map, crd, manifest, read, stored, written
+from tests.unit.component.engine.manifests import (
+    applied_object,
+    config_map,
+    crd,
+    inventory_entry,
+    manifest,
+    valid_dependents,
+)
 
 WIDGET = manifest("Widget", "w", "x.io/v1", namespace="default")
 
 
-def deleted(cluster: FakeCluster, *items: Item) -> Component:
+def deleted_component(cluster: FakeCluster, *items: Item) -> Component:
     """Returns a Component that is being deleted and has these records."""
     now = cluster.clock.now().isoformat()
     meta = {"name": "app", "namespace": "default", "uid": "u", "deletionTimestamp": now}
@@ -35,8 +42,8 @@ def deleted(cluster: FakeCluster, *items: Item) -> Component:
 
 
 async def create(cluster: FakeCluster, path: str, body: Raw) -> None:
-    answer = await cluster.client.post(path, json=body)
-    assert answer.status_code == 201, answer.text
+    response = await cluster.client.post(path, json=body)
+    assert response.status_code == 201, response.text
 
 
 async def define_widgets(cluster: FakeCluster, kube: KubeClient) -> OwnerId:
@@ -44,7 +51,7 @@ async def define_widgets(cluster: FakeCluster, kube: KubeClient) -> OwnerId:
     uid = await kube.cluster_id(cluster.deadline())
     assert isinstance(uid, str)
     owner = owner_id(uid, "default", "app")
-    definition = written(read(crd())[0], owner)
+    definition = applied_object(valid_dependents(crd())[0], owner)
     schema = {"schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}}
     spec = definition["spec"]
     versions = [{**version, "storage": version["name"] == "v1", **schema} for version in spec["versions"]]
@@ -70,11 +77,11 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
     cluster.net.hosts["slow.test"] = slow
     client = AsyncClient(transport=cluster.net, base_url="http://slow.test")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
-    record = stored(read(config_map(namespace="default"))[0]).model_copy(
+    record = inventory_entry(valid_dependents(config_map(namespace="default"))[0]).model_copy(
         update={"since": cluster.clock.now() - timedelta(seconds=1)}
     )
     objects = DynamicClient(client, cluster.clock, SAP_OPERATOR_NAME)
-    plan = await Rollout(objects, kube, cluster.deadline(), "").apply_waves(deleted(cluster, record), {})
+    plan = await Rollout(objects, kube, cluster.deadline(), "").apply_waves(deleted_component(cluster, record), {})
     assert isinstance(plan, Plan)
     assert [item.name for item in plan.inventory] == ["a"]
 
@@ -86,11 +93,13 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     await cluster.objects.resources(cluster.deadline())
     owner = await define_widgets(cluster, kube)
-    _, widget = read(crd(), WIDGET)
-    await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", written(widget, owner))
+    _, widget = valid_dependents(crd(), WIDGET)
+    await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", applied_object(widget, owner))
     since = cluster.clock.now() - SETTLE_TIME
-    record = stored(widget).model_copy(update={"since": since})
-    plan = await Rollout(cluster.objects, kube, cluster.deadline(), "").apply_waves(deleted(cluster, record), {})
+    record = inventory_entry(widget).model_copy(update={"since": since})
+    plan = await Rollout(cluster.objects, kube, cluster.deadline(), "").apply_waves(
+        deleted_component(cluster, record), {}
+    )
     assert isinstance(plan, Plan)
     assert (await cluster.client.get("/apis/x.io/v1/namespaces/default/widgets")).json()["items"] == []
 
@@ -102,6 +111,6 @@ async def test_foreign_objects_of_a_kind_that_is_new_are_found() -> None:
     await cluster.objects.resources(cluster.deadline())
     await define_widgets(cluster, kube)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", WIDGET)
-    component = deleted(cluster, stored(read(crd())[0]))
+    component = deleted_component(cluster, inventory_entry(valid_dependents(crd())[0]))
     found = await find_foreign_instance(component, cluster.objects, kube, cluster.deadline())
     assert str(found).startswith("Widget default/w does not belong to this Component")

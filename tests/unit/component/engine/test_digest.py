@@ -21,19 +21,19 @@ def test_a_new_version_of_the_operator_keeps_the_digests():
     assert digest(BODY) == "809b2e888e41773a7946a3a740ad83ef1acde502275d4fb669bfbfe6cfa77830"
 
 
-def _turned(value):
+def _written_differently(value):
     """Returns an equal value with other keys first, and with fractions for whole numbers."""
     if isinstance(value, dict):
-        return {key: _turned(value[key]) for key in reversed(value)}
+        return {key: _written_differently(value[key]) for key in reversed(value)}
     if isinstance(value, list):
-        return [_turned(item) for item in value]
+        return [_written_differently(item) for item in value]
     small = isinstance(value, int) and not isinstance(value, bool) and abs(value) < 2**53
     return float(value) if small else value
 
 
 @given(VALUES)
 def test_equal_values_have_equal_digests(value):
-    assert digest(_turned(value)) == digest(value)
+    assert digest(_written_differently(value)) == digest(value)
 
 
 @pytest.mark.parametrize(

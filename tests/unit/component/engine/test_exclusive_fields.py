@@ -1,4 +1,4 @@
-"""Which live fields a new manifest displaces, and what that does to `managedFields`."""
+"""Some fields exclude others, as the strategy Recreate excludes `rollingUpdate`. An apply must remove those."""
 
 from __future__ import annotations
 
@@ -17,25 +17,25 @@ RECREATE = {"strategy": {"type": "Recreate"}}
 MAIN = 'k:{"name":"main"}'
 
 
-def thing(spec, *entries, api_version="apps/v1"):
+def object_with_spec(spec, *entries, api_version="apps/v1"):
     return {"apiVersion": api_version, "kind": "Thing", "metadata": {"managedFields": list(entries)}, "spec": spec}
 
 
-def merging(body):
+def merged_dependent(body):
     return SimpleNamespace(body=body, update=UpdatePolicy.SSA_MERGE, instructions=())
 
 
-def entry(manager, spec, operation="Update", version="apps/v1"):
-    who = {"manager": manager, "operation": operation, "apiVersion": version}
-    return {**who, "fieldsType": "FieldsV1", "fieldsV1": {"f:spec": spec}}
+def managed_fields_entry(manager, spec, operation="Update", version="apps/v1"):
+    identity = {"manager": manager, "operation": operation, "apiVersion": version}
+    return {**identity, "fieldsType": "FieldsV1", "fieldsV1": {"f:spec": spec}}
 
 
-def main(**fields):
+def pod_with_main_container(**fields):
     return {"containers": [{"name": "side"}, {"name": "main", **fields}]}
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "gone"),
+    ("old", "new", "displaced"),
     [
         (ROLLING, RECREATE, ["f:strategy/f:rollingUpdate"]),
         (ROLLING, {"strategy": {"type": "RollingUpdate"}}, []),
@@ -44,11 +44,15 @@ def main(**fields):
         (ROLLING, {"strategy": "Recreate"}, []),
         ({"conversion": {"webhook": {}}}, {"conversion": {"strategy": "None"}}, ["f:conversion/f:webhook"]),
         (
-            main(startupProbe={"exec": {}, "periodSeconds": 1}),
-            main(startupProbe={"grpc": {}}),
+            pod_with_main_container(startupProbe={"exec": {}, "periodSeconds": 1}),
+            pod_with_main_container(startupProbe={"grpc": {}}),
             [f"f:containers/{MAIN}/f:startupProbe/f:exec"],
         ),
-        (main(startupProbe={"exec": {}}), main(startupProbe={"periodSeconds": 1}), []),
+        (
+            pod_with_main_container(startupProbe={"exec": {}}),
+            pod_with_main_container(startupProbe={"periodSeconds": 1}),
+            [],
+        ),
         (
             {"volumes": [{"name": "main", "nfs": {}}]},
             {"volumes": [{"name": "main", "csi": {}}]},
@@ -57,27 +61,27 @@ def main(**fields):
         ({"volumes": [{"name": "main", "nfs": {}}]}, {"volumes": [{"name": "main"}, {"name": "b", "csi": {}}, 1]}, []),
     ],
 )
-def test_only_what_the_manifest_excludes_is_displaced(old, new, gone):
-    assert ["/".join(path[1:]) for path in find_displaced(thing(new), thing(old))] == gone
+def test_only_what_the_manifest_excludes_is_displaced(old, new, displaced):
+    assert ["/".join(path[1:]) for path in find_displaced(object_with_spec(new), object_with_spec(old))] == displaced
 
 
 def test_the_fields_of_custom_kinds_are_not_guessed():
-    assert find_displaced(thing(RECREATE, api_version="things.example/v1"), thing(ROLLING)) == []
+    assert find_displaced(object_with_spec(RECREATE, api_version="things.example/v1"), object_with_spec(ROLLING)) == []
 
 
 def test_a_null_for_a_displaced_field_is_left_out():
-    new = thing(main(startupProbe={"exec": None, "grpc": {}}, command=None))
-    sent = without_displaced(new, thing(main(startupProbe={"exec": {}})))
-    assert sent == thing(main(startupProbe={"grpc": {}}, command=None))
+    new = object_with_spec(pod_with_main_container(startupProbe={"exec": None, "grpc": {}}, command=None))
+    sent = without_displaced(new, object_with_spec(pod_with_main_container(startupProbe={"exec": {}})))
+    assert sent == object_with_spec(pod_with_main_container(startupProbe={"grpc": {}}, command=None))
 
 
 def test_the_operator_becomes_the_only_owner_of_a_displaced_field():
     shared = {"f:replicas": {}, "f:strategy": {"f:rollingUpdate": {".": {}, "f:maxSurge": {}}}}
-    live = thing(ROLLING, entry("other", shared))
-    assert prepare_managed_fields(live, merging(thing(ROLLING))) is None
-    assert prepare_managed_fields(live, merging(thing(RECREATE))) == [
-        entry("other", {"f:replicas": {}}),
-        entry(SAP_OPERATOR_NAME, {"f:strategy": {"f:rollingUpdate": {}}}, "Apply"),
+    live = object_with_spec(ROLLING, managed_fields_entry("other", shared))
+    assert prepare_managed_fields(live, merged_dependent(object_with_spec(ROLLING))) is None
+    assert prepare_managed_fields(live, merged_dependent(object_with_spec(RECREATE))) == [
+        managed_fields_entry("other", {"f:replicas": {}}),
+        managed_fields_entry(SAP_OPERATOR_NAME, {"f:strategy": {"f:rollingUpdate": {}}}, "Apply"),
     ]
 
 
@@ -85,9 +89,14 @@ def test_only_entries_of_removed_versions_get_another_one():
     served = ApiResources(
         ApiResource("apps", version, "Thing", "things", True, frozenset()) for version in ("v1", "v2")
     )
-    newer = entry("other", {"f:c": {}}, version="apps/v2")
-    live = thing({}, entry("other", {"f:a": {}}, version="apps/v1beta1"), entry("other", {"f:b": {}}), newer)
-    assert prepare_managed_fields(live, merging(thing({})), served) == [
-        entry("other", {"f:a": {}, "f:b": {}}),
+    newer = managed_fields_entry("other", {"f:c": {}}, version="apps/v2")
+    live = object_with_spec(
+        {},
+        managed_fields_entry("other", {"f:a": {}}, version="apps/v1beta1"),
+        managed_fields_entry("other", {"f:b": {}}),
+        newer,
+    )
+    assert prepare_managed_fields(live, merged_dependent(object_with_spec({})), served) == [
+        managed_fields_entry("other", {"f:a": {}, "f:b": {}}),
         newer,
     ]

@@ -12,10 +12,18 @@ from hypothesis import strategies as st
 from hooks.component.engine.read.validation import check_pruning, read_dependents
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import PREFIX
-from tests.unit.component.engine.manifests import CLUSTER, api_service, config_map, crd, defaults, faults, manifest
+from tests.unit.component.engine.manifests import (
+    CLUSTER,
+    api_service,
+    component_defaults,
+    config_map,
+    crd,
+    manifest,
+    validation_fault,
+)
 
 
-def changed(**meta):
+def config_map_with_metadata(**meta):
     found = config_map()
     found["metadata"] |= meta
     return found
@@ -29,32 +37,32 @@ def changed(**meta):
         ({**config_map(), "kind": None}, "object a: kind is null: write a kind such as ConfigMap"),
         ({**config_map(), "metadata": []}, "ConfigMap at position 1: metadata is a list: write an object with a name"),
         (
-            changed(name=12),
+            config_map_with_metadata(name=12),
             "ConfigMap at position 1: metadata.name is 12: write a string without / and %, in quotes if it is a number",
         ),
         (
-            changed(generateName="a-"),
+            config_map_with_metadata(generateName="a-"),
             (
                 "ConfigMap a: metadata.generateName is set: write metadata.name instead, because the name must be "
                 "the same in every reconciliation"
             ),
         ),
         (
-            changed(namespace=12),
+            config_map_with_metadata(namespace=12),
             (
                 "ConfigMap a: metadata.namespace is 12: write up to 63 lower-case letters, digits and hyphens, "
                 "in quotes if it is a number"
             ),
         ),
         (
-            changed(namespace="n", labels={"on": True}),
+            config_map_with_metadata(namespace="n", labels={"on": True}),
             'ConfigMap n/a: metadata.labels has true for "on": write the value in quotes',
         ),
         (
-            changed(annotations={f"{PREFIX}apply-order": 1}),
+            config_map_with_metadata(annotations={f"{PREFIX}apply-order": 1}),
             f'ConfigMap a: metadata.annotations has 1 for "{PREFIX}apply-order": write the value in quotes',
         ),
-        (changed(labels="x"), 'ConfigMap a: metadata.labels is "x": write a map of strings'),
+        (config_map_with_metadata(labels="x"), 'ConfigMap a: metadata.labels is "x": write a map of strings'),
         (
             config_map(data={"port": 80}),
             'ConfigMap a: data has a non-string value for "port": write the value in quotes',
@@ -62,29 +70,29 @@ def changed(**meta):
     ],
 )
 def test_fields_of_wrong_types(raw, text):
-    """A label that is no text is an error that names the object (R#407)."""
-    assert faults(raw).details == (text,)
+    """A label that is no text is an error that names the object."""
+    assert validation_fault(raw).details == (text,)
 
 
 @pytest.mark.parametrize("name", ["", ".", "..", "a/b", "a%b", "a\nb", "\ud800", "a" * 254, None, {}])
 def test_invalid_names(name):
-    assert "metadata.name is" in str(faults(changed(name=name)))
+    assert "metadata.name is" in str(validation_fault(config_map_with_metadata(name=name)))
 
 
 def test_unusual_names_that_kubernetes_accepts():
     role = manifest("ClusterRole", "system:a b_C", "rbac.authorization.k8s.io/v1")
-    assert not isinstance(read_dependents([role], defaults(), CLUSTER), Fault)
+    assert not isinstance(read_dependents([role], component_defaults(), CLUSTER), Fault)
 
 
 @pytest.mark.parametrize("namespace", ["A", "a.b", "-a", "a/b", "a" * 64, [], False])
 def test_invalid_namespaces(namespace):
-    assert "metadata.namespace is" in str(faults(changed(namespace=namespace)))
+    assert "metadata.namespace is" in str(validation_fault(config_map_with_metadata(namespace=namespace)))
 
 
 @pytest.mark.parametrize("field", ["data", "stringData"])
 def test_messages_do_not_contain_secrets(field):
     for value in (12345, {"password": 12345}, {"password": {"a": 12345}}, [12345]):
-        text = str(faults(manifest("Secret", "s", **{field: value})))
+        text = str(validation_fault(manifest("Secret", "s", **{field: value})))
         assert field in text
         assert "12345" not in text
 
@@ -93,7 +101,7 @@ def test_an_object_of_too_many_levels():
     deep: list[object] = []
     for _ in range(100_000):
         deep = [deep]
-    assert "nested too deeply" in str(faults(config_map(more=deep)))
+    assert "nested too deeply" in str(validation_fault(config_map(more=deep)))
 
 
 # Any JSON
@@ -146,7 +154,7 @@ VALUES = [
 ]
 
 
-def put(raw, path, value):
+def with_value(raw, path, value):
     """Returns a copy with another value at the path, or without a change if the object has no such part."""
     root = [copy.deepcopy(raw)]
     at, key = root, 0
@@ -157,9 +165,9 @@ def put(raw, path, value):
     return root[0]
 
 
-def check(objects):
+def assert_read_without_exception(objects):
     before = repr(objects)
-    found = read_dependents(objects, defaults(), CLUSTER)
+    found = read_dependents(objects, component_defaults(), CLUSTER)
     assert repr(objects) == before
     if isinstance(found, Fault):
         assert found.text.isprintable()
@@ -171,9 +179,9 @@ def test_wrong_values_in_any_field_give_dependents_or_faults():
     for raw in OBJECTS:
         for path in PATHS:
             for value in VALUES:
-                check([put(raw, path, value)])
+                assert_read_without_exception([with_value(raw, path, value)])
 
 
 @given(st.lists(st.tuples(st.sampled_from(OBJECTS), st.sampled_from(PATHS), JSON), min_size=1, max_size=3))
 def test_any_json_gives_dependents_or_faults(changes):
-    check([put(*change) for change in changes])
+    assert_read_without_exception([with_value(*change) for change in changes])

@@ -9,7 +9,16 @@ from hooks.component.engine.decide.order import apply_key, delete_key
 from hooks.component.model.kinds import covers_kind
 from hooks.component.model.spec import TypeSelector
 from hooks.component.model.status import ManagedType, selected_types
-from tests.unit.component.engine.manifests import SERVED, api_service, config_map, crd, manifest, read, stored, widget
+from tests.unit.component.engine.manifests import (
+    SERVED,
+    api_service,
+    config_map,
+    crd,
+    inventory_entry,
+    manifest,
+    valid_dependents,
+    widget,
+)
 
 RBAC = "rbac.authorization.k8s.io"
 OTHERS = [
@@ -39,7 +48,7 @@ OBJECTS = (
 
 
 def dependents():
-    found = read(*OBJECTS, cluster=ApiResources([*SERVED, *OTHERS]))
+    found = valid_dependents(*OBJECTS, cluster=ApiResources([*SERVED, *OTHERS]))
     return found, [managed for dependent in found for managed in dependent.managed_types]
 
 
@@ -67,7 +76,7 @@ def test_instances_and_api_services_are_applied_last_in_their_wave():
 
 def test_instances_are_deleted_first_in_their_wave():
     found, managed = dependents()
-    inventory = [stored(dependent) for dependent in reversed(found)]
+    inventory = [inventory_entry(dependent) for dependent in reversed(found)]
     assert [item.kind for item in sorted(inventory, key=lambda item: delete_key(item, managed))] == [
         "ConfigMap",  # wave -1
         "Gadget",

@@ -1,4 +1,4 @@
-"""Whose an object is, and when a Component may take it over."""
+"""Which Component owns an object, and when another Component may take it over."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ OURS = owner_id("c1", "team", "shop")
 OTHER = owner_id("c1", "team", "bank")
 
 
-def live(owner=None):
-    marks = {} if owner is None else {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
-    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "namespace": "home", **marks}}
+def live_object(owner=None):
+    ownership = {} if owner is None else {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "namespace": "home", **ownership}}
 
 
 @pytest.mark.component_scenario(5)
@@ -29,41 +29,41 @@ def test_the_ids_of_an_owner():
 
 
 def test_the_label_decides_whose_an_object_is():
-    assert is_owned_by(live(OURS), OURS)
-    assert not is_owned_by(live(OTHER), OURS)
-    assert not is_owned_by(live(), OURS)
-    forged = live(OTHER)
+    assert is_owned_by(live_object(OURS), OURS)
+    assert not is_owned_by(live_object(OTHER), OURS)
+    assert not is_owned_by(live_object(), OURS)
+    forged = live_object(OTHER)
     forged["metadata"]["annotations"][OWNER_ID] = OURS.text
     assert not is_owned_by(forged, OURS)
 
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
 def test_an_object_of_the_same_component_is_always_taken_over(policy):
-    assert not refuses_adoption(live(OURS), OURS, policy)
+    assert not refuses_adoption(live_object(OURS), OURS, policy)
 
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
 @pytest.mark.component_scenario(66)
 def test_an_object_without_owner(policy):
-    assert refuses_adoption(live(), OURS, policy) is (policy is AdoptionPolicy.NEVER)
+    assert refuses_adoption(live_object(), OURS, policy) is (policy is AdoptionPolicy.NEVER)
 
 
 @pytest.mark.parametrize("policy", AdoptionPolicy)
 @pytest.mark.component_scenario(67)
 def test_an_object_of_another_component(policy):
-    assert refuses_adoption(live(OTHER), OURS, policy) is (policy is not AdoptionPolicy.ALWAYS)
+    assert refuses_adoption(live_object(OTHER), OURS, policy) is (policy is not AdoptionPolicy.ALWAYS)
 
 
-def conflict(found):
+def conflict_message(found):
     return describe_conflicts([found], OURS, Advisor())[0].cause
 
 
 def test_an_owner_without_annotation_is_named_by_its_label():
-    found = live(OTHER)
+    found = live_object(OTHER)
     found["metadata"]["annotations"] = None
-    assert OTHER.label in conflict(found)
+    assert OTHER.label in conflict_message(found)
 
 
 @pytest.mark.component_scenario(68)
 def test_components_of_one_name_in_two_clusters_are_two_owners():
-    assert "Component team/shop of the cluster c2" in conflict(live(owner_id("c2", "team", "shop")))
+    assert "Component team/shop of the cluster c2" in conflict_message(live_object(owner_id("c2", "team", "shop")))

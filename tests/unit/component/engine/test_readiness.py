@@ -1,3 +1,5 @@
+"""When an applied object counts as ready, by its kind and by the annotation status-hint."""
+
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
@@ -14,12 +16,16 @@ from tests.support.ready_objects import READY, ready_object
 
 CREATED = datetime(2026, 7, 1, 8, tzinfo=UTC)
 LATER = CREATED + timedelta(hours=1)
-CURRENT, WAITS, FAILED, UNKNOWN = Readiness.CURRENT, Readiness.IN_PROGRESS, Readiness.FAILED, Readiness.UNKNOWN
+CURRENT, IN_PROGRESS, FAILED, UNKNOWN = Readiness.CURRENT, Readiness.IN_PROGRESS, Readiness.FAILED, Readiness.UNKNOWN
 
-OBSERVED, READY_CONDITION, TEST = "has-observed-generation", "has-ready-condition", "conditions=Test"
+OBSERVED_GENERATION, READY_CONDITION, TEST_CONDITION = (
+    "has-observed-generation",
+    "has-ready-condition",
+    "conditions=Test",
+)
 
 
-def checked(obj: dict[str, Any], hints: str | None = None) -> ReadinessResult:
+def readiness_of(obj: dict[str, Any], hints: str | None = None) -> ReadinessResult:
     if hints is not None:
         obj["metadata"]["annotations"] = {STATUS_HINT: hints}
     found = assess_readiness(obj, LATER)
@@ -31,7 +37,7 @@ def checked(obj: dict[str, Any], hints: str | None = None) -> ReadinessResult:
 
 @pytest.mark.parametrize("kind", READY)
 def test_the_sample_of_each_kind_is_ready(kind: str) -> None:
-    assert checked(ready_object(kind)) == ReadinessResult(CURRENT)
+    assert readiness_of(ready_object(kind)) == ReadinessResult(CURRENT)
 
 
 @pytest.mark.parametrize(
@@ -44,74 +50,77 @@ def test_the_sample_of_each_kind_is_ready(kind: str) -> None:
         (None, 3, ("Ready", "False"), False),
         (None, 1, ("Ready", "True"), False),
         (None, 3, ("Ready", "True"), True),
-        (OBSERVED, None, None, False),
-        (OBSERVED, 1, None, False),
-        (OBSERVED, 3, None, True),
-        (OBSERVED, None, ("Ready", "True"), False),
-        (OBSERVED, None, ("Ready", "True", 1), False),
-        (OBSERVED, None, ("Ready", "True", 3), True),
-        (OBSERVED, None, ("Ready", "False", 3), False),
-        (OBSERVED, 1, ("Ready", "True", 3), False),
+        (OBSERVED_GENERATION, None, None, False),
+        (OBSERVED_GENERATION, 1, None, False),
+        (OBSERVED_GENERATION, 3, None, True),
+        (OBSERVED_GENERATION, None, ("Ready", "True"), False),
+        (OBSERVED_GENERATION, None, ("Ready", "True", 1), False),
+        (OBSERVED_GENERATION, None, ("Ready", "True", 3), True),
+        (OBSERVED_GENERATION, None, ("Ready", "False", 3), False),
+        (OBSERVED_GENERATION, 1, ("Ready", "True", 3), False),
         (READY_CONDITION, None, None, False),
         (READY_CONDITION, 3, None, False),
         (READY_CONDITION, 3, ("Test", "True"), False),
         (READY_CONDITION, 3, ("Ready", "True"), True),
-        (f"{OBSERVED},{READY_CONDITION}", 3, None, False),
-        (f"{OBSERVED},{READY_CONDITION}", None, ("Ready", "True", 3), True),
-        (TEST, None, None, False),
-        (TEST, 3, ("Test", "Unknown"), False),
-        (TEST, 3, ("Test", "False"), False),
-        (TEST, None, ("Test", "True"), True),
-        (TEST, 1, ("Test", "True"), False),
-        (TEST, 3, ("Test", "True"), True),
-        (f"{OBSERVED},{TEST}", None, ("Test", "True"), False),
+        (f"{OBSERVED_GENERATION},{READY_CONDITION}", 3, None, False),
+        (f"{OBSERVED_GENERATION},{READY_CONDITION}", None, ("Ready", "True", 3), True),
+        (TEST_CONDITION, None, None, False),
+        (TEST_CONDITION, 3, ("Test", "Unknown"), False),
+        (TEST_CONDITION, 3, ("Test", "False"), False),
+        (TEST_CONDITION, None, ("Test", "True"), True),
+        (TEST_CONDITION, 1, ("Test", "True"), False),
+        (TEST_CONDITION, 3, ("Test", "True"), True),
+        (f"{OBSERVED_GENERATION},{TEST_CONDITION}", None, ("Test", "True"), False),
     ],
 )
 def test_hints_and_generations(
     hints: str | None, observed: int | None, condition: tuple[Any, ...] | None, ready: bool
 ) -> None:
-    """R#312. The generation of the object is 3. The third part of a condition is its own `observedGeneration`."""
+    """The generation of the object is 3. The third part of a condition is its own `observedGeneration`."""
     obj = ready_object("Ingress")
     names = ("type", "status", "observedGeneration")
     obj["status"] = {"conditions": [dict(zip(names, condition, strict=False))]} if condition else {}
     if observed is not None:
         obj["status"]["observedGeneration"] = observed
-    assert checked(obj, hints).ready is ready
+    assert readiness_of(obj, hints).ready is ready
 
 
 def test_an_object_without_status_waits_for_what_the_hints_promise() -> None:
     fresh = {"status": ...}
-    assert checked(ready_object("Certificate", fresh)).ready
+    assert readiness_of(ready_object("Certificate", fresh)).ready
     assert (
-        checked(ready_object("Certificate", fresh), OBSERVED).text
+        readiness_of(ready_object("Certificate", fresh), OBSERVED_GENERATION).text
         == "its controller has not yet seen the latest change"
     )
-    assert checked(ready_object("Certificate", fresh), READY_CONDITION).text == "condition Ready is Unknown"
+    assert readiness_of(ready_object("Certificate", fresh), READY_CONDITION).text == "condition Ready is Unknown"
 
 
 def test_all_conditions_of_the_hint_are_needed() -> None:
     healthy = {"type": "Healthy", "status": "True"}
     obj = ready_object("Certificate", {"status.conditions": [healthy]})
-    assert checked(obj, "conditions=Healthy") == ReadinessResult(CURRENT)
-    assert checked(obj, "conditions=Healthy;Synced") == ReadinessResult(WAITS, "condition Synced is not True")
-    assert checked(obj, "conditions=Healthy,conditions=Synced") == ReadinessResult(
-        WAITS, "condition Synced is not True"
+    assert readiness_of(obj, "conditions=Healthy") == ReadinessResult(CURRENT)
+    assert readiness_of(obj, "conditions=Healthy;Synced") == ReadinessResult(
+        IN_PROGRESS, "condition Synced is not True"
+    )
+    assert readiness_of(obj, "conditions=Healthy,conditions=Synced") == ReadinessResult(
+        IN_PROGRESS, "condition Synced is not True"
     )
 
 
 @pytest.mark.parametrize(
-    "text", ["", OBSERVED, "hasObservedGeneration", "HasReadyCondition, Conditions=A;B", "conditions=A; B,"]
+    "text", ["", OBSERVED_GENERATION, "hasObservedGeneration", "HasReadyCondition, Conditions=A;B", "conditions=A; B,"]
 )
 def test_valid_hints(text: str) -> None:
     assert check_hints(text) is None
 
 
 @pytest.mark.parametrize(
-    "text", ["ready", "conditions", "conditions=", "conditions=;", f"{OBSERVED}=1", f"{READY_CONDITION}=", "=A"]
+    "text",
+    ["ready", "conditions", "conditions=", "conditions=;", f"{OBSERVED_GENERATION}=1", f"{READY_CONDITION}=", "=A"],
 )
 def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
     fault = assess_readiness(
-        ready_object("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{text}"}}), LATER
+        ready_object("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED_GENERATION},{text}"}}), LATER
     )
     assert fault == HintFault(
         f'the annotation component-operator.cs.sap.com/status-hint contains "{text}": expected a '
@@ -126,72 +135,82 @@ PHASE = "status.phase"
 CRASH = {"status.containerStatuses.0.state.waiting.reason": "CrashLoopBackOff"}
 CHANGES: list[tuple[str, dict[str, Any], Readiness, str]] = [
     ("Certificate", {"metadata.deletionTimestamp": "2026-07-01T08:00:00Z"}, Readiness.TERMINATING, "is being deleted"),
-    ("Certificate", {"metadata.generation": 4}, WAITS, "its controller has not yet seen the latest change"),
+    ("Certificate", {"metadata.generation": 4}, IN_PROGRESS, "its controller has not yet seen the latest change"),
     ("Certificate", {"metadata.generation": ...}, CURRENT, ""),
     (
         "Certificate",
         {STATUS_0: "False", "status.conditions.0.message": "no\nissuer"},
-        WAITS,
+        IN_PROGRESS,
         "is False (Any: no issuer)",
     ),
-    ("ConfigMap", {"status.conditions": [{"type": "Reconciling", "status": "True"}]}, WAITS, "Reconciling is True"),
+    (
+        "ConfigMap",
+        {"status.conditions": [{"type": "Reconciling", "status": "True"}]},
+        IN_PROGRESS,
+        "Reconciling is True",
+    ),
     ("ConfigMap", {"status.conditions": [{"type": "Stalled", "status": "True"}]}, FAILED, "condition Stalled is True"),
     ("ConfigMap", {"status.conditions": [{"type": "Ready", "status": "False"}]}, CURRENT, ""),
     ("Secret", {"status.conditions": [{"type": "Ready", "status": "False"}]}, CURRENT, ""),
     ("CronJob", {"status.conditions": [{"type": "Ready", "status": "False"}]}, CURRENT, ""),
     ("PodDisruptionBudget", {"status.conditions": [{"type": "Ready", "status": "False"}]}, CURRENT, ""),
-    ("PodDisruptionBudget", {"status.observedGeneration": 2}, WAITS, "has not yet seen the latest change"),
-    ("Service", {"spec.clusterIP": ...}, WAITS, "it has no cluster IP yet"),
+    ("PodDisruptionBudget", {"status.observedGeneration": 2}, IN_PROGRESS, "has not yet seen the latest change"),
+    ("Service", {"spec.clusterIP": ...}, IN_PROGRESS, "it has no cluster IP yet"),
     ("Service", {"spec.clusterIP": ..., "spec.type": "ExternalName"}, CURRENT, ""),
-    ("PersistentVolumeClaim", {PHASE: "Pending"}, WAITS, "no volume is bound to it (phase Pending)"),
+    ("PersistentVolumeClaim", {PHASE: "Pending"}, IN_PROGRESS, "no volume is bound to it (phase Pending)"),
     ("Pod", {PHASE: "Succeeded", STATUS_1: "False"}, CURRENT, ""),
     ("Pod", {PHASE: "Failed", STATUS_1: "False"}, CURRENT, ""),
-    ("Pod", {STATUS_1: "False"}, WAITS, "it is not ready"),
+    ("Pod", {STATUS_1: "False"}, IN_PROGRESS, "it is not ready"),
     ("Pod", {STATUS_1: "False", **CRASH}, FAILED, "these containers crash repeatedly: app"),
     ("Pod", CRASH, CURRENT, ""),
-    ("Pod", {PHASE: "Pending"}, WAITS, "its containers have not started"),
+    ("Pod", {PHASE: "Pending"}, IN_PROGRESS, "its containers have not started"),
     ("Pod", {PHASE: "Pending", STATUS_0: "False", REASON_0: "Unschedulable"}, FAILED, "no node can run it"),
-    ("Pod", {PHASE: ...}, WAITS, "it has not started"),
+    ("Pod", {PHASE: ...}, IN_PROGRESS, "it has not started"),
     ("Pod", {PHASE: "Odd"}, UNKNOWN, "status.phase has the unknown value Odd"),
-    ("Deployment", {"status.replicas": 2}, WAITS, "2 of 3 replicas exist"),
-    ("Deployment", {"status.updatedReplicas": 1, "status.replicas": 4}, WAITS, "1 of 3 replicas are updated"),
-    ("Deployment", {"status.replicas": 4, "status.availableReplicas": 2}, WAITS, "old replicas still exist: 1"),
-    ("Deployment", {"status.availableReplicas": 2, "status.readyReplicas": 2}, WAITS, "2 of 3 replicas are available"),
-    ("Deployment", {"status.readyReplicas": ...}, WAITS, "0 of 3 replicas are ready"),
-    ("Deployment", {"spec.replicas": ...}, WAITS, "old replicas still exist: 2"),
-    ("Deployment", {STATUS_0: "False"}, WAITS, "condition Available is not True"),
-    ("Deployment", {REASON_1: "ReplicaSetUpdated"}, WAITS, "its new ReplicaSet is not available"),
+    ("Deployment", {"status.replicas": 2}, IN_PROGRESS, "2 of 3 replicas exist"),
+    ("Deployment", {"status.updatedReplicas": 1, "status.replicas": 4}, IN_PROGRESS, "1 of 3 replicas are updated"),
+    ("Deployment", {"status.replicas": 4, "status.availableReplicas": 2}, IN_PROGRESS, "old replicas still exist: 1"),
+    (
+        "Deployment",
+        {"status.availableReplicas": 2, "status.readyReplicas": 2},
+        IN_PROGRESS,
+        "2 of 3 replicas are available",
+    ),
+    ("Deployment", {"status.readyReplicas": ...}, IN_PROGRESS, "0 of 3 replicas are ready"),
+    ("Deployment", {"spec.replicas": ...}, IN_PROGRESS, "old replicas still exist: 2"),
+    ("Deployment", {STATUS_0: "False"}, IN_PROGRESS, "condition Available is not True"),
+    ("Deployment", {REASON_1: "ReplicaSetUpdated"}, IN_PROGRESS, "its new ReplicaSet is not available"),
     ("Deployment", {REASON_1: "ReplicaSetUpdated", "spec.progressDeadlineSeconds": 2**31 - 1}, CURRENT, ""),
     ("Deployment", {REASON_1: "ProgressDeadlineExceeded"}, FAILED, "its rollout has exceeded the progress deadline"),
-    ("ReplicaSet", {STATUS_0: "True"}, WAITS, "condition ReplicaFailure is True (Any)"),
-    ("ReplicaSet", {"status.fullyLabeledReplicas": 2}, WAITS, "2 of 3 replicas have all labels"),
-    ("ReplicaSet", {"status.availableReplicas": 2}, WAITS, "2 of 3 replicas are available"),
-    ("ReplicaSet", {"status.readyReplicas": 2}, WAITS, "2 of 3 replicas are ready"),
-    ("ReplicaSet", {"status.replicas": 5}, WAITS, "old replicas still exist: 2"),
-    ("StatefulSet", {"status": {}}, WAITS, "0 of 3 replicas exist"),
+    ("ReplicaSet", {STATUS_0: "True"}, IN_PROGRESS, "condition ReplicaFailure is True (Any)"),
+    ("ReplicaSet", {"status.fullyLabeledReplicas": 2}, IN_PROGRESS, "2 of 3 replicas have all labels"),
+    ("ReplicaSet", {"status.availableReplicas": 2}, IN_PROGRESS, "2 of 3 replicas are available"),
+    ("ReplicaSet", {"status.readyReplicas": 2}, IN_PROGRESS, "2 of 3 replicas are ready"),
+    ("ReplicaSet", {"status.replicas": 5}, IN_PROGRESS, "old replicas still exist: 2"),
+    ("StatefulSet", {"status": {}}, IN_PROGRESS, "0 of 3 replicas exist"),
     ("StatefulSet", {"status": {}, "spec.updateStrategy.type": "OnDelete"}, CURRENT, ""),
-    ("StatefulSet", {"status.readyReplicas": 2}, WAITS, "2 of 3 replicas are ready"),
-    ("StatefulSet", {"status.replicas": 4}, WAITS, "old replicas still exist: 1"),
-    ("StatefulSet", {"status.currentReplicas": 2}, WAITS, "2 of 3 replicas have the current revision"),
-    ("StatefulSet", {"status.updateRevision": "web-2"}, WAITS, "its rollout has not finished"),
-    ("partitioned StatefulSet", {"status.updatedReplicas": 0}, WAITS, "0 of 1 replicas are updated"),
-    ("DaemonSet", {"status.observedGeneration": ...}, WAITS, "its controller has not yet seen it"),
-    ("DaemonSet", {"metadata.generation": ...}, WAITS, "its controller has not yet seen it"),
-    ("DaemonSet", {"status.desiredNumberScheduled": ...}, WAITS, "its controller has not yet seen it"),
-    ("DaemonSet", {"status.currentNumberScheduled": 2}, WAITS, "2 of 3 nodes have a Pod"),
-    ("DaemonSet", {"status.updatedNumberScheduled": 2}, WAITS, "2 of 3 Pods are updated"),
-    ("DaemonSet", {"status.numberAvailable": 2}, WAITS, "2 of 3 Pods are available"),
-    ("DaemonSet", {"status.numberReady": 2}, WAITS, "2 of 3 Pods are ready"),
-    ("Job", {"status.conditions": []}, WAITS, "condition Complete is not True"),
-    ("Job", {STATUS_1: "False", "status.startTime": ...}, WAITS, "it has not started"),
+    ("StatefulSet", {"status.readyReplicas": 2}, IN_PROGRESS, "2 of 3 replicas are ready"),
+    ("StatefulSet", {"status.replicas": 4}, IN_PROGRESS, "old replicas still exist: 1"),
+    ("StatefulSet", {"status.currentReplicas": 2}, IN_PROGRESS, "2 of 3 replicas have the current revision"),
+    ("StatefulSet", {"status.updateRevision": "web-2"}, IN_PROGRESS, "its rollout has not finished"),
+    ("partitioned StatefulSet", {"status.updatedReplicas": 0}, IN_PROGRESS, "0 of 1 replicas are updated"),
+    ("DaemonSet", {"status.observedGeneration": ...}, IN_PROGRESS, "its controller has not yet seen it"),
+    ("DaemonSet", {"metadata.generation": ...}, IN_PROGRESS, "its controller has not yet seen it"),
+    ("DaemonSet", {"status.desiredNumberScheduled": ...}, IN_PROGRESS, "its controller has not yet seen it"),
+    ("DaemonSet", {"status.currentNumberScheduled": 2}, IN_PROGRESS, "2 of 3 nodes have a Pod"),
+    ("DaemonSet", {"status.updatedNumberScheduled": 2}, IN_PROGRESS, "2 of 3 Pods are updated"),
+    ("DaemonSet", {"status.numberAvailable": 2}, IN_PROGRESS, "2 of 3 Pods are available"),
+    ("DaemonSet", {"status.numberReady": 2}, IN_PROGRESS, "2 of 3 Pods are ready"),
+    ("Job", {"status.conditions": []}, IN_PROGRESS, "condition Complete is not True"),
+    ("Job", {STATUS_1: "False", "status.startTime": ...}, IN_PROGRESS, "it has not started"),
     ("Job", {STATUS_0: "True", STATUS_1: "False"}, FAILED, "condition Failed is True (Any)"),
     ("CustomResourceDefinition", {STATUS_0: "False"}, FAILED, "condition NamesAccepted is False (Any)"),
-    ("CustomResourceDefinition", {STATUS_0: "Unknown"}, WAITS, "condition NamesAccepted is Unknown (Any)"),
+    ("CustomResourceDefinition", {STATUS_0: "Unknown"}, IN_PROGRESS, "condition NamesAccepted is Unknown (Any)"),
     ("CustomResourceDefinition", {STATUS_1: "False"}, FAILED, "condition Established is False (Any)"),
-    ("CustomResourceDefinition", {STATUS_1: "False", REASON_1: "Installing"}, WAITS, "it is not established"),
-    ("CustomResourceDefinition", {"status": {}}, WAITS, "it is not established"),
-    ("APIService", {STATUS_0: "False"}, WAITS, "condition Available is False (Any)"),
-    ("APIService", {"status": {}}, WAITS, "condition Available is not True"),
+    ("CustomResourceDefinition", {STATUS_1: "False", REASON_1: "Installing"}, IN_PROGRESS, "it is not established"),
+    ("CustomResourceDefinition", {"status": {}}, IN_PROGRESS, "it is not established"),
+    ("APIService", {STATUS_0: "False"}, IN_PROGRESS, "condition Available is False (Any)"),
+    ("APIService", {"status": {}}, IN_PROGRESS, "condition Available is not True"),
     ("Certificate", {"metadata": None}, CURRENT, ""),
     ("Certificate", {"metadata": "web"}, UNKNOWN, "metadata.deletionTimestamp is not text"),
     ("Certificate", {"metadata.generation": "3"}, UNKNOWN, "metadata.generation is not a whole number"),
@@ -205,11 +224,12 @@ CHANGES: list[tuple[str, dict[str, Any], Readiness, str]] = [
     ),
     ("Certificate", {STATUS_0: True}, UNKNOWN, "status.conditions has a field that is not a string"),
 ]
+"""A kind, changes of its ready object by dotted path (`...` removes a field), the result, and part of its text."""
 
 
 @pytest.mark.parametrize(("kind", "changes", "readiness", "text"), CHANGES)
 def test_what_an_object_waits_for(kind: str, changes: dict[str, Any], readiness: Readiness, text: str) -> None:
-    found = checked(ready_object(kind, changes))
+    found = readiness_of(ready_object(kind, changes))
     assert found.readiness is readiness
     assert text in found.text
 
@@ -217,12 +237,14 @@ def test_what_an_object_waits_for(kind: str, changes: dict[str, Any], readiness:
 def test_a_new_pod_has_15_seconds_to_find_a_node() -> None:
     pod = ready_object("Pod", {PHASE: "Pending", STATUS_0: "False", REASON_0: "Unschedulable"})
     early, late = (assess_readiness(pod, CREATED + timedelta(seconds=age)) for age in (14, 15))
-    assert early == ReadinessResult(WAITS, "no node was found for it yet")
+    assert early == ReadinessResult(IN_PROGRESS, "no node was found for it yet")
     assert late == ReadinessResult(FAILED, "no node can run it: condition PodScheduled is False (Unschedulable)")
 
 
 @pytest.mark.parametrize("value", [None, 1, "text", [None], {"conditions": 1}, {"conditions": [1]}])
 @pytest.mark.parametrize("field", ["apiVersion", "kind", "metadata", "status"])
 def test_hints_on_a_malformed_object_raise_nothing(field: str, value: object) -> None:
-    obj = ready_object("Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED},{READY_CONDITION},{TEST}"}})
+    obj = ready_object(
+        "Ingress", {"metadata.annotations": {STATUS_HINT: f"{OBSERVED_GENERATION},{READY_CONDITION},{TEST_CONDITION}"}}
+    )
     assert isinstance(assess_readiness({**obj, field: value}, LATER), ReadinessResult)

@@ -21,10 +21,10 @@ from tests.unit.component.engine.manifests import (
     api_service,
     config_map,
     crd,
-    faults,
+    inventory_entry,
     manifest,
-    read,
-    stored,
+    valid_dependents,
+    validation_fault,
     widget,
 )
 
@@ -42,57 +42,60 @@ def role(**fields):
 
 @pytest.mark.component_scenario(65)
 def test_namespaces_are_completed_and_removed():
-    absent, named, role_ = read(
+    absent, named, cluster_role = valid_dependents(
         config_map(), config_map("b", namespace="shop"), role(namespace="shop"), namespace="apps"
     )
     assert absent.key == Key("", "ConfigMap", "apps", "a")
     assert absent.body["metadata"]["namespace"] == "apps"
     assert named.key.namespace == "shop"
-    assert role_.key == Key("rbac.authorization.k8s.io", "ClusterRole", "", "r")
-    assert "namespace" not in role_.body["metadata"]
+    assert cluster_role.key == Key("rbac.authorization.k8s.io", "ClusterRole", "", "r")
+    assert "namespace" not in cluster_role.body["metadata"]
 
 
 def test_the_namespace_of_the_component_is_the_default():
-    assert read(config_map())[0].key.namespace == "home"
+    assert valid_dependents(config_map())[0].key.namespace == "home"
 
 
 @pytest.mark.parametrize(("scope", "namespace"), [("Namespaced", "home"), ("Cluster", "")])
 def test_a_definition_in_the_set_decides_about_the_scope(scope, namespace):
     other = ApiResource("x.io", "v1", "Widget", "widgets", scope == "Cluster")
     for cluster in (CLUSTER, ApiResources([*SERVED, other])):
-        assert read(widget(), crd(scope), cluster=cluster)[0].key.namespace == namespace
+        assert valid_dependents(widget(), crd(scope), cluster=cluster)[0].key.namespace == namespace
 
 
 def test_objects_of_an_api_service_in_the_set_keep_the_namespace_that_they_name():
-    first, second, _ = read(gadget(), gadget(namespace="shop"), api_service())
+    first, second, _ = valid_dependents(gadget(), gadget(namespace="shop"), api_service())
     assert (first.key.namespace, second.key.namespace) == ("", "shop")
 
 
 def test_objects_of_additional_types_can_come_before_their_kind():
     selector = {"group": "*.z.io", "kind": "*"}
     early = manifest("Thing", "t", "a.z.io/v1")
-    assert read(early, additionalManagedTypes=[selector])[0].key == Key("a.z.io", "Thing", "", "t")
-    assert faults(manifest("Thing", "t", "z.io/v1"), additionalManagedTypes=[selector])
+    assert valid_dependents(early, additionalManagedTypes=[selector])[0].key == Key("a.z.io", "Thing", "", "t")
+    assert validation_fault(manifest("Thing", "t", "z.io/v1"), additionalManagedTypes=[selector])
 
 
 def test_unknown_kinds():
-    assert faults(widget(), manifest("Deployment", "d", "apps/v1beta1")).details == (
+    assert validation_fault(widget(), manifest("Deployment", "d", "apps/v1beta1")).details == (
         "Widget w: the cluster has no Widget in apiVersion x.io/v1",
         "Deployment d: the cluster has no Deployment in apiVersion apps/v1beta1: write apps/v1",
     )
-    assert faults(crd(), manifest("Widget", "w", "x.io/v0")).details == (
+    assert validation_fault(crd(), manifest("Widget", "w", "x.io/v0")).details == (
         "Widget w: its CRD in these manifests serves v1, not v0: correct apiVersion or the CRD",
     )
 
 
 def test_a_kind_that_the_api_server_cannot_describe_now_is_no_fault_of_the_manifests():
     cluster = ApiResources(SERVED, frozenset({"y.io"}))
-    found = faults(gadget(), config_map(), cluster=cluster)
+    found = validation_fault(gadget(), config_map(), cluster=cluster)
     assert found == invalid("Gadget g: API discovery is currently unavailable for Gadget in y.io/v1")
     assert (
-        "discovery is currently unavailable" not in faults(gadget(), config_map(apply_order="x"), cluster=cluster).text
+        "discovery is currently unavailable"
+        not in validation_fault(gadget(), config_map(apply_order="x"), cluster=cluster).text
     )
-    assert read(gadget(), api_service(), cluster=cluster)  # else the set could not install the server of the kind
+    assert valid_dependents(
+        gadget(), api_service(), cluster=cluster
+    )  # else the set could not install the server of the kind
 
 
 # Annotations
@@ -101,7 +104,7 @@ def test_a_kind_that_the_api_server_cannot_describe_now_is_no_fault_of_the_manif
 def test_policies_come_from_the_component_and_annotations_take_precedence():
     spec = {"adoptionPolicy": "Never", "updatePolicy": "Replace", "deletePolicy": "Orphan", "reapplyInterval": "5m"}
     other = {"adoption_policy": "Always", "update_policy": "ssa-merge", "delete_policy": "orphan-on-apply"}
-    first, second = read(config_map(), config_map("b", reapply_interval="1h30m", **other), **spec)
+    first, second = valid_dependents(config_map(), config_map("b", reapply_interval="1h30m", **other), **spec)
     assert (first.adoption, first.update, first.delete) == (
         AdoptionPolicy.NEVER,
         UpdatePolicy.REPLACE,
@@ -116,7 +119,7 @@ def test_policies_come_from_the_component_and_annotations_take_precedence():
 
 
 def test_defaults_without_any_policy():
-    found = read(config_map(apply_order="", reapply_interval="0"))[0]
+    found = valid_dependents(config_map(apply_order="", reapply_interval="0"))[0]
     assert (found.adoption, found.reconcile) == (AdoptionPolicy.IF_UNOWNED, ReconcilePolicy.ON_OBJECT_CHANGE)
     assert (found.update, found.delete) == (UpdatePolicy.SSA_OVERRIDE, DeletePolicy.DELETE)
     assert (found.apply_order, found.delete_order, found.purge_order) == (0, 0, None)
@@ -131,7 +134,7 @@ def test_a_wrong_reapply_interval_of_the_component():
 
 
 def test_orders():
-    found = read(config_map(apply_order="-32768", delete_order="+7", purge_order="32767"))[0]
+    found = valid_dependents(config_map(apply_order="-32768", delete_order="+7", purge_order="32767"))[0]
     assert (found.apply_order, found.delete_order, found.purge_order) == (-32768, 7, 32767)
 
 
@@ -139,7 +142,7 @@ def test_orders():
 @pytest.mark.parametrize("name", ["apply-order", "delete-order", "purge-order"])
 @pytest.mark.component_scenario(52)
 def test_invalid_orders(order, name):
-    (text,) = faults(config_map(**{name.replace("-", "_"): order})).details
+    (text,) = validation_fault(config_map(**{name.replace("-", "_"): order})).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}{name} is "{order[:50]}')
     assert text.endswith(": expected an integer from -32768 to 32767")
     assert len(text) < 250
@@ -156,28 +159,28 @@ def test_invalid_orders(order, name):
     ],
 )
 def test_invalid_policies(name, expected):
-    assert faults(config_map(**{name.replace("-", "_"): "Foo"})).details == (
+    assert validation_fault(config_map(**{name.replace("-", "_"): "Foo"})).details == (
         f'ConfigMap a: the annotation {PREFIX}{name} is "Foo": expected {expected}',
     )
 
 
 @pytest.mark.component_scenario(49)
 def test_unknown_status_hints():
-    read(config_map(status_hint="has-ready-condition,conditions=Synced;Healthy"))
-    (text,) = faults(config_map(status_hint="has-ready-condition,ready")).details
+    valid_dependents(config_map(status_hint="has-ready-condition,conditions=Synced;Healthy"))
+    (text,) = validation_fault(config_map(status_hint="has-ready-condition,ready")).details
     assert text.startswith(f'ConfigMap a: the annotation {PREFIX}status-hint contains "ready": expected ')
 
 
 @pytest.mark.component_scenario(51)
 def test_purge_orders_of_objects_that_others_need():
-    assert read(config_map(purge_order="0"))[0].purge_order == 0
+    assert valid_dependents(config_map(purge_order="0"))[0].purge_order == 0
     for needed in (manifest("Namespace", "n", purge_order="0"), crd(purge_order="0"), api_service(purge_order="0")):
-        (text,) = faults(needed).details
+        (text,) = validation_fault(needed).details
         assert text.endswith(f"objects of this kind cannot have the annotation {PREFIX}purge-order: remove it")
 
 
 def test_the_reconcile_policy_decides_about_the_digest():
-    plain, once, both = read(
+    plain, once, both = valid_dependents(
         config_map(),
         config_map("b", reconcile_policy="once"),
         config_map("c", reconcile_policy="on-object-or-component-change"),
@@ -191,7 +194,7 @@ def test_the_reconcile_policy_decides_about_the_digest():
 @pytest.mark.component_scenario(63)
 def test_duplicate_objects():
     # The second one has no Namespace, and the third one another version.
-    found = faults(config_map(namespace="home"), config_map(), crd(), crd())
+    found = validation_fault(config_map(namespace="home"), config_map(), crd(), crd())
     assert found.details == (
         "ConfigMap home/a is a duplicate object, 2 times in the manifests: remove or rename all but one",
         (
@@ -204,7 +207,7 @@ def test_duplicate_objects():
 def test_one_object_in_two_versions_is_a_duplicate():
     cluster = ApiResources([*SERVED, ApiResource("apps", "v2", "Deployment", "deployments", True)])
     deployments = [manifest("Deployment", "d", f"apps/{version}") for version in ("v1", "v2")]
-    assert "duplicate object" in str(faults(*deployments, cluster=cluster))
+    assert "duplicate object" in str(validation_fault(*deployments, cluster=cluster))
 
 
 @pytest.mark.parametrize(
@@ -220,21 +223,21 @@ def test_one_object_in_two_versions_is_a_duplicate():
     ],
 )
 @pytest.mark.component_scenario(48)
-def test_orders_upside_down(needed, member, names):
-    read(needed(apply_order="1", delete_order="1"), member(apply_order="1", delete_order="1"))
-    read(needed(apply_order="0", delete_order="1"), member(apply_order="1", delete_order="0"))
-    assert faults(needed(), member(apply_order="-1", delete_order="1")).details == (
+def test_orders_that_contradict_a_dependency_are_refused(needed, member, names):
+    valid_dependents(needed(apply_order="1", delete_order="1"), member(apply_order="1", delete_order="1"))
+    valid_dependents(needed(apply_order="0", delete_order="1"), member(apply_order="1", delete_order="0"))
+    assert validation_fault(needed(), member(apply_order="-1", delete_order="1")).details == (
         f"{names}, but would be applied before it",
         f"{names}, but would be deleted after it",
     )
 
 
 def test_a_wrong_order_is_reported_once():
-    assert len(faults(crd(apply_order="abc"), widget(apply_order="-5")).details) == 1
+    assert len(validation_fault(crd(apply_order="abc"), widget(apply_order="-5")).details) == 1
 
 
 def test_definitions_in_the_set():
-    first, second = read(crd(), api_service())
+    first, second = valid_dependents(crd(), api_service())
     assert first.managed_types == (ManagedType(group="x.io", version="*", kind="Widget"),)
     assert second.managed_types == (ManagedType(group="y.io", version="v1", kind="*"),)
 
@@ -242,7 +245,7 @@ def test_definitions_in_the_set():
 def test_a_definition_that_defines_nothing():
     broken = crd()
     broken["spec"] |= {"scope": "namespaced", "names": {}}
-    assert faults(broken).details == (
+    assert validation_fault(broken).details == (
         (
             "CustomResourceDefinition widgets.x.io: the object does not say which kinds it defines: "
             "set or correct spec.names.kind, spec.scope"
@@ -250,21 +253,23 @@ def test_a_definition_that_defines_nothing():
     )
     everything = api_service()
     everything["spec"] |= {"group": "*", "version": "*"}
-    assert "spec.group, spec.version" in str(faults(everything))
+    assert "spec.group, spec.version" in str(validation_fault(everything))
 
 
 def test_no_objects_are_a_valid_set():
-    assert read() == ()
+    assert valid_dependents() == ()
 
 
 def test_too_many_objects():
     many = [config_map(f"a{number}") for number in range(MAX_OBJECTS + 1)]
-    assert faults(*many).details == ("the manifests have 3501 objects: use several Components with at most 3500 each",)
-    assert len(read(*many[1:])) == MAX_OBJECTS
+    assert validation_fault(*many).details == (
+        "the manifests have 3501 objects: use several Components with at most 3500 each",
+    )
+    assert len(valid_dependents(*many[1:])) == MAX_OBJECTS
 
 
 def test_all_faults_come_together_and_the_status_names_the_first_ones():
-    found = faults(*[config_map(f"a{number}", apply_order="x", delete_order="y") for number in range(4)])
+    found = validation_fault(*[config_map(f"a{number}", apply_order="x", delete_order="y") for number in range(4)])
     assert len(found.details) == 8
     assert found.text.count("expected an integer") == 5
     assert found.text.startswith("ConfigMap a0: the annotation")
@@ -284,28 +289,34 @@ def test_what_others_need_cannot_be_dropped(needed):
             *(ApiResource(group, "v1", kind, "x", True) for group, kind in (("x.io", "Widget"), ("y.io", "Gadget"))),
         ]
     )
-    inventory = [stored(dependent) for dependent in read(needed, *members, cluster=known)]
-    found = check_pruning(inventory, read(*members, cluster=known))
+    inventory = [inventory_entry(dependent) for dependent in valid_dependents(needed, *members, cluster=known)]
+    found = check_pruning(inventory, valid_dependents(*members, cluster=known))
     assert found is not None
     assert len(found.details) == 1
     assert (
         f"{inventory[0].key} is no longer in the manifests, but other objects still need it: add it again, or remove "
         in found.text
     )
-    assert check_pruning(inventory, read(needed, *members, cluster=known)) is None
-    assert check_pruning(inventory, read()) is None
+    assert check_pruning(inventory, valid_dependents(needed, *members, cluster=known)) is None
+    assert check_pruning(inventory, valid_dependents()) is None
 
 
 def test_a_namespace_that_stays_can_leave_the_manifests():
     inside = config_map(namespace="n")
     for policy, stays in (("orphan", True), ("orphan-on-apply", True), ("orphan-on-delete", False)):
-        inventory = [stored(dependent) for dependent in read(manifest("Namespace", "n", delete_policy=policy), inside)]
-        assert (check_pruning(inventory, read(inside)) is None) is stays
+        inventory = [
+            inventory_entry(dependent)
+            for dependent in valid_dependents(manifest("Namespace", "n", delete_policy=policy), inside)
+        ]
+        assert (check_pruning(inventory, valid_dependents(inside)) is None) is stays
 
 
 def test_objects_that_are_still_to_be_deleted_count_too():
-    inventory = [stored(dependent) for dependent in read(*(config_map(f"old{number}") for number in range(3000)))]
-    wanted = read(*(config_map(f"new{number}") for number in range(501)))
+    inventory = [
+        inventory_entry(dependent)
+        for dependent in valid_dependents(*(config_map(f"old{number}") for number in range(3000)))
+    ]
+    wanted = valid_dependents(*(config_map(f"new{number}") for number in range(501)))
     assert "501 objects in the manifests and 3000 that are still to be deleted" in str(check_pruning(inventory, wanted))
     assert check_pruning(inventory, wanted[1:]) is None
 
@@ -313,7 +324,7 @@ def test_objects_that_are_still_to_be_deleted_count_too():
 # What is applied
 
 
-def test_own_marks_and_those_of_the_api_server_are_removed():
+def test_metadata_of_the_operator_and_of_the_api_server_is_removed():
     exported = config_map(spec={})
     exported["metadata"] |= {
         "labels": {OWNER_ID: "x", "app": "a"},
@@ -325,7 +336,7 @@ def test_own_marks_and_those_of_the_api_server_are_removed():
         "creationTimestamp": None,
     }
     before = copy.deepcopy(exported)
-    (found,) = read(exported)
+    (found,) = valid_dependents(exported)
     assert found.body["metadata"] == {
         "name": "a",
         "namespace": "home",
@@ -338,8 +349,8 @@ def test_own_marks_and_those_of_the_api_server_are_removed():
 def test_labels_and_annotations_without_value_are_empty():
     empty = config_map()
     empty["metadata"] |= {"labels": {"app": None}, "annotations": None}
-    assert read(empty)[0].body["metadata"]["labels"] == {"app": ""}
-    assert read(empty)[0].body["metadata"]["annotations"] == {}
+    assert valid_dependents(empty)[0].body["metadata"]["labels"] == {"app": ""}
+    assert valid_dependents(empty)[0].body["metadata"]["annotations"] == {}
 
 
 @pytest.mark.component_scenario(61)
@@ -347,7 +358,7 @@ def test_string_data_of_a_secret_is_folded_into_data():
     plain = manifest("Secret", "s", stringData={"a": "ü", "b": "2"}, data={"b": "MQ==", "c": "MQ=="})
     folded = manifest("Secret", "s", data={"a": b64encode("ü".encode()).decode(), "b": "Mg==", "c": "MQ=="})
     before = copy.deepcopy(plain)
-    (first,), (second,) = read(plain), read(folded)
+    (first,), (second,) = valid_dependents(plain), valid_dependents(folded)
     assert first.body == second.body
     assert first.digest == second.digest
     assert plain == before
@@ -355,5 +366,5 @@ def test_string_data_of_a_secret_is_folded_into_data():
 
 def test_string_data_of_other_kinds_stays():
     known = ApiResources([*SERVED, ApiResource("x.io", "v1", "Secret", "secrets", True)])
-    (found,) = read(manifest("Secret", "s", "x.io/v1", stringData={"a": 1}), cluster=known)
+    (found,) = valid_dependents(manifest("Secret", "s", "x.io/v1", stringData={"a": 1}), cluster=known)
     assert found.body["stringData"] == {"a": 1}

@@ -12,7 +12,7 @@ from hooks.component.model.status import Key
 from tests.support.component.flux_objects import flux_object
 from tests.support.component.user import component
 
-KS, HR = "Kustomization", "HelmRelease"
+KUSTOMIZATION, HELM_RELEASE = "Kustomization", "HelmRelease"
 SECRET = {"kind": "Secret", "name": "more"}
 CHART = {
     "apiVersion": "source.toolkit.fluxcd.io/v1",
@@ -22,7 +22,7 @@ CHART = {
 }
 
 
-def imported(*objects, only=None, parents=(), absent=()):
+def import_results(*objects, only=None, parents=(), absent=()):
     """Returns the results by the name of their origin. `parents` are pairs of a child and its parent."""
     by_key = {Key.of(obj): obj for obj in (CHART, *objects)}
     setup = FluxSetup(by_key, {Key.of(child): Key.of(parent) for child, parent in parents}, frozenset(absent))
@@ -34,63 +34,78 @@ def notes(result) -> str:
     return "\n".join(note.text for note in result.notes)
 
 
-def depending(name: str, *dependencies: str, kind: str = KS, **spec):
+def depending(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
     return flux_object(kind, name, dependsOn=[{"name": other} for other in dependencies], **spec)
 
 
 @pytest.mark.parametrize(
     ("kind", "spec", "expected", "note"),
     [
-        (KS, {"path": "./a/", "wait": True, "force": False}, {"path": "a", "deletePolicy": None}, ""),
-        (KS, {"prune": False}, {"deletePolicy": "Orphan"}, ""),
-        (KS, {"deletionPolicy": "Orphan"}, {"deletePolicy": "Orphan"}, "also keeps the objects that a commit removes"),
-        (KS, {"prune": False, "deletionPolicy": "Delete"}, {"deletePolicy": "Orphan"}, "when the Component is deleted"),
-        (KS, {"serviceAccountName": "team"}, {"serviceAccountName": "team", "reapplyInterval": "10m"}, ""),
-        (KS, {"wait": False}, {}, "spec.wait has no equivalent"),
-        (KS, {"healthChecks": [{"kind": "Job", "name": "a"}]}, {}, "spec.healthChecks has no equivalent"),
-        (KS, {"suspend": True}, {"suspend": True}, "is suspended too"),
+        (KUSTOMIZATION, {"path": "./a/", "wait": True, "force": False}, {"path": "a", "deletePolicy": None}, ""),
+        (KUSTOMIZATION, {"prune": False}, {"deletePolicy": "Orphan"}, ""),
         (
-            KS,
+            KUSTOMIZATION,
+            {"deletionPolicy": "Orphan"},
+            {"deletePolicy": "Orphan"},
+            "also keeps the objects that a commit removes",
+        ),
+        (
+            KUSTOMIZATION,
+            {"prune": False, "deletionPolicy": "Delete"},
+            {"deletePolicy": "Orphan"},
+            "when the Component is deleted",
+        ),
+        (KUSTOMIZATION, {"serviceAccountName": "team"}, {"serviceAccountName": "team", "reapplyInterval": "10m"}, ""),
+        (KUSTOMIZATION, {"wait": False}, {}, "spec.wait has no equivalent"),
+        (KUSTOMIZATION, {"healthChecks": [{"kind": "Job", "name": "a"}]}, {}, "spec.healthChecks has no equivalent"),
+        (KUSTOMIZATION, {"suspend": True}, {"suspend": True}, "is suspended too"),
+        (
+            KUSTOMIZATION,
             {"dependsOn": [{"name": "x", "namespace": "y"}]},
             {"dependencies": [{"name": "x", "namespace": "y"}]},
             "not found",
         ),
-        (HR, {}, {"sourceRef": {"fluxOciRepository": {"name": "chart"}}, "path": "web", "name": None}, ""),
-        (HR, {"targetNamespace": "shop"}, {"name": "shop-app", "namespace": "shop", "timeout": "5m"}, ""),
-        (HR, {"releaseName": "a" * 54}, {"name": "a" * 40 + "-a3f01b693925"}, ""),
-        (HR, {"storageNamespace": "other"}, {}, ""),
-        (HR, {"values": {"a": None, "b": [{}]}}, {"values": {"a": None, "b": [{}]}}, ""),
+        (HELM_RELEASE, {}, {"sourceRef": {"fluxOciRepository": {"name": "chart"}}, "path": "web", "name": None}, ""),
+        (HELM_RELEASE, {"targetNamespace": "shop"}, {"name": "shop-app", "namespace": "shop", "timeout": "5m"}, ""),
+        (HELM_RELEASE, {"releaseName": "a" * 54}, {"name": "a" * 40 + "-a3f01b693925"}, ""),
+        (HELM_RELEASE, {"storageNamespace": "other"}, {}, ""),
+        (HELM_RELEASE, {"values": {"a": None, "b": [{}]}}, {"values": {"a": None, "b": [{}]}}, ""),
         (
-            HR,
+            HELM_RELEASE,
             {"valuesFrom": [SECRET, SECRET | {"valuesKey": "k", "targetPath": "a.b"}]},
             {"valuesFrom": [SECRET | {"key": "values.yaml"}, SECRET | {"key": "k", "targetPath": "a.b"}]},
             "",
         ),
-        (HR, {"valuesFrom": [SECRET | {"name": "values-dh86b5cgm5"}]}, {}, "changes with its content"),
+        (HELM_RELEASE, {"valuesFrom": [SECRET | {"name": "values-dh86b5cgm5"}]}, {}, "changes with its content"),
         (
-            HR,
+            HELM_RELEASE,
             {"postRenderers": [{"kustomize": {"patches": [{"patch": text}]}} for text in "ab"]},
             {"postBuild": {"patches": [{"patch": "a"}, {"patch": "b"}]}},
             "also changes the chart's hooks",
         ),
-        (HR, {"install": {"crds": "Skip"}}, {"skipCrds": True}, ""),
-        (HR, {"upgrade": {"crds": "Skip"}}, {"skipCrds": None}, "also updates the chart's CRDs"),
-        (HR, {"commonMetadata": {"labels": {"a": "b"}}, "postRenderStrategy": "combined"}, {}, ""),
-        (HR, {"install": {"disableHooks": True}}, {"skipHooks": None}, "runs install hooks"),
-        (HR, {"upgrade": {"disableHooks": True}}, {"skipHooks": True}, "hooks of all operations"),
+        (HELM_RELEASE, {"install": {"crds": "Skip"}}, {"skipCrds": True}, ""),
+        (HELM_RELEASE, {"upgrade": {"crds": "Skip"}}, {"skipCrds": None}, "also updates the chart's CRDs"),
+        (HELM_RELEASE, {"commonMetadata": {"labels": {"a": "b"}}, "postRenderStrategy": "combined"}, {}, ""),
+        (HELM_RELEASE, {"install": {"disableHooks": True}}, {"skipHooks": None}, "runs install hooks"),
+        (HELM_RELEASE, {"upgrade": {"disableHooks": True}}, {"skipHooks": True}, "hooks of all operations"),
         (
-            HR,
+            HELM_RELEASE,
             {"test": {"enable": True}, "upgrade": {"disableHooks": True}},
             {"runTests": None},
             "skips the chart's tests",
         ),
-        (HR, {"test": {"enable": True}}, {"runTests": True}, ""),
-        (HR, {"test": {"enable": True, "ignoreFailures": True}}, {"runTests": None}, "spec.runTests is not set"),
-        (HR, {"upgrade": {"remediation": {"retries": 2}}}, {"rollback": {"history": 5, "retries": 2}}, ""),
-        (HR, {"upgrade": {"remediation": {"retries": -1}}}, {"rollback": None}, "does not roll back"),
-        (HR, {"maxHistory": 50}, {"rollback": {"history": 10, "automatic": False}}, ""),
+        (HELM_RELEASE, {"test": {"enable": True}}, {"runTests": True}, ""),
         (
-            HR,
+            HELM_RELEASE,
+            {"test": {"enable": True, "ignoreFailures": True}},
+            {"runTests": None},
+            "spec.runTests is not set",
+        ),
+        (HELM_RELEASE, {"upgrade": {"remediation": {"retries": 2}}}, {"rollback": {"history": 5, "retries": 2}}, ""),
+        (HELM_RELEASE, {"upgrade": {"remediation": {"retries": -1}}}, {"rollback": None}, "does not roll back"),
+        (HELM_RELEASE, {"maxHistory": 50}, {"rollback": {"history": 10, "automatic": False}}, ""),
+        (
+            HELM_RELEASE,
             {"driftDetection": {"ignore": [{"paths": ["/spec/a"], "target": {"name": name}} for name in ("a", "b.*")]}},
             {"ignoreFields": [{"paths": ["/spec/a"], "name": "a"}]},
             "rules with a pattern",
@@ -98,7 +113,7 @@ def depending(name: str, *dependencies: str, kind: str = KS, **spec):
     ],
 )
 def test_a_field_is_translated_or_named(kind, spec, expected, note):
-    result = imported(flux_object(kind, **spec))["app"]
+    result = import_results(flux_object(kind, **spec))["app"]
     assert {name: result.component["spec"].get(name) for name in expected} == expected
     assert note in notes(result) if note else not result.notes
     assert not result.is_blocked
@@ -107,38 +122,50 @@ def test_a_field_is_translated_or_named(kind, spec, expected, note):
 @pytest.mark.parametrize(
     ("kind", "spec", "error"),
     [
-        (HR, {"uninstall": {"disableHooks": True}}, "the Component runs uninstall hooks"),
-        (KS, {"namePrefix": "a-"}, "spec.namePrefix has no equivalent"),
-        (KS, {"patchesStrategicMerge": [{"kind": "Job"}]}, "spec.patchesStrategicMerge.kind is unknown"),
-        (KS, {"images": [{"name": "a", "policy": "b"}]}, "spec.images.policy is unknown"),
-        (KS, {"kubeConfig": {"configMapRef": {"name": "a"}}}, "spec.kubeConfig.configMapRef has no equivalent"),
-        (KS, {"kubeConfig": {"secretRef": {"name": "a"}}, "serviceAccountName": "b"}, "impersonates no ServiceAccount"),
-        (KS, {"decryption": {"provider": "sops"}}, "needs a secretRef"),
-        (KS, {"sourceRef": {"kind": "ExternalArtifact", "name": "a"}}, "an ExternalArtifact has no equivalent"),
-        (KS, {"dependsOn": ["a"]}, "spec.dependsOn is incomplete"),
-        (KS, {"sourceRef": None}, "spec.sourceRef or spec.path is incomplete"),
+        (HELM_RELEASE, {"uninstall": {"disableHooks": True}}, "the Component runs uninstall hooks"),
+        (KUSTOMIZATION, {"namePrefix": "a-"}, "spec.namePrefix has no equivalent"),
+        (KUSTOMIZATION, {"patchesStrategicMerge": [{"kind": "Job"}]}, "spec.patchesStrategicMerge.kind is unknown"),
+        (KUSTOMIZATION, {"images": [{"name": "a", "policy": "b"}]}, "spec.images.policy is unknown"),
         (
-            KS,
+            KUSTOMIZATION,
+            {"kubeConfig": {"configMapRef": {"name": "a"}}},
+            "spec.kubeConfig.configMapRef has no equivalent",
+        ),
+        (
+            KUSTOMIZATION,
+            {"kubeConfig": {"secretRef": {"name": "a"}}, "serviceAccountName": "b"},
+            "impersonates no ServiceAccount",
+        ),
+        (KUSTOMIZATION, {"decryption": {"provider": "sops"}}, "needs a secretRef"),
+        (
+            KUSTOMIZATION,
+            {"sourceRef": {"kind": "ExternalArtifact", "name": "a"}},
+            "an ExternalArtifact has no equivalent",
+        ),
+        (KUSTOMIZATION, {"dependsOn": ["a"]}, "spec.dependsOn is incomplete"),
+        (KUSTOMIZATION, {"sourceRef": None}, "spec.sourceRef or spec.path is incomplete"),
+        (
+            KUSTOMIZATION,
             {"postBuild": {"substitute": {"A": 1}}},
             "spec.postBuild.substitute.A of the Component would not be valid",
         ),
         (
-            HR,
+            HELM_RELEASE,
             {"chartRef": {"kind": "HelmChart", "name": "a"}},
             "the name of the chart in HelmChart default/a is unknown",
         ),
     ],
 )
 def test_a_component_that_would_differ_takes_nothing_over(kind, spec, error):
-    result = imported(flux_object(kind, **spec))["app"]
+    result = import_results(flux_object(kind, **spec))["app"]
     assert error in notes(result)
     assert (result.is_blocked, result.takes_over) == (True, False)
 
 
 @pytest.mark.parametrize("kind", ["apiextensions.k8s.io_CustomResourceDefinition", "_Namespace"])
 def test_a_release_with_crds_is_told_that_they_will_be_updated(kind):
-    release = flux_object(HR) | {"status": {"inventory": {"entries": [{"id": f"_a_{kind}"}]}}}
-    assert ("also updates the chart's CRDs" in notes(imported(release)["app"])) == (kind != "_Namespace")
+    release = flux_object(HELM_RELEASE) | {"status": {"inventory": {"entries": [{"id": f"_a_{kind}"}]}}}
+    assert ("also updates the chart's CRDs" in notes(import_results(release)["app"])) == (kind != "_Namespace")
 
 
 def test_the_table_names_only_fields_that_a_component_has():
@@ -149,7 +176,7 @@ def test_the_table_names_only_fields_that_a_component_has():
 def test_a_chart_template_becomes_the_helm_chart_that_flux_has_created():
     source = {"kind": "HelmRepository", "name": "charts"}
     template = {"spec": {"chart": "team/web", "version": "1.x", "sourceRef": source | {"namespace": "flux-system"}}}
-    result = imported(flux_object(HR, chartRef=None, chart=template))["app"]
+    result = import_results(flux_object(HELM_RELEASE, chartRef=None, chart=template))["app"]
     ((chart,), reference) = result.inputs, {"name": "default-app", "namespace": "flux-system"}
     assert chart["metadata"] == result.component["spec"]["sourceRef"]["fluxHelmChart"] == reference
     assert chart["spec"] == {"interval": "10m", "chart": "team/web", "version": "1.x", "sourceRef": source}
@@ -170,7 +197,9 @@ def test_an_external_artifact_is_traced_back_only_if_the_folders_keep_their_posi
     artifact = {"name": "apps", "copy": [{"from": origin, "to": target} for origin, target in copies.items()]}
     spec = {"sources": [{"alias": "git", "kind": "GitRepository", "name": "all"}], "artifacts": [artifact]}
     generator = CHART | {"apiVersion": "source.extensions.fluxcd.io/v1beta1", "kind": "ArtifactGenerator", "spec": spec}
-    result = imported(generator, flux_object(KS, path="prod", sourceRef={"kind": "ExternalArtifact", "name": "apps"}))
+    result = import_results(
+        generator, flux_object(KUSTOMIZATION, path="prod", sourceRef={"kind": "ExternalArtifact", "name": "apps"})
+    )
     assert (result["app"].component or {"spec": {}})["spec"].get("path") == path
 
 
@@ -178,24 +207,26 @@ def test_an_external_artifact_is_traced_back_only_if_the_folders_keep_their_posi
 def test_the_default_service_account_of_a_multi_tenant_flux_is_kept(arguments):
     controller = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "kustomize-controller"}}
     controller["spec"] = {"template": {"spec": {"containers": [{"args": ["--watch-all-namespaces", *arguments]}]}}}
-    results = imported(controller, flux_object(KS, "a"), flux_object(HR, "b"))
+    results = import_results(controller, flux_object(KUSTOMIZATION, "a"), flux_object(HELM_RELEASE, "b"))
     assert [results[name].component["spec"].get("serviceAccountName") for name in "ab"] == ["team", None]
 
 
 def test_an_optional_reference_is_left_out_only_if_it_is_known_to_be_absent():
     refs = [SECRET | {"name": name, "optional": True} for name in ("gone", "there")]
-    result = imported(flux_object(HR, valuesFrom=refs), absent=[Key("", "Secret", "default", "gone")])["app"]
+    result = import_results(flux_object(HELM_RELEASE, valuesFrom=refs), absent=[Key("", "Secret", "default", "gone")])[
+        "app"
+    ]
     assert [ref["name"] for ref in result.component["spec"]["valuesFrom"]] == ["there"]
     assert len(result.notes) == 2
 
 
 def test_the_component_keeps_what_protects_the_object_from_its_parent():
     parent, child = (
-        flux_object(KS, "parent", postBuild={"substitute": {"A": "a"}}),
-        flux_object(HR, values={"a": "${B}"}),
+        flux_object(KUSTOMIZATION, "parent", postBuild={"substitute": {"A": "a"}}),
+        flux_object(HELM_RELEASE, values={"a": "${B}"}),
     )
     child["metadata"]["labels"] = {f"kustomize.toolkit.fluxcd.io/{name}": "disabled" for name in ("name", "prune")}
-    result = imported(parent, child, parents=[(child, parent)])["app"]
+    result = import_results(parent, child, parents=[(child, parent)])["app"]
     metadata = result.component["metadata"]
     assert "remove that annotation" in notes(result)
     assert metadata["labels"] == {"kustomize.toolkit.fluxcd.io/prune": "disabled"}
@@ -212,9 +243,9 @@ def test_the_component_keeps_what_protects_the_object_from_its_parent():
     ],
 )
 def test_a_suspension_counts_only_if_git_sets_it(manager, suspend, takes_over):
-    live = flux_object(KS, suspend=suspend)
+    live = flux_object(KUSTOMIZATION, suspend=suspend)
     live["metadata"] |= {"uid": "1", "managedFields": [{"manager": manager, "fieldsV1": {"f:spec": {"f:suspend": {}}}}]}
-    result = imported(live, parents=[(live, flux_object(KS, "parent"))])["app"]
+    result = import_results(live, parents=[(live, flux_object(KUSTOMIZATION, "parent"))])["app"]
     assert (result.takes_over, "suspend" in notes(result)) == (takes_over, True)
 
 
@@ -225,38 +256,48 @@ def test_dependents_are_suspended_first_and_created_last():
         *map(list, "cba"),
         ["x", "y"],
     ]
-    assert list(imported(*objects[:3])) == ["a", "b", "c"]
+    assert list(import_results(*objects[:3])) == ["a", "b", "c"]
 
 
 def test_an_object_stays_with_flux_as_long_as_one_of_its_dependents_does():
     objects = depending("a"), depending("b", "a"), depending("c", "b", namePrefix="c-"), depending("d", "a")
-    results = imported(*objects)
+    results = import_results(*objects)
     assert {name for name, result in results.items() if result.takes_over} == {"d"}
     assert "Flux would stop updating Kustomization default/b" in notes(results["a"])
     assert "dependencies" not in results["d"].component["spec"]
-    assert not imported(*objects[:2], only="a")["a"].takes_over
-    assert imported(objects[0], depending("b", "a", suspend=True), only="a")["a"].takes_over
+    assert not import_results(*objects[:2], only="a")["a"].takes_over
+    assert import_results(objects[0], depending("b", "a", suspend=True), only="a")["a"].takes_over
 
 
 def test_a_dependency_on_the_parent_is_left_out_because_the_parent_waits_for_its_children():
     parent, other, child = depending("parent"), depending("other", "parent"), depending("child", "other")
-    results = imported(parent, other, child, parents=[(child, parent), (parent, parent)])
+    results = import_results(parent, other, child, parents=[(child, parent), (parent, parent)])
     assert [bool(results[name].component["spec"].get("dependencies")) for name in ("other", "child")] == [True, False]
     assert "it applies itself" in notes(results["parent"])
 
 
 def test_a_helm_release_with_the_name_of_a_kustomization_keeps_its_release_name():
-    results = imported(flux_object(HR), flux_object(KS), depending("b", "app", kind=HR), only=("app", "b"))
+    results = import_results(
+        flux_object(HELM_RELEASE),
+        flux_object(KUSTOMIZATION),
+        depending("b", "app", kind=HELM_RELEASE),
+        only=("app", "b"),
+    )
     assert results["b"].component["spec"]["dependencies"] == [{"name": "app-release"}]
     earlier = component("app", skipTemplates=True) | {"metadata": {"name": "app", "namespace": "default"}}
-    release = imported(flux_object(HR), earlier)["app"].component
+    release = import_results(flux_object(HELM_RELEASE), earlier)["app"].component
     assert (release["metadata"]["name"], release["spec"]["name"]) == ("app-release", "app")
 
 
 def test_no_other_component_is_overwritten_or_suspended():
     applied = {"status": {"inventory": [{}]}}
-    earlier = imported(flux_object(KS))["app"].component | applied
-    assert imported(flux_object(KS), earlier)["app"].takes_over
-    assert imported(flux_object(KS, path="other"), earlier)["app"].component is None
-    assert imported(flux_object(KS, namePrefix="a-"), earlier)["app"].component is None
-    assert imported(flux_object(KS), flux_object(HR), flux_object(KS, "app-release"))["app-release"].component is None
+    earlier = import_results(flux_object(KUSTOMIZATION))["app"].component | applied
+    assert import_results(flux_object(KUSTOMIZATION), earlier)["app"].takes_over
+    assert import_results(flux_object(KUSTOMIZATION, path="other"), earlier)["app"].component is None
+    assert import_results(flux_object(KUSTOMIZATION, namePrefix="a-"), earlier)["app"].component is None
+    assert (
+        import_results(
+            flux_object(KUSTOMIZATION), flux_object(HELM_RELEASE), flux_object(KUSTOMIZATION, "app-release")
+        )["app-release"].component
+        is None
+    )

@@ -1,4 +1,4 @@
-"""Details in which charts must behave as with Helm, and kustomizations as with the original operator."""
+"""Details in which charts must behave as with Helm, and kustomizations as with SAP's operator."""
 
 from __future__ import annotations
 
@@ -42,20 +42,20 @@ def test_helmignore_ignores_blanks_around_a_pattern():
     ) == [""]
 
 
-SORTED = "apiVersion: v2\nname: shop\nversion: 1.0.0\n"
-WEB = {"httpRepository": {"url": "https://example.com/shop.tgz"}}
+PACKAGED_CHART_YAML = "apiVersion: v2\nname: shop\nversion: 1.0.0\n"
+HTTP_SOURCE = {"httpRepository": {"url": "https://example.com/shop.tgz"}}
 
 
 @pytest.mark.parametrize(
     ("source", "more", "applied"),
     [
         ({"fluxHelmChart": {"name": "a"}}, {}, True),
-        ({"fluxOciRepository": {"name": "a"}}, {"shop/Chart.yaml": SORTED}, True),
-        (WEB, {"shop/Chart.yaml": SORTED}, True),
-        (WEB, {"shop/Chart.yaml": SORTED, "README.md": ""}, False),
-        (WEB, {"shop/Chart.yaml": SORTED + "description: later"}, False),
-        (WEB, {"shop/Chart.yaml": "# The shop\n" + SORTED}, False),
-        ({"fluxGitRepository": {"name": "a"}}, {"shop/Chart.yaml": SORTED}, False),
+        ({"fluxOciRepository": {"name": "a"}}, {"shop/Chart.yaml": PACKAGED_CHART_YAML}, True),
+        (HTTP_SOURCE, {"shop/Chart.yaml": PACKAGED_CHART_YAML}, True),
+        (HTTP_SOURCE, {"shop/Chart.yaml": PACKAGED_CHART_YAML, "README.md": ""}, False),
+        (HTTP_SOURCE, {"shop/Chart.yaml": PACKAGED_CHART_YAML + "description: later"}, False),
+        (HTTP_SOURCE, {"shop/Chart.yaml": "# The shop\n" + PACKAGED_CHART_YAML}, False),
+        ({"fluxGitRepository": {"name": "a"}}, {"shop/Chart.yaml": PACKAGED_CHART_YAML}, False),
     ],
 )
 def test_helmignore_does_not_apply_to_a_packaged_chart(source, more, applied):
@@ -103,7 +103,7 @@ def test_the_version_of_kubernetes_is_printed_as_text():
 
 
 def test_the_notes_can_refuse_values_but_not_an_upgrade():
-    """The original operator does not read them. Helm renders a.yaml before them, and B.yaml after them."""
+    """SAP's operator does not read them. Helm renders a.yaml before them, and B.yaml after them."""
     notes = '{{ if or .Release.IsUpgrade .Values.bad }}{{ fail "give the password" }}{{ end -}}'
     files = chart(a=config_map_template(".Release.IsUpgrade"), B=config_map_template(".Release.IsUpgrade", "b")) | {
         "templates/NOTES.txt": notes

@@ -138,7 +138,7 @@ def test_lists_are_opened():
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         (f"{HEAD}a: b: c", "a.yaml, document 1, near line 3: mapping values are not allowed in this context"),
         ("- a", "a.yaml, document 1: this is a list, but an object is needed"),
@@ -160,14 +160,14 @@ def test_lists_are_opened():
         (f"{HEAD}a: .inf", "a.yaml, document 1: infinity and NaN need quotes, since JSON has no such numbers"),
     ],
 )
-def test_faults_name_the_place(text, said):
-    assert fault(text) == said
+def test_faults_name_the_place(text, message):
+    assert fault(text) == message
 
 
 def test_lines_count_from_the_start_of_the_file():
     text = f"---\n---\n{HEAD}---\n\n{HEAD}a: [1\nb: 2"
-    said = "a.yaml, document 2, near line 9: did not find expected ',' or ']'"
-    assert find_objects({"a.yaml": text}) == ([thing()], [said])
+    message = "a.yaml, document 2, near line 9: did not find expected ',' or ']'"
+    assert find_objects({"a.yaml": text}) == ([thing()], [message])
 
 
 def deep(levels):

@@ -1,3 +1,5 @@
+"""Which files of a source are rendered, depending on `spec.path`."""
+
 from __future__ import annotations
 
 import pytest

@@ -12,7 +12,7 @@ from hooks.component.render.flux_substitution import substitute_as_flux
 from tests.support.component.user import crd_manifest
 from tests.support.rendering import build_render_job, chart, render_error, render_objects, run_render_job
 
-K = "kustomization.yaml"
+KUSTOMIZATION = "kustomization.yaml"
 FLUX = {"syntax": "Flux"}
 
 
@@ -101,7 +101,7 @@ def test_patches_and_images_join_those_of_the_kustomization():
     containers = [{"name": name, "image": name} for name in "abc"]
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": {"containers": containers}}
     images = "[{name: a, newName: own, digest: 'sha256:0'}, {name: b, newTag: 7}]"
-    files = {K: f"{{resources: [p.yaml], namePrefix: x-, images: {images}}}", "p.yaml": json.dumps(pod)}
+    files = {KUSTOMIZATION: f"{{resources: [p.yaml], namePrefix: x-, images: {images}}}", "p.yaml": json.dumps(pod)}
     changes = {
         "patches": [{"target": {"name": "p"}, "patch": "- {op: add, path: /spec/hostname, value: patched}"}],
         "images": [{"name": "a", "newTag": "2"}, {"name": "b", "newName": "other"}, {"name": "c", "newTag": "3"}],
@@ -124,18 +124,20 @@ def test_a_folder_without_a_kustomization_is_read_as_flux_reads_it():
     assert texts(files, **FLUX) == {"a": "yes", "hidden": "plain", "sub-b": "plain"}
 
 
-@pytest.mark.parametrize("files", [{"README.md": "text"}, {K: "resources: []"}])
+@pytest.mark.parametrize("files", [{"README.md": "text"}, {KUSTOMIZATION: "resources: []"}])
 def test_a_folder_may_be_empty(files):
     assert render_objects(files, postBuild=FLUX) == []
 
 
 def test_a_kustomization_without_resources_marks_the_origin_of_its_objects():
-    (generated,) = render_objects({K: "configMapGenerator: [{name: a}]"}, postBuild=FLUX)
+    (generated,) = render_objects({KUSTOMIZATION: "configMapGenerator: [{name: a}]"}, postBuild=FLUX)
     assert "config.kubernetes.io/origin" in generated["metadata"]["annotations"]
 
 
 def test_a_subfolder_cannot_name_a_remote_base():
-    assert "is a remote address" in render_error({f"sub/{K}": "resources: [https://127.0.0.1:1/a]"}, postBuild=FLUX)
+    assert "is a remote address" in render_error(
+        {f"sub/{KUSTOMIZATION}": "resources: [https://127.0.0.1:1/a]"}, postBuild=FLUX
+    )
 
 
 def test_only_the_syntax_flux_changes_the_digest_of_the_inputs():
@@ -154,7 +156,7 @@ def test_only_the_syntax_flux_changes_the_digest_of_the_inputs():
         ({"a.yaml": manifest()}, FLUX | {"components": ["../a"]}, "in spec.postBuild.components is outside the source"),
         ({"a.yaml": manifest()}, FLUX | {"components": ["https://git.example/a"]}, "is a remote address"),
         (
-            {K: "resources: []", "a/kustomization.yaml": "{kind: Component, resources: [/etc/passwd]}"},
+            {KUSTOMIZATION: "resources: []", "a/kustomization.yaml": "{kind: Component, resources: [/etc/passwd]}"},
             FLUX | {"components": ["a"]},
             "is outside the source",
         ),

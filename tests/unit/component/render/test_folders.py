@@ -21,10 +21,10 @@ from tests.support.rendering import (
     run_render_job,
 )
 
-K = "kustomization.yaml"
-LEGEND = "{{ .instance }} is down"
+KUSTOMIZATION = "kustomization.yaml"
+TEXT_WITH_BRACES = "{{ .instance }} is down"
 WORKFLOW = "on: push\njobs:\n  a:\n    name: ${{ github.ref }}\n"
-PREFIX = (
+PREFIX_TRANSFORMER = (
     "{apiVersion: builtin, kind: PrefixTransformer, metadata: {name: p}, "
     "prefix: x-, fieldSpecs: [{path: metadata/name}]}"
 )
@@ -38,25 +38,37 @@ def texts(files, **spec):
     return {obj["metadata"]["name"]: obj["data"]["text"] for obj in render_objects(files, **spec)}
 
 
-BASE = {f"base/{K}": "resources: [a.yaml]", "base/a.yaml": config_map(text=LEGEND), "base/README.md": "{{"}
+BASE = {
+    f"base/{KUSTOMIZATION}": "resources: [a.yaml]",
+    "base/a.yaml": config_map(text=TEXT_WITH_BRACES),
+    "base/README.md": "{{",
+}
 GENERATED = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator: "
 
 
 @pytest.mark.parametrize(
     ("kustomization", "more", "expected"),
     [
-        ("resources: [../base/]", {}, {"a": LEGEND}),
-        ("resources: [../base/a.yaml]", {}, {"a": LEGEND}),
-        ("bases: [../b]", {"b/Kustomization": "resources: [../base]\nnameSuffix: b"}, {"ab": LEGEND}),
+        ("resources: [../base/]", {}, {"a": TEXT_WITH_BRACES}),
+        ("resources: [../base/a.yaml]", {}, {"a": TEXT_WITH_BRACES}),
+        ("bases: [../b]", {"b/Kustomization": "resources: [../base]\nnameSuffix: b"}, {"ab": TEXT_WITH_BRACES}),
         ("resources: [../base]\npatches: [{path: ../p}]", {"p": config_map(text="new")}, {"a": "new"}),
-        ("resources: [../base]\ncomponents: [../c]", {f"c/{K}": "kind: Component\nnamePrefix: c"}, {"ca": LEGEND}),
+        (
+            "resources: [../base]\ncomponents: [../c]",
+            {f"c/{KUSTOMIZATION}": "kind: Component\nnamePrefix: c"},
+            {"ca": TEXT_WITH_BRACES},
+        ),
         (
             GENERATED + "[{name: a, files: [text=../t]}, {name: b, envs: [../t]}]",
             {"t": "text=1"},
             {"a": "text=1", "b": "1"},
         ),
-        ("resources: [../base]\ntransformers: [../t]", {f"t/{K}": "resources: [../p]", "p": PREFIX}, {"x-a": LEGEND}),
-        (f"resources: [../base]\ntransformers: ['{PREFIX}']", {}, {"x-a": LEGEND}),
+        (
+            "resources: [../base]\ntransformers: [../t]",
+            {f"t/{KUSTOMIZATION}": "resources: [../p]", "p": PREFIX_TRANSFORMER},
+            {"x-a": TEXT_WITH_BRACES},
+        ),
+        (f"resources: [../base]\ntransformers: ['{PREFIX_TRANSFORMER}']", {}, {"x-a": TEXT_WITH_BRACES}),
         (
             "resources: ['system:a', b@c]",
             {"app/system:a": config_map(), "app/b@c": config_map("b")},
@@ -65,16 +77,24 @@ GENERATED = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator
     ],
 )
 def test_a_kustomization_names_any_file_of_the_source(kustomization, more, expected):
-    assert texts({f"app/{K}": kustomization, **BASE, **more}, path="app") == expected
+    assert texts({f"app/{KUSTOMIZATION}": kustomization, **BASE, **more}, path="app") == expected
 
 
 def test_a_subfolder_with_a_kustomization_is_built_as_a_base():
-    web = {K: "resources: [c.yaml, ../../base]\nnamePrefix: web-", "c.yaml": config_map("c"), "x.yaml": config_map("x")}
-    files = {"top.yaml": config_map("top"), **in_folder("web", web), f"web/inner/{K}": "resources: [../x.yaml]"}
+    web = {
+        KUSTOMIZATION: "resources: [c.yaml, ../../base]\nnamePrefix: web-",
+        "c.yaml": config_map("c"),
+        "x.yaml": config_map("x"),
+    }
+    files = {
+        "top.yaml": config_map("top"),
+        **in_folder("web", web),
+        f"web/inner/{KUSTOMIZATION}": "resources: [../x.yaml]",
+    }
     assert texts(in_folder("app", files) | BASE, path="app").keys() == {"top", "web-c", "web-a"}
 
 
-@pytest.mark.parametrize(("name", "text"), [("Kustomization", "namePrefix: web-"), (K, "# empty")])
+@pytest.mark.parametrize(("name", "text"), [("Kustomization", "namePrefix: web-"), (KUSTOMIZATION, "# empty")])
 def test_a_kustomization_in_a_subfolder_that_was_never_read_stays_unused(name, text):
     assert texts({f"web/{name}": text, "web/a.yaml": config_map()}) == {"a": "plain"}
 
@@ -84,8 +104,8 @@ def test_only_named_files_count_as_inputs():
         return run_render_job(build_render_job(files | changed, path="base/prod"), files | changed).inputs
 
     files = BASE | {
-        f"base/prod/{K}": "resources: [../a.yaml, ../../b]",
-        f"b/{K}": "resources: [a]",
+        f"base/prod/{KUSTOMIZATION}": "resources: [../a.yaml, ../../b]",
+        f"b/{KUSTOMIZATION}": "resources: [a]",
         "b/a": config_map("b"),
     }
     assert inputs({}) == inputs({"base/README.md": "new", "b/other": ""}) != ""
@@ -93,7 +113,7 @@ def test_only_named_files_count_as_inputs():
 
 
 def test_an_ignored_file_stays_out():
-    files = {K: "resources: [a.yaml]", "a.yaml": config_map(), IGNORE_FILE: "a.yaml"}
+    files = {KUSTOMIZATION: "resources: [a.yaml]", "a.yaml": config_map(), IGNORE_FILE: "a.yaml"}
     assert f"or {IGNORE_FILE} leaves it out" in render_error(files)
 
 
@@ -101,7 +121,7 @@ def test_an_ignored_file_stays_out():
 def test_an_included_folder_may_lie_inside_or_around(path, other, entry):
     files = {
         f"{path}/{CONFIG_FILE}": f"{{includedKustomizations: [{entry}], values: {{who: own}}}}",
-        f"{path}/{K}": f"resources: [own.yaml, {entry}/other.yaml]",
+        f"{path}/{KUSTOMIZATION}": f"resources: [own.yaml, {entry}/other.yaml]",
         f"{path}/own.yaml": config_map_template(".who", "own"),
         f"{other}/{CONFIG_FILE}": "values: {who: other}",
         f"{other}/other.yaml": config_map_template(".who", "other"),
@@ -111,12 +131,12 @@ def test_an_included_folder_may_lie_inside_or_around(path, other, entry):
 
 def test_templates_can_be_switched_off():
     files = {
-        "a.yaml": config_map(text=LEGEND),
+        "a.yaml": config_map(text=TEXT_WITH_BRACES),
         "b.yaml": config_map("b", "{{ $labels.pod }}"),
         "c.yaml": "5",
         IGNORE_FILE: "c.*",
     }
-    assert texts(files, skipTemplates=True) == {"a": LEGEND, "b": "{{ $labels.pod }}"}
+    assert texts(files, skipTemplates=True) == {"a": TEXT_WITH_BRACES, "b": "{{ $labels.pod }}"}
     assert render_error(in_folder("app", files), path="app") == (
         'app/b.yaml, line 1: undefined variable "$labels". If this is not meant as a template, '
         f"set spec.skipTemplates to true, or leave the file out with app/{IGNORE_FILE}"
@@ -126,9 +146,9 @@ def test_templates_can_be_switched_off():
 
 @pytest.mark.parametrize("pipeline", ['fail "no"', 'mustLookup "v1" "Secret" "a" "b"'])
 def test_a_template_that_means_to_fail_gets_no_advice(pipeline):
-    said = render_error({"checks.tpl": f"{{{{ {pipeline} }}}}", "README.md": "{{ .a }}"})
-    assert said.startswith("checks.tpl, line 1: ")
-    assert "skipTemplates" not in said
+    message = render_error({"checks.tpl": f"{{{{ {pipeline} }}}}", "README.md": "{{ .a }}"})
+    assert message.startswith("checks.tpl, line 1: ")
+    assert "skipTemplates" not in message
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/a.MD", ".github/workflows/ci.yml", ".gitlab-ci.yml"])
@@ -139,7 +159,7 @@ def test_files_for_readers_and_other_tools_do_not_matter(name):
 
 
 def test_a_document_that_is_used_stays_a_template():
-    files = {K: GENERATED + "[{name: a, files: [text=a.md]}]", "a.md": "{{ name }}", "README.md": WORKFLOW}
+    files = {KUSTOMIZATION: GENERATED + "[{name: a, files: [text=a.md]}]", "a.md": "{{ name }}", "README.md": WORKFLOW}
     assert texts(files) == {"a": "app"}
 
 
@@ -152,11 +172,11 @@ def test_a_document_that_is_used_stays_a_template():
         ),
         (in_folder("a/b", chart()), "top/a/b has a Chart.yaml: set spec.path to top/a/b"),
         (
-            {f"a/{K}": "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}"},
-            f"top/a has a {K}: set spec.path to top/a",
+            {f"a/{KUSTOMIZATION}": "{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization}"},
+            f"top/a has a {KUSTOMIZATION}: set spec.path to top/a",
         ),
         (
-            BASE | {f"envs/prod/{K}": "resources: [../../base]"},
+            BASE | {f"envs/prod/{KUSTOMIZATION}": "resources: [../../base]"},
             "there are charts or kustomizations in top/base, top/envs/prod: set spec.path",
         ),
     ],
@@ -166,7 +186,7 @@ def test_a_forgotten_path_is_named(files, message):
 
 
 def test_another_mistake_is_no_forgotten_path():
-    assert "spec.path" not in render_error(BASE | {K: "resources: [missing]"}, skipTemplates=True)
+    assert "spec.path" not in render_error(BASE | {KUSTOMIZATION: "resources: [missing]"}, skipTemplates=True)
     assert "spec.path" not in render_error(BASE | {IGNORE_FILE: "base", "a.yaml": "5"})
 
 
@@ -199,7 +219,7 @@ def test_many_objects_are_patched_as_few_are(monkeypatch, patches, sizes):
 
 
 async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
-    class Slow:
+    class TimingOutWorker:
         running = True
 
         async def wait_until_ready(self):
@@ -213,7 +233,8 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
     place = (tmp_path / TRACE_FILE).read_text()
     assert place == IN_KUSTOMIZE
     assert (
-        "kustomize, which handles about 1,200 objects" in (await WorkerPool([Slow()]).run(build_render_job({}))).fault
+        "kustomize, which handles about 1,200 objects"
+        in (await WorkerPool([TimingOutWorker()]).run(build_render_job({}))).fault
     )
 
 
@@ -225,5 +246,5 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
         ({"Kustomization.yaml": "resources: []"}, "rename it to kustomization.yaml"),
     ],
 )
-def test_a_file_that_is_no_manifest_is_named_with_the_way_out(files, advice):
+def test_a_file_that_is_no_manifest_is_named_with_advice(files, advice):
     assert advice in render_error(files)

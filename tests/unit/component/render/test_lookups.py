@@ -23,11 +23,11 @@ from tests.support.rendering import (
     config_map_template,
 )
 
-PATIENCE = 120
-ONE = build_render_job({"a.yaml": config_map_template('(lookup "v1" "ConfigMap" "a" "0").data.next')})
+TIMEOUT = 120
+JOB_WITH_ONE_LOOKUP = build_render_job({"a.yaml": config_map_template('(lookup "v1" "ConfigMap" "a" "0").data.next')})
 
 
-class Counted(WorkerProcess):
+class CountingWorker(WorkerProcess):
     """Counts how often a job begins."""
 
     jobs = 0
@@ -39,8 +39,8 @@ class Counted(WorkerProcess):
 
 @pytest.mark.real_time
 async def test_all_allowed_lookups_need_one_run():
-    async with aclosing(Counted()) as worker:
-        renderer = Renderer(WorkerPool([worker], PATIENCE))
+    async with aclosing(CountingWorker()) as worker:
+        renderer = Renderer(WorkerPool([worker], TIMEOUT))
         for name in CHAINS:
             count = MAX_LOOKUPS if name == "chart" else 20
             result = await renderer.render(
@@ -58,27 +58,29 @@ async def test_a_job_that_ends_at_a_question_leaves_a_usable_worker():
         return await answer_chained_lookup(question)
 
     async def failing(question):
-        return away
+        return failure
 
     async def cancelling(question):
         rendering.cancel()
         await asyncio.Event().wait()
 
-    away = KubeFailure("no answer")
+    failure = KubeFailure("no answer")
     async with aclosing(WorkerProcess()) as worker:
-        renderer = Renderer(pool := WorkerPool([worker], PATIENCE, PATIENCE))
-        assert await renderer.render("a", ONE, failing) is away
+        renderer = Renderer(pool := WorkerPool([worker], TIMEOUT, TIMEOUT))
+        assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, failing) is failure
         assert (pool.running, pool.restarts) == (1, 0)
-        assert (await renderer.render("b", ONE, killing)).objects[0]["data"] == {"text": "1"}
-        rendering = asyncio.ensure_future(renderer.render("c", ONE, cancelling))
+        assert (await renderer.render("b", JOB_WITH_ONE_LOOKUP, killing)).objects[0]["data"] == {"text": "1"}
+        rendering = asyncio.ensure_future(renderer.render("c", JOB_WITH_ONE_LOOKUP, cancelling))
         with pytest.raises(asyncio.CancelledError):
             await rendering
-        assert (await renderer.render("d", ONE, answer_chained_lookup)).objects[0]["data"] == {"text": "1"}
+        assert (await renderer.render("d", JOB_WITH_ONE_LOOKUP, answer_chained_lookup)).objects[0]["data"] == {
+            "text": "1"
+        }
         assert pool.restarts == 1
 
 
-class Curious:
-    """Follows a chain of `values` links, and works for `revised` seconds on each."""
+class LookupChainWorker:
+    """A fake worker whose job makes a chain of lookups. `chain_job` builds such a job."""
 
     running = True
 
@@ -115,14 +117,17 @@ class Curious:
     wait_until_ready = start
 
 
-def curious(links, work=0.0, home="red"):
-    return build_render_job({})._replace(values=links, revised=work, component_namespace=home)
+def chain_job(links, work=0.0, namespace="red"):
+    """Returns a job with `links` lookups and `work` seconds of work before each. It reuses two fields for that."""
+    return build_render_job({})._replace(values=links, revised=work, component_namespace=namespace)
 
 
-def cluster(seconds, asked=None):
+def answering_after(seconds, questions=None):
+    """Returns a function that answers a lookup after these seconds, and appends it to `questions`."""
+
     async def ask(question):
-        if asked is not None:
-            asked.append(question)
+        if questions is not None:
+            questions.append(question)
         await asyncio.sleep(seconds)
         return await answer_chained_lookup(question)
 
@@ -131,32 +136,38 @@ def cluster(seconds, asked=None):
 
 async def test_waiting_for_the_cluster_is_no_render_time():
     """Also not in the second worker, which a Namespace only borrows."""
-    pool = WorkerPool(workers := [Curious(), Curious()])
-    results = await asyncio.gather(*(Renderer(pool).render("uid", curious(10), cluster(2)) for _ in workers))
+    pool = WorkerPool(workers := [LookupChainWorker(), LookupChainWorker()])
+    results = await asyncio.gather(*(Renderer(pool).render("uid", chain_job(10), answering_after(2)) for _ in workers))
     assert [result.fault for result in results] == ["", ""]
     assert ([worker.jobs for worker in workers], pool.restarts) == ([1, 1], 0)
 
 
 async def test_the_work_between_all_questions_shares_the_time():
-    result = await Renderer(WorkerPool([Curious()])).render("uid", curious(20, work=1), cluster(0))
+    result = await Renderer(WorkerPool([LookupChainWorker()])).render("uid", chain_job(20, work=1), answering_after(0))
     assert result.fault == "rendering took longer than 10 s"
 
 
-@pytest.mark.parametrize("home", ["red", "blue"])
+@pytest.mark.parametrize("namespace", ["red", "blue"])
 @pytest.mark.parametrize(("links", "seconds"), [(2, 8), (MAX_LOOKUPS, 0.01)], ids=["slow answers", "many answers"])
-async def test_a_job_that_waits_for_the_cluster_gives_way(home, links, seconds):
-    renderer, clock, asked = Renderer(WorkerPool([worker := Curious()])), asyncio.get_running_loop().time, []
-    waiting = asyncio.ensure_future(renderer.render("slow", curious(links), cluster(seconds, asked)))
+async def test_a_job_that_waits_for_the_cluster_gives_way(namespace, links, seconds):
+    renderer, clock, questions = (
+        Renderer(WorkerPool([worker := LookupChainWorker()])),
+        asyncio.get_running_loop().time,
+        [],
+    )
+    waiting = asyncio.ensure_future(renderer.render("slow", chain_job(links), answering_after(seconds, questions)))
     await asyncio.sleep(2 * BORROW_SECONDS + 0.001)
-    await renderer.render("other", curious(0, home=home), cluster(0))
+    await renderer.render("other", chain_job(0, namespace=namespace), answering_after(0))
     assert clock() <= 2 * BORROW_SECONDS + 0.001 + ANSWER_WAIT
     assert not (await waiting).fault
-    assert (len(asked), worker.jobs) == (links, 3)
+    assert (len(questions), worker.jobs) == (links, 3)
 
 
 async def test_quick_answers_do_not_start_a_job_again_while_others_wait():
-    renderer = Renderer(WorkerPool([worker := Curious()]))
-    await asyncio.gather(*(renderer.render(home, curious(20, home=home), cluster(0.01)) for home in "abc"))
+    renderer = Renderer(WorkerPool([worker := LookupChainWorker()]))
+    await asyncio.gather(
+        *(renderer.render(namespace, chain_job(20, namespace=namespace), answering_after(0.01)) for namespace in "abc")
+    )
     assert worker.jobs == 3
 
 
@@ -164,8 +175,8 @@ async def test_the_lookups_of_the_last_render_do_not_count_against_the_limit():
     async def elsewhere(question):
         return ({"data": {"next": "1000"}}, "") if question[4] == "0" else await answer_chained_lookup(question)
 
-    renderer = Renderer(WorkerPool([Curious()]))
+    renderer = Renderer(WorkerPool([LookupChainWorker()]))
     for ask in (answer_chained_lookup, answer_chained_lookup, elsewhere):
-        assert not (await renderer.render("uid", curious(MAX_LOOKUPS), ask)).fault
+        assert not (await renderer.render("uid", chain_job(MAX_LOOKUPS), ask)).fault
     assert renderer.renders == 2
-    assert "look up fewer" in (await renderer.render("more", curious(MAX_LOOKUPS + 1), answer_chained_lookup)).fault
+    assert "look up fewer" in (await renderer.render("more", chain_job(MAX_LOOKUPS + 1), answer_chained_lookup)).fault

@@ -20,20 +20,20 @@ from tests.support.rendering import build_render_job
 
 pytestmark = pytest.mark.real_time
 
-PATIENCE = 60
+TIMEOUT = 60
 THING = {"apiVersion": "v1", "kind": "Thing"}
 JOB = build_render_job({"a.yaml": str(THING)})
 
 
-def ask(worker, job=JOB, seconds=PATIENCE):
+def send_job(worker, job=JOB, seconds=TIMEOUT):
     return worker.send(marshal.dumps(tuple(job)), seconds)
 
 
 async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
     async with aclosing(WorkerProcess()) as worker:
-        assert (await ask(worker)).objects == [THING]
+        assert (await send_job(worker)).objects == [THING]
         first, scratch = worker._process.pid, Path(worker._scratch)
-        refused = await ask(worker, build_render_job({"a.yaml": "- 1"}))
+        refused = await send_job(worker, build_render_job({"a.yaml": "- 1"}))
         assert refused.fault == "a.yaml, document 1: this is a list, but an object is needed"
         assert worker._process.pid == first
     assert not await asyncio.to_thread(scratch.exists)
@@ -47,14 +47,14 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
     inherited = os.open(__file__, os.O_RDONLY)
     os.set_inheritable(inherited, True)
     async with aclosing(WorkerProcess()) as worker:
-        await ask(worker)
+        await send_job(worker)
         process = Path("/proc", str(worker._process.pid))
         limits = process.joinpath("limits").read_text()
         files = [str(file.readlink()) for file in process.joinpath("fd").iterdir()]
         assert b"SECRET" not in process.joinpath("environ").read_bytes()
         assert process.joinpath("oom_score_adj").read_text() == "1000\n"
         monkeypatch.setattr(module, "MAX_IDLE_BYTES", 2**20)
-        assert (await ask(worker)).objects == [THING]
+        assert (await send_job(worker)).objects == [THING]
         assert not worker.running
     os.close(inherited)
     assert __file__ not in files
@@ -65,37 +65,37 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
 
 async def test_a_killed_process_is_replaced_and_its_job_is_finished():
     async with aclosing(WorkerProcess()) as worker:
-        pool = WorkerPool([worker], PATIENCE, PATIENCE)
-        await ask(worker)
+        pool = WorkerPool([worker], TIMEOUT, TIMEOUT)
+        await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
-        asking = asyncio.create_task(pool.run(JOB))
+        running = asyncio.create_task(pool.run(JOB))
         await asyncio.sleep(0)
         os.kill(worker._process.pid, signal.SIGKILL)
-        result = await asking
+        result = await running
         assert (result.objects, pool.restarts, pool.running) == ([THING], 1, 1)
 
 
 async def test_what_an_earlier_job_wrote_about_errors_is_cleared():
     async with aclosing(WorkerProcess()) as worker:
-        await ask(worker)
+        await send_job(worker)
         errors = Path(worker._scratch, "errors")
         await asyncio.to_thread(errors.write_text, "panic: the password of another Component\n")
-        await ask(worker)  # the next job has begun before the process stops
+        await send_job(worker)  # the next job has begun before the process stops
         assert "password" not in await worker._kill()
 
 
 async def test_an_abandoned_request_leaves_no_reply_behind():
     async with aclosing(WorkerProcess()) as worker:
-        await ask(worker)
+        await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
         with pytest.raises(TimeoutError):
             async with asyncio.timeout(0.01):
-                await ask(worker, build_render_job({}))
-        assert (await ask(worker)).objects == [THING]
+                await send_job(worker, build_render_job({}))
+        assert (await send_job(worker)).objects == [THING]
 
 
 @pytest.mark.parametrize(
-    ("command", "said"),
+    ("command", "message"),
     [
         (["sh", "-c", "sleep 6000 & wait"], TOO_SLOW),  # the child must end too, or the pipe stays open
         (["cat"], "the render process sent no valid reply"),  # the request itself
@@ -106,16 +106,16 @@ async def test_an_abandoned_request_leaves_no_reply_behind():
     ],
 )
 @pytest.mark.parametrize("loop", [asyncio.new_event_loop, uvloop.new_event_loop])
-def test_failures_are_values(command, said, loop):
+def test_failures_are_values(command, message, loop):
     with asyncio.Runner(loop_factory=loop) as runner:
-        runner.run(fails(command, said))
+        runner.run(assert_worker_stops(command, message))
 
 
-async def fails(command, said):
+async def assert_worker_stops(command, message):
     async with aclosing(WorkerProcess(command)) as worker:
-        stopped = await ask(worker, seconds=0.2 if said == TOO_SLOW else PATIENCE)
+        stopped = await send_job(worker, seconds=0.2 if message == TOO_SLOW else TIMEOUT)
         assert isinstance(stopped, WorkerStopped)
-        assert stopped.text.startswith(said)
+        assert stopped.text.startswith(message)
         assert not worker.running
 
 
@@ -123,14 +123,14 @@ async def test_the_start_of_a_worker_is_not_part_of_the_time_limit():
     """The limit is that of the job alone, however long the start takes."""
     limits = []
 
-    class Watched(WorkerProcess):
+    class RecordingWorker(WorkerProcess):
         async def send(self, request, seconds):
             limits.append((self._ready, round(seconds)))
             return await super().send(request, seconds)
 
-    async with aclosing(Watched(["sh", "-c", 'sleep 1; exec "$@"', "-", *module.COMMAND])) as worker:
-        assert (await WorkerPool([worker], PATIENCE).run(JOB)).objects == [THING]
-    assert limits == [(True, PATIENCE)]
+    async with aclosing(RecordingWorker(["sh", "-c", 'sleep 1; exec "$@"', "-", *module.COMMAND])) as worker:
+        assert (await WorkerPool([worker], TIMEOUT).run(JOB)).objects == [THING]
+    assert limits == [(True, TIMEOUT)]
 
 
 async def test_a_pass_that_ends_during_the_start_leaves_the_worker_running():
@@ -141,16 +141,16 @@ async def test_a_pass_that_ends_during_the_start_leaves_the_worker_running():
             async with asyncio.timeout(0.01):
                 await WorkerPool([worker]).run(JOB)
         os.kill(pid, signal.SIGCONT)
-        assert (await ask(worker)).objects == [THING]
+        assert (await send_job(worker)).objects == [THING]
         assert worker._process.pid == pid
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because it reads /proc")
 async def test_a_timeout_without_cpu_time_blames_the_machine():
     async with aclosing(WorkerProcess()) as worker:
-        await ask(worker)
+        await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
-        stopped = await ask(worker, seconds=0.05)
+        stopped = await send_job(worker, seconds=0.05)
     assert "the operator lacks CPU, because the render got only 0.0 s" in _describe_stop(stopped, "a.yaml", 10)
     busy = _describe_stop(stopped._replace(cpu_seconds=9.8), "a.yaml", 10)
     assert "the templates used 9.8 s of CPU time, so check the loops" in busy

@@ -24,26 +24,26 @@ def answering(value):
     return ask
 
 
-NOTHING = answering(None)
-LOOKING = build_render_job({"a.yaml": config_map_template('(lookup "v1" "Secret" "a" "b").text')})
+FINDS_NOTHING = answering(None)
+JOB_WITH_LOOKUP = build_render_job({"a.yaml": config_map_template('(lookup "v1" "Secret" "a" "b").text')})
 
 
 async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
-    one = Renderer(WorkerPool([InProcessWorker()]))
-    first = await one.render("uid", LOOKING, answering({"text": "old"}))
-    assert await one.render("uid", LOOKING, answering({"text": "old"})) is first
-    changed = await one.render("uid", LOOKING, answering({"text": "new"}))
+    caching = Renderer(WorkerPool([InProcessWorker()]))
+    first = await caching.render("uid", JOB_WITH_LOOKUP, answering({"text": "old"}))
+    assert await caching.render("uid", JOB_WITH_LOOKUP, answering({"text": "old"})) is first
+    changed = await caching.render("uid", JOB_WITH_LOOKUP, answering({"text": "new"}))
     assert [result.objects[0]["data"]["text"] for result in (first, changed)] == ["old", "new"]
-    await one.render("uid", LOOKING._replace(digest="next"), answering({"text": "new"}))
-    await one.render("another uid", LOOKING, answering({"text": "new"}))
-    assert one.renders == 4
+    await caching.render("uid", JOB_WITH_LOOKUP._replace(digest="next"), answering({"text": "new"}))
+    await caching.render("another uid", JOB_WITH_LOOKUP, answering({"text": "new"}))
+    assert caching.renders == 4
 
 
 async def test_a_failed_lookup_never_counts_as_a_missing_object():
-    one, away = Renderer(WorkerPool([InProcessWorker()])), KubeFailure("no answer")
-    assert await one.render("uid", LOOKING, answering(away)) is away
-    await one.render("uid", LOOKING, NOTHING)
-    assert await one.render("uid", LOOKING, answering(away)) is away
+    caching, failure = Renderer(WorkerPool([InProcessWorker()])), KubeFailure("no answer")
+    assert await caching.render("uid", JOB_WITH_LOOKUP, answering(failure)) is failure
+    await caching.render("uid", JOB_WITH_LOOKUP, FINDS_NOTHING)
+    assert await caching.render("uid", JOB_WITH_LOOKUP, answering(failure)) is failure
 
 
 @pytest.mark.parametrize("limit", ["MAX_LOOKUPS", "MAX_ANSWER_BYTES"])
@@ -51,22 +51,25 @@ async def test_lookups_are_limited(monkeypatch, limit):
     monkeypatch.setattr(renderer, limit, 5)
     job = build_render_job({"a": '{{ range 10 }}{{ lookup "v1" "Secret" "a" (print .) }}{{ end }}'})
     assert (
-        "look up fewer objects" in (await Renderer(WorkerPool([InProcessWorker()])).render("uid", job, NOTHING)).fault
+        "look up fewer objects"
+        in (await Renderer(WorkerPool([InProcessWorker()])).render("uid", job, FINDS_NOTHING)).fault
     )
 
 
 async def test_the_cache_is_bounded():
     job = build_render_job({"a.yaml": config_map_template('repeat 1000 "x"')})
-    one = Renderer(WorkerPool([InProcessWorker()]), cache_bytes=24_000)  # room for two
+    caching = Renderer(WorkerPool([InProcessWorker()]), cache_bytes=24_000)  # room for two
     for uid in "12121231":
-        await one.render(uid, job, NOTHING)
-    assert one.renders == 4
+        await caching.render(uid, job, FINDS_NOTHING)
+    assert caching.renders == 4
     for _ in range(2):
-        await one.render("large", build_render_job({"a.yaml": config_map_template('repeat 9000 "x"')}), NOTHING)
-    assert one.renders == 6
+        await caching.render(
+            "large", build_render_job({"a.yaml": config_map_template('repeat 9000 "x"')}), FINDS_NOTHING
+        )
+    assert caching.renders == 6
 
 
-class Scripted:
+class ScriptedWorker:
     """Never ends a job with the name `endless`."""
 
     running = False
@@ -86,17 +89,17 @@ class Scripted:
 
 
 async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
-    one, clock = Renderer(WorkerPool([Scripted(), Scripted()])), asyncio.get_running_loop().time
+    caching, clock = Renderer(WorkerPool([ScriptedWorker(), ScriptedWorker()])), asyncio.get_running_loop().time
     job = build_render_job({}, name="endless")
-    endless = asyncio.ensure_future(one.render("endless", job, NOTHING))
+    endless = asyncio.ensure_future(caching.render("endless", job, FINDS_NOTHING))
     await asyncio.sleep(1)
-    await asyncio.gather(*(one.render(uid, build_render_job({}), NOTHING) for uid in "abc"))
+    await asyncio.gather(*(caching.render(uid, build_render_job({}), FINDS_NOTHING) for uid in "abc"))
     assert clock() == 2.5
     assert (await endless).fault.startswith("rendering took longer than 10 s, and stopped near a.yaml, line 3")
-    await one.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), NOTHING)
-    assert (clock(), one.refusals) == (13, 1)
-    await one.render("endless", job._replace(now=job.now + FAILURE_TTL), NOTHING)
-    assert (one.refusals, one.pool.restarts) == (2, 4)
+    await caching.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), FINDS_NOTHING)
+    assert (clock(), caching.refusals) == (13, 1)
+    await caching.render("endless", job._replace(now=job.now + FAILURE_TTL), FINDS_NOTHING)
+    assert (caching.refusals, caching.pool.restarts) == (2, 4)
 
 
 def test_a_set_that_is_too_large_is_refused(monkeypatch):
@@ -109,6 +112,6 @@ def test_a_set_that_is_too_large_is_refused(monkeypatch):
 
 
 def test_a_reply_names_some_of_many_faults():
-    said = render_error({f"{number}.yaml": "5" for number in range(8)})
-    assert said.count("; ") == 5
-    assert said.endswith("; and 3 more")
+    message = render_error({f"{number}.yaml": "5" for number in range(8)})
+    assert message.count("; ") == 5
+    assert message.endswith("; and 3 more")

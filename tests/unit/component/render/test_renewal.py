@@ -12,26 +12,28 @@ from hooks.component.render.renewal import renew_triggers
 
 WEB = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: %s}"
 JOB = "{apiVersion: batch/v1, kind: Job, metadata: %s, spec: %s}"
-POD_NOTES = "{template: {metadata: {annotations: {rollme: VALUE}}}}"
-ROLLING = WEB % POD_NOTES
+POD_ANNOTATIONS = "{template: {metadata: {annotations: {rollme: VALUE}}}}"
+ROLLING = WEB % POD_ANNOTATIONS
 RENEWED = {
     "Pod annotation": [ROLLING],
     "digest": [ROLLING.replace("VALUE", "SHA")],
     "Pod label": [WEB % "{template: {metadata: {labels: {rollme: VALUE}}}}"],
     "custom object": ["{apiVersion: a.example/v1, kind: A, metadata: {name: a}, spec: {podAnnotations: {x: VALUE}}}"],
-    "name of a Job": [JOB % ("{name: run-VALUE}", POD_NOTES)],
-    "Job with a time to live": [JOB % ("{name: run}", POD_NOTES[:-1] + ", ttlSecondsAfterFinished: 5}")],
+    "name of a Job": [JOB % ("{name: run-VALUE}", POD_ANNOTATIONS)],
+    "Job with a time to live": [JOB % ("{name: run}", POD_ANNOTATIONS[:-1] + ", ttlSecondsAfterFinished: 5}")],
 }
+"""Manifests in which a random VALUE only triggers a rollout. SHA and BASE are its digest and its base64 form."""
 STABLE = {
     "variable": [WEB % "{template: {spec: {containers: [{env: [{name: PASSWORD, value: VALUE}]}]}}}"],
     "selector": [WEB % "{selector: {matchLabels: {id: VALUE}}, template: {metadata: {labels: {id: VALUE}}}}"],
     "also in a Secret": [ROLLING, "{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {key: BASE}}"],
     "also derived elsewhere": [ROLLING, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {key: SHA}}"],
-    "Job that cannot change": [ROLLING, JOB % ("{name: run}", POD_NOTES)],
+    "Job that cannot change": [ROLLING, JOB % ("{name: run}", POD_ANNOTATIONS)],
     "hook": [JOB % ("{name: run-VALUE, annotations: {helm.sh/hook: pre-upgrade}}", "{}")],
     "claim template": [WEB % "{volumeClaimTemplates: [{metadata: {annotations: {id: VALUE}}}]}"],
     "malformed": ["{kind: [], metadata: VALUE, spec: {annotations: VALUE}}"],
 }
+"""Manifests in which the value must not change."""
 
 
 def render(manifests: list[str], value: str) -> list:
@@ -56,11 +58,11 @@ def test_only_triggers_are_renewed(case: str) -> None:
 def test_a_password_beside_a_trigger_is_not_renewed() -> None:
     secret = "{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {key: hunter2}}"
     checksum = ROLLING.replace("VALUE", "x" + sha256(b"hunter2").hexdigest())
-    asked = []
+    repeated_calls = []
 
     def render_again(calls: frozenset[str]) -> list:
-        asked.append(calls)
+        repeated_calls.append(calls)
         return []
 
     renew_triggers(render([ROLLING, secret, checksum], "first"), {"trigger": "first", "key": "hunter2"}, render_again)
-    assert asked == [{"trigger"}]
+    assert repeated_calls == [{"trigger"}]

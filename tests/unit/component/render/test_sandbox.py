@@ -24,14 +24,14 @@ from hooks.component.render.sandbox import LANDLOCK_WITH_PORTS, landlock_version
 from tests.support.rendering import build_render_job, chart, config_map_template, engine, render_error, render_objects
 from tests.support.sops import age_key, encrypted, pgp_key
 
-ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/token"
+TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount/token"
 URL = "http://127.0.0.1:9/a.yaml"
 LOADER = f"apiVersion: builtin\nkind: PatchTransformer\nmetadata: {{name: a}}\npath: {URL}"
 LOCAL_LOADER = LOADER.replace(URL, "a").replace("a}", "a, annotations: {config.kubernetes.io/local-config: 'true'}}")
 REDIRECTED = (
-    f"resources: [p]\npatches: [{{target: {{name: a}}, patch: '- {{op: add, path: /path, value: {ACCOUNT}}}'}}]"
+    f"resources: [p]\npatches: [{{target: {{name: a}}, patch: '- {{op: add, path: /path, value: {TOKEN_PATH}}}'}}]"
 )
-LAUGHS = "a0: &a0 [x, x]\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40))
+ALIAS_BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40))
 
 
 def kustomization(text, **more):
@@ -41,15 +41,15 @@ def kustomization(text, **more):
 REFUSED = {
     "recursion": (chart(a='{{ define "a" }}{{ include "a" . }}{{ end }}\n{{ include "a" . }}'), "templates/a.yaml"),
     "environment": (chart(a='{{ env "HOME" }}'), 'templates/a.yaml, line 1: function "env" not defined'),
-    "aliases": (chart(a=LAUGHS), "templates/a.yaml, document 1: document contains excessive aliasing"),
+    "aliases": (chart(a=ALIAS_BOMB), "templates/a.yaml, document 1: document contains excessive aliasing"),
     "zeros": (chart() | {"charts/a.tgz": gzip.compress(bytes(2**22))}, "charts/a.tgz: "),
     "list of values": (chart() | {"values.yaml": "- a"}, "values.yaml: this is a list, but an object is needed"),
     "missing subchart": (chart(meta={"dependencies": [{"name": "db"}]}), '"db" is not in the folder charts'),
-    "readFile": ({"a": f'{{{{ readFile "{ACCOUNT}" }}}}'}, "a, line 1: readFile: the file"),
+    "readFile": ({"a": f'{{{{ readFile "{TOKEN_PATH}" }}}}'}, "a, line 1: readFile: the file"),
     "includedFiles": ({".component-config.yaml": "includedFiles: [../etc]"}, "is outside the source"),
     "account": (
-        kustomization(f"configMapGenerator: [{{name: a, files: [t={ACCOUNT}]}}]"),
-        f'kustomization.yaml, line 2: "{ACCOUNT}" in configMapGenerator.files is outside the source',
+        kustomization(f"configMapGenerator: [{{name: a, files: [t={TOKEN_PATH}]}}]"),
+        f'kustomization.yaml, line 2: "{TOKEN_PATH}" in configMapGenerator.files is outside the source',
     ),
     "base": (kustomization("resources: [../../etc]"), "is outside the source"),
     "URL": (kustomization(f"resources: ['{URL}']"), "is a remote address"),
@@ -62,11 +62,11 @@ REFUSED = {
         "is outside the source",
     ),
     "path in a plugin that is local configuration": (
-        kustomization("transformers: [p]", p=LOCAL_LOADER.replace("path: a", f"path: {ACCOUNT}")),
+        kustomization("transformers: [p]", p=LOCAL_LOADER.replace("path: a", f"path: {TOKEN_PATH}")),
         "is outside the source",
     ),
     "path that only kustomize's parser finds": (
-        kustomization("transformers: [p]", p=f"{LOADER.replace(URL, ACCOUNT)}\n<<: {{path: a}}", a=""),
+        kustomization("transformers: [p]", p=f"{LOADER.replace(URL, TOKEN_PATH)}\n<<: {{path: a}}", a=""),
         "is outside the source",
     ),
     "path that looks like a patch": (kustomization("patchesStrategicMerge: ['{/../../a']"), "is outside the source"),
@@ -80,7 +80,7 @@ REFUSED = {
     "helmCharts": (kustomization("helmCharts: [{name: a}]"), "helmCharts is not supported"),
 }
 MEMORY = "rendering exceeded its memory limit, and stopped near templates/a.yaml, line 2"
-STOPPING = {
+STOPPED_BY_LIMITS = {
     "doubling": (chart(a='{{ $x := "x" }}\n{{ range 99 }}{{ $x = repeat 8 $x }}{{ end }}'), MEMORY),
     "one huge text": (chart(a='\n{{ repeat 9000000000 "x" }}'), MEMORY),
     "huge in a function": (chart(a="\n{{ randBytes 9000000000 }}"), "line 2: randBytes: the result is too large"),
@@ -121,10 +121,10 @@ async def test_the_workers_are_as_before_after_all_hostile_input():
     async with aclosing(WorkerPool(workers, seconds=120, trace=120)) as pool:
         before = await pool.run(normal)
         memory = sum(worker.resident_bytes() for worker in workers)
-        for name, (files, message) in (REFUSED | STOPPING).items():
+        for name, (files, message) in (REFUSED | STOPPED_BY_LIMITS).items():
             # Only the endless one must run out of time.
-            hurried = name == "endless"
-            result = await (WorkerPool(workers, 1, trace=10) if hurried else pool).run(build_render_job(files))
+            has_short_limit = name == "endless"
+            result = await (WorkerPool(workers, 1, trace=10) if has_short_limit else pool).run(build_render_job(files))
             assert message in result.fault, name
             assert await pool.run(normal) == before, name
         assert pool.running == 1
@@ -148,7 +148,7 @@ async def test_all_libraries_and_kustomize_work_inside_the_sandbox():
 @pytest.mark.sweep
 @pytest.mark.real_time
 async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped():
-    async def judged(pool, expression):
+    async def evaluate(pool, expression):
         rules = [{"apiVersion": "v1", "kind": "Thing", "current": expression}]
         spec = {"sourceRef": {}, "healthCheckExprs": rules}
         component = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": spec})
@@ -158,8 +158,8 @@ async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped
 
     endless = "all.all(a, all.all(b, all.all(c, all.all(d, d >= 0))))"
     async with aclosing(WorkerPool([WorkerProcess()], seconds=120)) as pool:
-        assert await judged(pool, "all.size() == 1000") is True
-        assert await judged(WorkerPool(pool.workers, 0.5, trace=0.5), endless) == TOO_COSTLY
+        assert await evaluate(pool, "all.size() == 1000") is True
+        assert await evaluate(WorkerPool(pool.workers, 0.5, trace=0.5), endless) == TOO_COSTLY
 
 
 def test_a_schema_reads_no_other_document(tmp_path):
@@ -174,7 +174,7 @@ def test_the_gateway_answers_only_with_its_secret():
         assert connection.recv(100) == b""
 
 
-INTRUDER = """
+ESCAPE_ATTEMPTS = """
 import socket
 from pathlib import Path
 from hooks.component.render.helm import gateway
@@ -207,7 +207,7 @@ def test_with_landlock_a_worker_reaches_only_its_folder_and_the_gateway(tmp_path
     (tmp_path / "secret").write_text("secret")
     (tmp_path / "scratch").mkdir()
     with socket.create_server(("127.0.0.1", 0)) as other:
-        command = [*(word.replace("main()", INTRUDER) for word in COMMAND), str(other.getsockname()[1])]
+        command = [*(word.replace("main()", ESCAPE_ATTEMPTS) for word in COMMAND), str(other.getsockname()[1])]
         done = subprocess.run(command, cwd=tmp_path / "scratch", capture_output=True, text=True, check=False)
     assert (done.stdout.splitlines(), done.stderr) == (["scratch", "gateway"], "")
 

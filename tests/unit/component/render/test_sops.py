@@ -49,7 +49,7 @@ map:
 # second
 other: 1
 """
-SMALL = {
+SAMPLES = {
     "a.yaml": "word: hunter2\nmore: x\nport_unencrypted: eighty\n",
     "a.json": '{"word": "hunter2", "more": "x", "port_unencrypted": "eighty"}',
     "a.env": "word=hunter2\nmore=x\nport_unencrypted=eighty\n",
@@ -57,13 +57,13 @@ SMALL = {
 }
 
 
-def plain(name, content, keys=KEYS):
+def decrypt_file(name, content, keys=KEYS):
     return decrypt({name: content}, keys)[name]
 
 
-def fault(name, content, keys=KEYS):
+def decryption_error(name, content, keys=KEYS):
     with pytest.raises(BadInput, match=f"^{name}: ") as raised:
-        plain(name, content, keys)
+        decrypt_file(name, content, keys)
     assert not re.search("hunter2|SECRET-KEY", str(raised.value))
     return str(raised.value)
 
@@ -75,8 +75,8 @@ def documents(content):
 
 
 @pytest.fixture(scope="module")
-def small():
-    return {name: encrypted(name, text, KEY) for name, text in SMALL.items()}
+def encrypted_samples():
+    return {name: encrypted(name, text, KEY) for name, text in SAMPLES.items()}
 
 
 @pytest.mark.parametrize(
@@ -92,8 +92,8 @@ def small():
     ],
 )
 def test_yaml_has_the_values_and_comments_that_sops_finds(options):
-    sealed = encrypted("a.yaml", YAML, KEY, *options.split())
-    ours, theirs = plain("a.yaml", sealed), decrypted("a.yaml", sealed, KEY)
+    ciphertext = encrypted("a.yaml", YAML, KEY, *options.split())
+    ours, theirs = decrypt_file("a.yaml", ciphertext), decrypted("a.yaml", ciphertext, KEY)
     assert documents(ours) == documents(theirs)
     assert set(re.findall(rb"# \w+", ours)) >= set(re.findall(rb"# \w+", theirs))
     assert b"ENC[" not in ours
@@ -102,18 +102,18 @@ def test_yaml_has_the_values_and_comments_that_sops_finds(options):
 def test_every_short_text_stays_the_same_text():
     texts = ["".join(letters) for size in (1, 2, 3) for letters in itertools.product("a \n\t#:", repeat=size)]
     values = {"list": texts, "maps": [{"text": text} for text in texts]}
-    assert parse(plain("a.yaml", encrypted("a.yaml", json.dumps(values), KEY)).decode()) == values
+    assert parse(decrypt_file("a.yaml", encrypted("a.yaml", json.dumps(values), KEY)).decode()) == values
 
 
 def test_templates_get_no_escapes_and_no_folds():
     action = '{{ .x | default "é😀" ' + "| trim " * 30 + "}}"
     text = f"# {action}\na: '{action}'\nb: x-{action}\nc: |\n  {action}\n  d\n"
-    assert plain("a.yaml", encrypted("a.yaml", text, KEY)).decode() == text
+    assert decrypt_file("a.yaml", encrypted("a.yaml", text, KEY)).decode() == text
 
 
 def test_json():
     values = {"a": VALUES, "b_unencrypted": VALUES}
-    ours = plain("a.json", encrypted("a.json", json.dumps(values), KEY))
+    ours = decrypt_file("a.json", encrypted("a.json", json.dumps(values), KEY))
     assert json.loads(ours) == parse(ours.decode()) == values
 
 
@@ -128,17 +128,17 @@ def test_json():
     ids=["dotenv", "ini", "open ini", "binary"],
 )
 def test_other_formats_have_the_bytes_that_sops_writes(name, content):
-    sealed = encrypted(name, content, KEY)
-    assert plain(name, sealed) == plain("renamed", sealed) == decrypted(name, sealed, KEY)
+    ciphertext = encrypted(name, content, KEY)
+    assert decrypt_file(name, ciphertext) == decrypt_file("renamed", ciphertext) == decrypted(name, ciphertext, KEY)
 
 
 @pytest.mark.parametrize("envelope", ["json", "yaml"])
 def test_an_envelope_is_unwrapped_whatever_the_name(envelope):
-    sealed = encrypted("a.yaml", "{{ no YAML", KEY, "--input-type", "binary", "--output-type", envelope)
-    assert plain("a.yaml", sealed) == b"{{ no YAML"
+    ciphertext = encrypted("a.yaml", "{{ no YAML", KEY, "--input-type", "binary", "--output-type", envelope)
+    assert decrypt_file("a.yaml", ciphertext) == b"{{ no YAML"
 
 
-@pytest.mark.parametrize("name", SMALL)
+@pytest.mark.parametrize("name", SAMPLES)
 @pytest.mark.parametrize(
     ("old", "new"),
     [
@@ -151,55 +151,61 @@ def test_an_envelope_is_unwrapped_whatever_the_name(envelope):
         (rb"mac(?=\W+ENC)", b"gone"),
     ],
 )
-def test_a_changed_file_is_refused(small, name, old, new):
-    assert "the MAC does not match" in fault(name, re.sub(old, new, small[name], count=1))
+def test_a_changed_file_is_refused(encrypted_samples, name, old, new):
+    assert "the MAC does not match" in decryption_error(name, re.sub(old, new, encrypted_samples[name], count=1))
 
 
-def test_mac_only_encrypted_allows_changes_of_open_values_only(small):
-    sealed = encrypted("a.yaml", SMALL["a.yaml"], KEY, "--mac-only-encrypted")
-    assert b"ninety" in plain("a.yaml", sealed.replace(b"eighty", b"ninety"))
-    assert "MAC" in fault("a.yaml", sealed.partition(b"\n")[2])
-    assert "MAC" in fault("a.yaml", b"foreign" + small["a.yaml"].splitlines(keepends=True)[0] + sealed)
+def test_mac_only_encrypted_allows_changes_of_open_values_only(encrypted_samples):
+    ciphertext = encrypted("a.yaml", SAMPLES["a.yaml"], KEY, "--mac-only-encrypted")
+    assert b"ninety" in decrypt_file("a.yaml", ciphertext.replace(b"eighty", b"ninety"))
+    assert "MAC" in decryption_error("a.yaml", ciphertext.partition(b"\n")[2])
+    assert "MAC" in decryption_error(
+        "a.yaml", b"foreign" + encrypted_samples["a.yaml"].splitlines(keepends=True)[0] + ciphertext
+    )
 
 
-@pytest.mark.parametrize("name", SMALL)
-def test_line_ends_of_windows_change_nothing(small, name):
-    assert plain(name, small[name].replace(b"\n", b"\r\n")) == plain(name, small[name])
+@pytest.mark.parametrize("name", SAMPLES)
+def test_line_ends_of_windows_change_nothing(encrypted_samples, name):
+    assert decrypt_file(name, encrypted_samples[name].replace(b"\n", b"\r\n")) == decrypt_file(
+        name, encrypted_samples[name]
+    )
 
 
-@pytest.mark.parametrize("name", SMALL)
-def test_a_malformed_file_is_refused(small, name):
-    assert "malformed" in fault(name, small[name] + b"\n>>>>>>> hunter2\n")
+@pytest.mark.parametrize("name", SAMPLES)
+def test_a_malformed_file_is_refused(encrypted_samples, name):
+    assert "malformed" in decryption_error(name, encrypted_samples[name] + b"\n>>>>>>> hunter2\n")
 
 
-def test_only_the_keys_of_the_secret_count(small, monkeypatch):
+def test_only_the_keys_of_the_secret_count(encrypted_samples, monkeypatch):
     monkeypatch.setenv("SOPS_AGE_KEY", KEY.private.decode())
     wrong = {"a.txt": KEY.private, "b.agekey": age_key().private, "c.agekey": KEY.private[:-5]}
-    assert f"add the private key of {KEY.recipient}" in fault("a.yaml", small["a.yaml"], wrong)
-    assert b"hunter2" in plain("a.yaml", small["a.yaml"], wrong | {"d.agekey": age_key().private + KEY.private})
+    assert f"add the private key of {KEY.recipient}" in decryption_error("a.yaml", encrypted_samples["a.yaml"], wrong)
+    assert b"hunter2" in decrypt_file(
+        "a.yaml", encrypted_samples["a.yaml"], wrong | {"d.agekey": age_key().private + KEY.private}
+    )
 
 
-def test_other_key_services_are_refused(small):
-    sealed = small["a.yaml"].replace(b" age:", b" kms:").replace(b"recipient:", b"arn:")
-    assert "other key services are not supported" in fault("a.yaml", sealed)
+def test_other_key_services_are_refused(encrypted_samples):
+    ciphertext = encrypted_samples["a.yaml"].replace(b" age:", b" kms:").replace(b"recipient:", b"arn:")
+    assert "other key services are not supported" in decryption_error("a.yaml", ciphertext)
 
 
 @pytest.mark.parametrize("name", ["a.yaml", "a.ini"])
 def test_pgp(name):
     key, other = pgp_key(), pgp_key()
-    sealed = encrypted(name, SMALL[name], key)
+    ciphertext = encrypted(name, SAMPLES[name], key)
     wrong = {"a.asc": other.private, "b.asc": other.private[:300] + other.private[-60:], "c.txt": key.private}
-    assert key.recipient in fault(name, sealed, wrong)
-    assert b"hunter2" in plain(name, sealed, wrong | {"d.asc": other.private + key.private})
+    assert key.recipient in decryption_error(name, ciphertext, wrong)
+    assert b"hunter2" in decrypt_file(name, ciphertext, wrong | {"d.asc": other.private + key.private})
 
 
 def test_a_truncated_pgp_message_is_refused():
     key = pgp_key()
-    tree = json.loads(encrypted("a.json", SMALL["a.json"], key))
+    tree = json.loads(encrypted("a.json", SAMPLES["a.json"], key))
     [copy] = tree["sops"]["pgp"]
     session, data = map(bytes, PacketPile.from_bytes(copy["enc"].encode()))
     copy["enc"] = armor(session + data[:32], ArmorKind.Message)
-    assert "no key" in fault("a.json", json.dumps(tree).encode(), {"a.asc": key.private})
+    assert "no key" in decryption_error("a.json", json.dumps(tree).encode(), {"a.asc": key.private})
 
 
 @pytest.mark.skipif(not shutil.which("gpg"), reason="needs gpg to make a key: install GnuPG")
@@ -213,24 +219,24 @@ def test_pgp_key_in_which_both_primary_key_and_subkey_can_encrypt():
         fingerprint = gpg("--status-fd", "1", "--gen-key").split()[-1].decode()
         key = Key(fingerprint, gpg("--armor", "--export-secret-keys"), gpg("--export"))
         subprocess.run(["gpgconf", "--homedir", home, "--kill", "gpg-agent"], check=True)
-    assert plain("a.yaml", encrypted("a.yaml", "a: b\n", key), {"a.asc": key.private}) == b"a: b\n"
+    assert decrypt_file("a.yaml", encrypted("a.yaml", "a: b\n", key), {"a.asc": key.private}) == b"a: b\n"
 
 
 @pytest.mark.parametrize("name", ["a.yaml", "a.env"])
 def test_key_groups_need_enough_keys(name):
     keys = [age_key() for _ in range(3)]
     rule = {"shamir_threshold": 2, "key_groups": [{"age": [key.recipient, KEY.recipient]} for key in keys]}
-    sealed = encrypted(name, SMALL[name], None, config=json.dumps({"creation_rules": [rule]}))
+    ciphertext = encrypted(name, SAMPLES[name], None, config=json.dumps({"creation_rules": [rule]}))
     for some in (keys, *itertools.combinations(keys, 2)):
-        assert b"hunter2" in plain(name, sealed, {"a.agekey": b"".join(key.private for key in some)})
-    assert "needs keys of 2 key groups" in fault(name, sealed, {"a.agekey": keys[0].private})
+        assert b"hunter2" in decrypt_file(name, ciphertext, {"a.agekey": b"".join(key.private for key in some)})
+    assert "needs keys of 2 key groups" in decryption_error(name, ciphertext, {"a.agekey": keys[0].private})
 
 
-def test_files_that_only_mention_sops_pass_untouched(small):
-    files = {f"{name}.md": b"# Example\n\n```\n" + content + b"```\n" for name, content in small.items()}
-    files["crd.yaml"] = b"description: |\n  " + small["a.yaml"].replace(b"\n", b"\n  ")
+def test_files_that_only_mention_sops_pass_untouched(encrypted_samples):
+    files = {f"{name}.md": b"# Example\n\n```\n" + content + b"```\n" for name, content in encrypted_samples.items()}
+    files["crd.yaml"] = b"description: |\n  " + encrypted_samples["a.yaml"].replace(b"\n", b"\n  ")
     files["values.yaml"] = b"sops:\n  enabled: true # mac: ENC[AES256_GCM,data:...]\n"
-    files["schema.json"] = b'{"example": ' + small["a.json"] + b"}"
+    files["schema.json"] = b'{"example": ' + encrypted_samples["a.json"] + b"}"
     files["program"] = b"\xff\x00ENC[AES256_GCM,data:\nsops:\n"
     assert decrypt(files, {}) == files
 

@@ -1,3 +1,5 @@
+"""`postBuild.substitute` with SAP's syntax: variables are replaced in the values of parsed objects."""
+
 from __future__ import annotations
 
 import pytest
@@ -8,7 +10,8 @@ from hooks.component.render.parser import parse
 from hooks.component.render.substitution import substitute
 
 
-def one(obj, value):
+def with_variable(obj, value):
+    """Returns the object after the variable V has been replaced with this value."""
     return substitute([obj], {"V": value})[0]
 
 
@@ -18,7 +21,10 @@ def test_without_variables_nothing_changes():
 
 @pytest.mark.parametrize(("annotation", "expected"), [("true", "${V}"), ("false", "x")])
 def test_an_object_can_opt_out(annotation, expected):
-    assert one({"metadata": {"annotations": {DISABLE_SUBSTITUTION: annotation}}, "a": "${V}"}, "x")["a"] == expected
+    assert (
+        with_variable({"metadata": {"annotations": {DISABLE_SUBSTITUTION: annotation}}, "a": "${V}"}, "x")["a"]
+        == expected
+    )
 
 
 @pytest.mark.parametrize(
@@ -27,7 +33,7 @@ def test_an_object_can_opt_out(annotation, expected):
      ('"3"', "3"), ("'3'", "3"), ("9007199254740993", 9007199254740993)],
 )  # fmt: skip
 def test_a_value_gets_its_yaml_type(value, expected):
-    assert repr(one({"data": {"value": "${V}"}}, value)) == repr({"data": {"value": expected}})
+    assert repr(with_variable({"data": {"value": "${V}"}}, value)) == repr({"data": {"value": expected}})
 
 
 @pytest.mark.parametrize(
@@ -36,7 +42,7 @@ def test_a_value_gets_its_yaml_type(value, expected):
      ".inf", "12:30", '"a', "[\x00]"],
 )  # fmt: skip
 def test_an_odd_value_stays_text_in_its_field(value):
-    assert one({"a": "${V}", "metadata": 1}, value) == {"a": value, "metadata": 1}
+    assert with_variable({"a": "${V}", "metadata": 1}, value) == {"a": value, "metadata": 1}
 
 
 @pytest.mark.parametrize("value", ["1.10", "", "[1]", '"a"'])
@@ -54,17 +60,17 @@ def test_an_odd_value_stays_text_in_its_field(value):
 def test_text_stays_text_where_only_text_fits(text, value):
     expected = parse(text.replace("@", f"'{value}'"))
     assert isinstance(expected, dict)
-    assert one(parse(text.replace("@", "'${V}'")), value) == expected
+    assert with_variable(parse(text.replace("@", "'${V}'")), value) == expected
 
 
 def test_a_whole_list_or_map_of_texts_can_be_a_variable():
-    assert one({"args": "${V}"}, "[a]") == {"args": ["a"]}
-    assert one({"selector": {"matchLabels": "${V}"}}, "{a: b}") == {"selector": {"matchLabels": {"a": "b"}}}
-    assert one({"command": "${V}"}, "true") == {"command": "true"}
+    assert with_variable({"args": "${V}"}, "[a]") == {"args": ["a"]}
+    assert with_variable({"selector": {"matchLabels": "${V}"}}, "{a: b}") == {"selector": {"matchLabels": {"a": "b"}}}
+    assert with_variable({"command": "${V}"}, "true") == {"command": "true"}
 
 
 def test_other_texts_keep_their_type():
-    assert one({"a": ["1", "[${V}]", "${V}\n", "$$"]}, "2") == {"a": ["1", "[2]", "2\n", "$"]}
+    assert with_variable({"a": ["1", "[${V}]", "${V}\n", "$$"]}, "2") == {"a": ["1", "[2]", "2\n", "$"]}
 
 
 @pytest.mark.parametrize(
@@ -72,7 +78,7 @@ def test_other_texts_keep_their_type():
 )
 def test_errors_name_object_and_field_but_no_value(item, problem):
     with pytest.raises(BadInput) as raised:
-        one({"kind": "Job", "metadata": {"name": "a-${V}"}, "spec": {"${V}": [item]}}, "hunter2")
+        with_variable({"kind": "Job", "metadata": {"name": "a-${V}"}, "spec": {"${V}": [item]}}, "hunter2")
     assert str(raised.value).startswith("spec.postBuild: Job a-${V}, spec.${V}[0]: ")
     assert problem in str(raised.value)
     assert "hunter2" not in str(raised.value)

@@ -29,7 +29,7 @@ def as_json(name: str, **more: object) -> str:
     return json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, **more}, indent="\t")
 
 
-def item(text: str, first: str = "- ") -> str:
+def as_list_item(text: str, first: str = "- ") -> str:
     return first + text.replace("\n", "\n  ").removesuffix("  ")
 
 
@@ -37,14 +37,14 @@ def names(files: dict[str, str]) -> list[str]:
     return [obj["metadata"]["name"] for obj in render_objects(files)]
 
 
-TOGETHER = {
+UNSEPARATED_OBJECTS = {
     "lost marker": (A + B, 5),
     "Windows": ((A + B).replace("\n", "\r\n"), 5),
     "after a block": (f"{A}data:\n  a: |\n    kind: x\n{B}", 8),
-    "indented": (item(A + B, "  "), 5),
+    "indented": (as_list_item(A + B, "  "), 5),
     "quoted": (A + B.replace("metadata", '"metadata" ').replace("apiVersion: v1\nkind: ConfigMap\n", ""), 5),
-    "items": (LIST + item(A) + item(B, "  "), 8),
-    "lists": (LIST + item(A) + LIST + item(B), 8),
+    "items": (LIST + as_list_item(A) + as_list_item(B, "  "), 8),
+    "lists": (LIST + as_list_item(A) + LIST + as_list_item(B), 8),
     "braces": ("{apiVersion: v1, kind: ConfigMap, metadata: {name: a},\n metadata: {name: b} }", 2),
 }
 SOURCES = {
@@ -57,9 +57,9 @@ SOURCES = {
 
 
 @pytest.mark.parametrize("source", SOURCES)
-@pytest.mark.parametrize("case", TOGETHER)
+@pytest.mark.parametrize("case", UNSEPARATED_OBJECTS)
 def test_objects_that_run_together(case: str, source: str) -> None:
-    text, line = TOGETHER[case]
+    text, line = UNSEPARATED_OBJECTS[case]
     fault = render_error(SOURCES[source](text))
     if (case, source) == ("indented", "chart"):  # Helm removes the blanks before the first line
         assert fault
@@ -142,8 +142,8 @@ def test_the_documents_of_values_are_merged() -> None:
     assert broken.fault == "Secret, near line 8: this is not a valid YAML object"
 
 
-ENC = f"ENC[AES256_GCM,data:aGk=,iv:{'a' * 43}=,tag:{'b' * 22}==,type:str]"
-METADATA = f"sops:\n  lastmodified: '2026-01-01T00:00:00Z'\n  mac: {ENC}\n"
+CIPHERTEXT = f"ENC[AES256_GCM,data:aGk=,iv:{'a' * 43}=,tag:{'b' * 22}==,type:str]"
+SOPS_METADATA = f"sops:\n  lastmodified: '2026-01-01T00:00:00Z'\n  mac: {CIPHERTEXT}\n"
 HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n"
 
 
@@ -151,66 +151,68 @@ HEAD = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n"
 @pytest.mark.parametrize(
     "rest",
     [
-        f"stringData:\n  word: {ENC}",
-        f"stringData:\n  word: {ENC[:22]}",
-        f"stringData:\n  word: {ENC[:40]}",
-        f"stringData:\n  word: db://me:{ENC}@host",
-        f"stringData:\n  word: |\n    a: {ENC}\n    b: c",
-        f"data:\n  word: {ENC}",
-        f"data:\n  word: {b64encode(ENC.encode()).decode()}",
+        f"stringData:\n  word: {CIPHERTEXT}",
+        f"stringData:\n  word: {CIPHERTEXT[:22]}",
+        f"stringData:\n  word: {CIPHERTEXT[:40]}",
+        f"stringData:\n  word: db://me:{CIPHERTEXT}@host",
+        f"stringData:\n  word: |\n    a: {CIPHERTEXT}\n    b: c",
+        f"data:\n  word: {CIPHERTEXT}",
+        f"data:\n  word: {b64encode(CIPHERTEXT.encode()).decode()}",
         "stringData:\n  word: ${WORD}",
     ],
 )
 def test_ciphertext_is_refused(rest: str, keys: dict[str, bytes] | None) -> None:
-    fault = run_render_job(build_render_job({"a.yaml": HEAD + rest})._replace(keys=keys, variables={"WORD": ENC})).fault
+    fault = run_render_job(
+        build_render_job({"a.yaml": HEAD + rest})._replace(keys=keys, variables={"WORD": CIPHERTEXT})
+    ).fault
     assert fault.startswith("Secret a: ")
     assert ".word is still encrypted with SOPS" in fault
     assert "ENC[" not in fault
 
 
-@pytest.mark.parametrize("end", ["", METADATA])
+@pytest.mark.parametrize("end", ["", SOPS_METADATA])
 def test_ciphertext_in_values_is_refused_also_behind_a_hash(end: str) -> None:
     job = build_render_job(chart(a=config_map_template("sha256sum .Values.db.word")))
-    fault = run_render_job(job._replace(values_from=(("Secret", f"db:\n  word: {ENC}\n{end}".encode()),))).fault
+    fault = run_render_job(job._replace(values_from=(("Secret", f"db:\n  word: {CIPHERTEXT}\n{end}".encode()),))).fault
     assert fault.startswith("the value db.word is still encrypted with SOPS")
 
 
 @pytest.mark.parametrize(
     "text",
     [
-        "apiVersion: isindir.github.com/v1alpha3\nkind: SopsSecret\nspec:\n  a: {{ .word }}\n" + METADATA,
+        "apiVersion: isindir.github.com/v1alpha3\nkind: SopsSecret\nspec:\n  a: {{ .word }}\n" + SOPS_METADATA,
         json.dumps(blueprint("a", "a: {{ .word }}"), indent=1),
-        A + "data:\n  file: " + json.dumps("a: {{ .word }}\n" + METADATA),
+        A + "data:\n  file: " + json.dumps("a: {{ .word }}\n" + SOPS_METADATA),
         A
         + "data:\n  help: It looks like ENC[AES256_GCM,data:...].\n  file: "
-        + json.dumps("a={{ .word }}\nsops_lastmodified=1\nsops_mac=" + ENC),
+        + json.dumps("a={{ .word }}\nsops_lastmodified=1\nsops_mac=" + CIPHERTEXT),
     ],
 )
 def test_objects_may_carry_encrypted_files(text: str) -> None:
-    assert len(render_objects({"a.yaml": text}, values={"word": ENC})) == 1
+    assert len(render_objects({"a.yaml": text}, values={"word": CIPHERTEXT})) == 1
 
 
-def while_down(files: dict[str, str]):
+def render_during_outage(files: dict[str, str]):
     job = build_render_job(files)
     job.answers["resources",] = (api_resources([SECRET], ["down.example"]), "")
     return run_render_job(job)
 
 
 @pytest.mark.parametrize(
-    "asked",
+    "pipeline",
     [
         '.Capabilities.APIVersions.Has "down.example/v1"',
         '"down.example/v1/Thing" | $.Capabilities.APIVersions.Has',
         'tpl "{{ .Capabilities.APIVersions.Has `down.example/v1` }}" .',
     ],
 )
-def test_a_question_about_a_group_that_is_down(asked: str) -> None:
-    assert "the API group down.example is down" in while_down(chart(a=config_map_template(asked))).fault
+def test_a_question_about_a_group_that_is_down(pipeline: str) -> None:
+    assert "the API group down.example is down" in render_during_outage(chart(a=config_map_template(pipeline))).fault
 
 
 def test_other_groups_are_answered_while_one_is_down() -> None:
-    asked = 'cat (.Capabilities.APIVersions.Has "v1/Secret") (.Capabilities.APIVersions.Has "a.example/v1")'
-    result = while_down(chart(a=config_map_template(asked)))
+    pipeline = 'cat (.Capabilities.APIVersions.Has "v1/Secret") (.Capabilities.APIVersions.Has "a.example/v1")'
+    result = render_during_outage(chart(a=config_map_template(pipeline)))
     assert (result.objects[0]["data"]["text"], result.unavailable) == ("true false", ())
 
 
@@ -224,4 +226,4 @@ def test_other_groups_are_answered_while_one_is_down() -> None:
     ],
 )
 def test_the_whole_list_is_marked_as_incomplete(files: dict[str, str]) -> None:
-    assert while_down(files).unavailable == ("down.example",)
+    assert render_during_outage(files).unavailable == ("down.example",)

@@ -21,15 +21,16 @@ def spec(blueprint="web", **more):
     return ComponentSpec.model_validate({"sourceRef": {"blueprint": ref}, **more})
 
 
-async def look(cluster, wanted=None, **more):
+async def resolve_source(cluster, wanted=None, **more):
+    """Resolves the source of a spec. `keep=` is the status of a version that a running rollout still uses."""
     return await cluster.sources.resolve("default", wanted or spec(), cluster.deadline(), **more)
 
 
 async def test_the_files_and_what_identifies_them():
-    """A Blueprint is a source that needs no repository (O#93)."""
+    """A Blueprint is a source that needs no repository."""
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="one: 1\n", b="ü: 2\n")
-    source = await look(cluster)
+    source = await resolve_source(cluster)
     assert source.files == {"a.yaml": "one: 1\n", "b.yaml": "ü: 2\n"}
     artifact = source.status.artifact
     assert len(artifact.digest) == 64
@@ -50,7 +51,7 @@ async def test_the_same_content_again_has_a_new_revision_but_the_same_version():
     seen = []
     for text in ("1", "2", "1"):
         await cluster.blueprint("web", a=text)
-        seen.append((await look(cluster)).status)
+        seen.append((await resolve_source(cluster)).status)
     assert [status.artifact.revision for status in seen] == ["generation:1", "generation:2", "generation:3"]
     assert seen[0].artifact.digest == seen[2].artifact.digest != seen[1].artifact.digest
     assert len({status.digest for status in seen}) == 3
@@ -60,10 +61,10 @@ async def test_the_same_content_again_has_a_new_revision_but_the_same_version():
 async def test_a_second_pass_writes_nothing():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
-    first = await look(cluster)
+    first = await resolve_source(cluster)
     before = await cluster.list(BLUEPRINT_VERSION)
     cluster.net.hosts[KUBE] = refusing(cluster.api.app, 403, "no writes")
-    assert await look(cluster) == first
+    assert await resolve_source(cluster) == first
     assert await cluster.list(BLUEPRINT_VERSION) == before
 
 
@@ -71,7 +72,7 @@ async def test_two_components_can_store_a_version_at_once():
     cluster = await FakeCluster().prepare()
     cluster.net.latency = 0.01
     await cluster.blueprint("web", a="1")
-    one, other = await asyncio.gather(look(cluster), look(cluster))
+    one, other = await asyncio.gather(resolve_source(cluster), resolve_source(cluster))
     assert isinstance(one, FetchedSource)
     assert one == other
     assert await cluster.versions() == ["1"]
@@ -80,39 +81,39 @@ async def test_two_components_can_store_a_version_at_once():
 async def test_a_changed_version_is_repaired():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
-    source = await look(cluster)
+    source = await resolve_source(cluster)
     (version,) = await cluster.list(BLUEPRINT_VERSION)
     version["spec"]["files"]["a.yaml"] = "forged"
     await cluster.objects.replace(BLUEPRINT_VERSION, version, cluster.deadline())
-    assert await look(cluster, keep=source.status) == source
+    assert await resolve_source(cluster, keep=source.status) == source
     assert await cluster.versions() == ["1"]
 
 
 async def test_a_blueprint_without_files_is_an_empty_source():
     cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {})
-    assert (await look(cluster)).files == {}
+    assert (await resolve_source(cluster)).files == {}
 
 
 async def test_binary_files_are_part_of_the_source_and_of_its_version():
     cluster = await FakeCluster().prepare()
     live = await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": {"b.gz": "H4sA\n/w==\n"}})
-    first = await look(cluster)
+    first = await resolve_source(cluster)
     assert first.files == {"a.yaml": "1", "b.gz": b"\x1f\x8b\x00\xff"}
     await cluster.objects.patch(BLUEPRINT, live, {"spec": {"binaryFiles": {"b.gz": "AA=="}}}, cluster.deadline())
-    assert (await look(cluster)).status.artifact.digest != first.status.artifact.digest
-    assert await look(cluster, keep=first.status) == first
+    assert (await resolve_source(cluster)).status.artifact.digest != first.status.artifact.digest
+    assert await resolve_source(cluster, keep=first.status) == first
 
 
 @pytest.mark.parametrize("more", [{}, {"binaryFiles": {}}])
 async def test_without_binary_files_the_digest_is_that_of_earlier_releases(more):
     cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, **more})
-    assert (await look(cluster)).status.artifact.digest == sha256(b'[{"files":{"a.yaml":"1"}}]').hexdigest()
+    assert (await resolve_source(cluster)).status.artifact.digest == sha256(b'[{"files":{"a.yaml":"1"}}]').hexdigest()
 
 
 @pytest.mark.parametrize(
-    ("binary", "said"),
+    ("binary", "message"),
     [
         ({"b": "a: è"}, "'b' in spec.binaryFiles is not base64"),
         ({"b": "AA!=="}, "'b' in spec.binaryFiles is not base64"),
@@ -121,19 +122,19 @@ async def test_without_binary_files_the_digest_is_that_of_earlier_releases(more)
         ({"../b": "AA=="}, "'../b' in spec.binaryFiles is not a valid path"),
     ],
 )
-async def test_wrong_binary_files_are_refused(binary, said):
+async def test_wrong_binary_files_are_refused(binary, message):
     cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}, "binaryFiles": binary})
-    fault = await look(cluster)
+    fault = await resolve_source(cluster)
     assert fault.cause is FaultCause.REFUSED
-    assert said in fault.text
+    assert message in fault.text
 
 
 async def test_a_blueprint_in_another_namespace():
     cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a.yaml": "1"}}, namespace="kube-system")
     wanted = spec({"name": "web", "namespace": "kube-system"})
-    assert (await look(cluster, wanted)).files == {"a.yaml": "1"}
+    assert (await resolve_source(cluster, wanted)).files == {"a.yaml": "1"}
     assert (await cluster.list(BLUEPRINT_VERSION))[0]["metadata"]["namespace"] == "kube-system"
     (rule,) = await cluster.sources.watch_rules("default", wanted.sourceRef)
     assert (rule.resource, rule.namespace, rule.names) == ("blueprints", "kube-system", ["web"])
@@ -141,11 +142,11 @@ async def test_a_blueprint_in_another_namespace():
 
 async def test_a_missing_blueprint_is_waited_for():
     cluster = await FakeCluster().prepare()
-    missing = await look(cluster)
+    missing = await resolve_source(cluster)
     assert missing.cause is FaultCause.MISSING
     assert "Blueprint default/web does not exist" in missing.text
     await cluster.blueprint("web", a="1")
-    assert isinstance(await look(cluster), FetchedSource)
+    assert isinstance(await resolve_source(cluster), FetchedSource)
 
 
 async def test_a_blueprint_that_is_being_deleted_is_no_source():
@@ -153,7 +154,7 @@ async def test_a_blueprint_that_is_being_deleted_is_no_source():
     live = await cluster.blueprint("web", a="1")
     await cluster.objects.patch(BLUEPRINT, live, {"metadata": {"finalizers": ["example.com/wait"]}}, cluster.deadline())
     await cluster.delete(BLUEPRINT, "web")
-    missing = await look(cluster)
+    missing = await resolve_source(cluster)
     assert missing.cause is FaultCause.MISSING
     assert "being deleted" in missing.text
     assert await cluster.versions() == []
@@ -164,45 +165,45 @@ async def test_a_blueprint_that_is_being_deleted_is_no_source():
 async def test_a_pin_waits_for_its_version_and_names_both(field, found):
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
-    missing = await look(cluster, spec(**{field: "another"}))
+    missing = await resolve_source(cluster, spec(**{field: "another"}))
     assert missing.cause is FaultCause.MISSING
     assert f"spec.{field} is another, but the source has {found}" in missing.text
     assert await cluster.versions() == []
-    artifact = (await look(cluster)).status.artifact
-    assert isinstance(await look(cluster, spec(**{field: getattr(artifact, field)})), FetchedSource)
+    artifact = (await resolve_source(cluster)).status.artifact
+    assert isinstance(await resolve_source(cluster, spec(**{field: getattr(artifact, field)})), FetchedSource)
 
 
 async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_is_gone():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
-    first = await look(cluster)
+    first = await resolve_source(cluster)
     await cluster.blueprint("web", a="2")
     keep = first.status
-    assert await look(cluster, keep=keep) == first
+    assert await resolve_source(cluster, keep=keep) == first
     await cluster.delete(BLUEPRINT, "web")
-    assert await look(cluster, keep=keep) == first
-    assert (await look(cluster)).cause is FaultCause.MISSING
+    assert await resolve_source(cluster, keep=keep) == first
+    assert (await resolve_source(cluster)).cause is FaultCause.MISSING
 
 
 async def test_a_kept_version_yields_to_another_source_another_pin_and_its_own_deletion():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
-    first = await look(cluster)
+    first = await resolve_source(cluster)
     keep = first.status
     await cluster.blueprint("web", a="2")
     await cluster.blueprint("shop", a="3")
-    assert (await look(cluster, spec("shop"), keep=keep)).files == {"a.yaml": "3"}
-    assert (await look(cluster, spec(revision="generation:2"), keep=keep)).files == {"a.yaml": "2"}
+    assert (await resolve_source(cluster, spec("shop"), keep=keep)).files == {"a.yaml": "3"}
+    assert (await resolve_source(cluster, spec(revision="generation:2"), keep=keep)).files == {"a.yaml": "2"}
     for version in await cluster.list(BLUEPRINT_VERSION):
         await cluster.delete(BLUEPRINT_VERSION, version["metadata"]["name"])
-    assert (await look(cluster, keep=keep)).files == {"a.yaml": "2"}
+    assert (await resolve_source(cluster, keep=keep)).files == {"a.yaml": "2"}
 
 
 @pytest.mark.parametrize("path", ["../a", "/a", "a//b", "a/./b", "a/../b", "", ".", "a/", "a\0"])
 async def test_a_path_outside_of_the_source_is_refused(path):
     cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"good/a.yaml": "1", path: "2"}})
-    refused = await look(cluster)
+    refused = await resolve_source(cluster)
     assert refused.cause is FaultCause.REFUSED
     assert f"Blueprint default/web: {path!r} in spec.files" in refused.text
 
@@ -210,7 +211,7 @@ async def test_a_path_outside_of_the_source_is_refused(path):
 async def test_a_file_cannot_be_a_folder():
     cluster = await FakeCluster().prepare()
     await cluster.create(BLUEPRINT, "web", {"files": {"a": "1", "a/b/c": "2"}})
-    refused = await look(cluster)
+    refused = await resolve_source(cluster)
     assert refused.cause is FaultCause.REFUSED
     assert "'a' in spec.files is a file and the folder of 'a/b/c'" in refused.text
 
@@ -222,14 +223,14 @@ def refusing(app, code, message):
         if scope["method"] == "GET":
             await app(scope, receive, send)
             return
-        answer = JSONResponse({"kind": "Status", "status": "Failure", "message": message, "code": code}, code)
-        await answer(scope, receive, send)
+        expected_cause = JSONResponse({"kind": "Status", "status": "Failure", "message": message, "code": code}, code)
+        await expected_cause(scope, receive, send)
 
     return run
 
 
 @pytest.mark.parametrize(
-    ("code", "message", "result", "told"),
+    ("code", "message", "expected_cause", "text"),
     [
         (500, "etcdserver: request is too large", FaultCause.REFUSED, "Blueprint default/web is too large"),
         (413, "Request entity too large: limit is 3145728", FaultCause.REFUSED, "Blueprint default/web is too large"),
@@ -237,13 +238,13 @@ def refusing(app, code, message):
         (409, "busy", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
     ],
 )
-async def test_without_a_stored_version_no_files_are_handed_out(code, message, result, told):
+async def test_without_a_stored_version_no_files_are_handed_out(code, message, expected_cause, text):
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     cluster.net.hosts[KUBE] = refusing(cluster.api.app, code, message)
-    answer = await look(cluster)
-    assert getattr(answer, "cause", type(answer)) is result
-    assert told in answer.text
+    answer = await resolve_source(cluster)
+    assert getattr(answer, "cause", type(answer)) is expected_cause
+    assert text in answer.text
     assert message in answer.text
     if isinstance(answer, KubeFailure):
         assert answer.permanent == (code == 403)
@@ -254,7 +255,7 @@ async def test_long_names_of_blueprints():
     names = ["a" * 169 + "." + "b" * length for length in (17, 18, 60, 83)]
     for name in names:
         await cluster.blueprint(name, a="1")
-        assert isinstance(await look(cluster, spec(name)), FetchedSource)
+        assert isinstance(await resolve_source(cluster, spec(name)), FetchedSource)
     stored = {
         version["spec"]["blueprint"]: version["metadata"]["name"] for version in await cluster.list(BLUEPRINT_VERSION)
     }

@@ -25,7 +25,7 @@ DATA = pack(FILES)
 DIGEST = digest_of(DATA)
 
 
-class Server(ArtifactServer):
+class ServerWithCache(ArtifactServer):
     def __init__(self, size=archive.MAX_UNPACKED_BYTES):
         net = Loopback({})
         super().__init__(net)
@@ -34,7 +34,7 @@ class Server(ArtifactServer):
     async def files(self, path="/a", digest=DIGEST, header="", namespace="red"):
         return await self.cache.get(ArchiveAddress(self.url + path, digest, header), Deadline(math.inf), namespace)
 
-    def slowly(self, seconds):
+    def respond_slowly(self, seconds):
         async def chunks():
             yield DATA[:-1]
             await asyncio.sleep(seconds)
@@ -52,8 +52,8 @@ async def test_a_real_socket_and_a_server_that_calls_the_gzip_an_encoding():
 
 
 async def test_passes_share_one_download_which_outlasts_them():
-    server = Server()
-    server.slowly(60)
+    server = ServerWithCache()
+    server.respond_slowly(60)
     for waiting in await asyncio.gather(server.files(), server.files()):
         assert "waiting for the download" in waiting.text
     await asyncio.sleep(60)
@@ -62,8 +62,8 @@ async def test_passes_share_one_download_which_outlasts_them():
 
 
 async def test_a_download_that_never_ends_is_reported_and_tried_again():
-    server = Server()
-    server.slowly(1000)
+    server = ServerWithCache()
+    server.respond_slowly(1000)
     await server.files()
     await asyncio.sleep(download.DOWNLOAD_TIMEOUT)
     server.put("/a", DATA)
@@ -74,8 +74,8 @@ async def test_a_download_that_never_ends_is_reported_and_tried_again():
 async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
     small = pack({"b": ""})
     monkeypatch.setattr(download, "MAX_SMALL_BYTES", len(small))
-    server = Server()
-    server.slowly(60)
+    server = ServerWithCache()
+    server.respond_slowly(60)
     server.put("/large", DATA)
     server.put("/small", small)
     await server.files()
@@ -89,20 +89,20 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
 
 async def test_a_download_ends_at_its_limit(monkeypatch):
     monkeypatch.setattr(archive, "MAX_PACKED_BYTES", 10)
-    server = Server()
-    server.slowly(1000)
+    server = ServerWithCache()
+    server.respond_slowly(1000)
     assert "the archive is larger than" in (await server.files()).text
 
 
 async def test_unpacking_lets_other_tasks_run_and_has_a_time_limit(monkeypatch):
     monkeypatch.setattr(unpacker, "UNPACK_TIMEOUT", 0)
-    server, data = Server(), pack({"a": bytes(8 << 20)})
+    server, data = ServerWithCache(), pack({"a": bytes(8 << 20)})
     server.put("/a", data)
     assert "to unpack" in (await server.files(digest=digest_of(data))).text
 
 
 async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
-    server = Server()
+    server = ServerWithCache()
     server.put("/a", pack({"b": ""}))
     refused = await server.files()
     assert refused.cause is FaultCause.REFUSED
@@ -115,7 +115,7 @@ async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
 
 
 async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
-    server = Server()
+    server = ServerWithCache()
     server.put("/evil", pack({"evil": ""}), etag=DIGEST)
     server.put("/a", DATA, etag=DIGEST)
     assert await server.files("/evil", header="ETag") == {"evil": b""}
@@ -126,13 +126,13 @@ async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
 
 @pytest.mark.parametrize("target", ["/a", "file:///etc/passwd", "http://artifacts.test:99999/b", "http://[", "//xn--"])
 async def test_bad_redirects(target):
-    server = Server()
+    server = ServerWithCache()
     server.answers["/a"] = Response(status_code=302, headers={"location": target})
     assert "the download failed" in (await server.files()).text
 
 
 async def test_the_cache_drops_the_least_recently_used_and_the_unused():
-    server = Server(size=25_000)
+    server = ServerWithCache(size=25_000)
 
     async def get(name):
         server.put(f"/{name}", data := pack({name: FILES["a"]}))
@@ -149,7 +149,7 @@ async def test_the_cache_drops_the_least_recently_used_and_the_unused():
 
 
 async def test_the_same_archive_at_two_addresses_is_unpacked_once():
-    server = Server()
+    server = ServerWithCache()
     server.put("/a", DATA)
     server.put("/b", DATA)
     assert await server.files("/a") is await server.files("/b")

@@ -20,7 +20,7 @@ ONE, TWO = pack({"a": "1"}), pack({"a": "2"})
 URL = "http://artifacts.test/a"
 
 
-class World(FakeCluster):
+class ClusterWithSources(FakeCluster):
     def __init__(self):
         super().__init__()
         self.server = ArtifactServer(self.net)
@@ -28,78 +28,80 @@ class World(FakeCluster):
         self.flux = FakeSourceController(self.user, self.server, [minimal_crd("GitRepository")])
 
     async def restart(self):
+        """Empties the cache of archives, as a restart of the webhooks does."""
         self.sources = SourceResolver(self.objects, self.client, self.clock, lambda: True)
 
-    async def look(self, ref, keep=None, last=None, **pins):
+    async def resolve_ref(self, ref, keep=None, last=None, **pins):
+        """`keep` is the version that a running rollout still uses, and `last` the one to use during an outage."""
         spec = ComponentSpec.model_validate({"sourceRef": ref, **pins})
         return await self.sources.resolve("default", spec, self.deadline(), keep, last)
 
 
-async def silent(*_):
+async def never_respond(*_):
     await asyncio.sleep(1000)
 
 
-def at(**fields):
+def http_source(**fields):
     return {"httpRepository": {"url": URL, **fields}}
 
 
 async def test_a_rule_has_the_served_version_and_in_doubt_there_is_none():
-    """Sources of Flux are read in the version that the cluster serves (O#96)."""
-    world, ref = World(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
-    assert await world.sources.watch_rules("default", ref) == []
-    await world.user.apply(minimal_crd("Bucket").replace("name: v1", "name: v1beta2"))
+    """Sources of Flux are read in the version that the cluster serves."""
+    cluster, ref = ClusterWithSources(), SourceRef.model_validate({"fluxBucket": {"name": "a"}})
+    assert await cluster.sources.watch_rules("default", ref) == []
+    await cluster.user.apply(minimal_crd("Bucket").replace("name: v1", "name: v1beta2"))
     await asyncio.sleep(1)
-    (rule,) = await world.sources.watch_rules("default", ref)
+    (rule,) = await cluster.sources.watch_rules("default", ref)
     assert (rule.apiVersion, rule.resource, rule.namespace) == (f"{GROUP}/v1beta2", "buckets", "default")
     await asyncio.sleep(60)
-    world.net.hosts[KUBE] = silent
+    cluster.net.hosts[KUBE] = never_respond
     async with asyncio.timeout(3):
-        assert await world.sources.watch_rules("default", ref) == []
+        assert await cluster.sources.watch_rules("default", ref) == []
 
 
 async def test_a_source_that_is_not_ready():
-    world = World()
-    ref = await (await world.flux.install()).publish("a", ONE)
+    cluster = ClusterWithSources()
+    ref = await (await cluster.flux.install()).publish("a", ONE)
     failed = {"type": "Ready", "status": "False", "observedGeneration": 1, "message": "no such branch"}
     for conditions, text in (([failed], "is not ready (no such branch)"), ([], "has no Ready condition")):
-        await world.flux.set_status("a", conditions=conditions)
-        assert text in (await world.look(ref)).text
+        await cluster.flux.set_status("a", conditions=conditions)
+        assert text in (await cluster.resolve_ref(ref)).text
 
 
 async def test_a_kept_version_yields_to_another_source_and_its_removal_but_not_to_an_outage():
-    world = World()
-    ref = await (await world.flux.install()).publish("a", ONE)
-    first = await world.look(ref)
-    await world.flux.publish("a", TWO, "v2")
-    assert await world.look(ref, first.status) == first
-    world.server.put("/a", TWO, etag="2")
-    for other in (await world.flux.publish("b", TWO), at()):
-        assert (await world.look(other, first.status)).files == {"a": b"2"}
-    await world.restart()
-    world.server.answers[world.server.downloads[0]] = Response(status_code=503)
-    assert (await world.look(ref, first.status)).cause is FaultCause.MISSING
-    del world.server.answers[world.server.downloads[0]]
-    assert (await world.look(ref, first.status)).files == {"a": b"2"}
+    cluster = ClusterWithSources()
+    ref = await (await cluster.flux.install()).publish("a", ONE)
+    first = await cluster.resolve_ref(ref)
+    await cluster.flux.publish("a", TWO, "v2")
+    assert await cluster.resolve_ref(ref, first.status) == first
+    cluster.server.put("/a", TWO, etag="2")
+    for other in (await cluster.flux.publish("b", TWO), http_source()):
+        assert (await cluster.resolve_ref(other, first.status)).files == {"a": b"2"}
+    await cluster.restart()
+    cluster.server.answers[cluster.server.downloads[0]] = Response(status_code=503)
+    assert (await cluster.resolve_ref(ref, first.status)).cause is FaultCause.MISSING
+    del cluster.server.answers[cluster.server.downloads[0]]
+    assert (await cluster.resolve_ref(ref, first.status)).files == {"a": b"2"}
 
 
 async def test_a_version_behind_a_url_is_kept_as_long_as_it_is_in_memory():
-    world = World()
-    world.server.put("/a", ONE, etag="1")
-    first = await world.look(at())
-    world.server.put("/a", TWO, etag="2")
-    assert await world.look(at(), first.status) == first
-    await world.restart()
-    assert (await world.look(at(), first.status)).files == {"a": b"2"}
+    cluster = ClusterWithSources()
+    cluster.server.put("/a", ONE, etag="1")
+    first = await cluster.resolve_ref(http_source())
+    cluster.server.put("/a", TWO, etag="2")
+    assert await cluster.resolve_ref(http_source(), first.status) == first
+    await cluster.restart()
+    assert (await cluster.resolve_ref(http_source(), first.status)).files == {"a": b"2"}
 
 
 async def test_redirects_and_other_headers():
-    world = World()
-    world.server.put("/b", ONE, etag="1", sum="of the store")
-    world.server.answers["/a"] = RedirectResponse("/b?signed=1")
-    first = await world.look(at())
-    world.server.answers["/a"] = RedirectResponse("/b?signed=2", headers={"sum": "s", "release": "r"})
-    assert await world.look(at()) == first
-    source = await world.look(at(digestHeader="Sum", revisionHeader="Release"))
+    cluster = ClusterWithSources()
+    cluster.server.put("/b", ONE, etag="1", sum="of the store")
+    cluster.server.answers["/a"] = RedirectResponse("/b?signed=1")
+    first = await cluster.resolve_ref(http_source())
+    cluster.server.answers["/a"] = RedirectResponse("/b?signed=2", headers={"sum": "s", "release": "r"})
+    assert await cluster.resolve_ref(http_source()) == first
+    source = await cluster.resolve_ref(http_source(digestHeader="Sum", revisionHeader="Release"))
     assert source.status.artifact.model_dump() == {"url": URL, "digest": "s", "revision": "r"}
     assert source.files == first.files == {"a": b"1"}
 
@@ -107,81 +109,83 @@ async def test_redirects_and_other_headers():
 @pytest.mark.parametrize(
     ("ref", "result", "text"),
     [
-        (at(url="file:///etc/passwd"), FaultCause.REFUSED, "not a valid URL"),
-        (at(url="http://nobody.test"), FaultCause.SOURCE_UNREACHABLE, "cannot be reached"),
-        (at(url=f"{URL}/silent"), FaultCause.SOURCE_UNREACHABLE, "the response did not complete in time"),
-        (at(revisionHeader="Release"), FaultCause.REFUSED, "no header Release"),
-        (at(digestHeader="Long"), FaultCause.REFUSED, "more than 512 characters"),
-        (at(digestHeader="ü"), FaultCause.REFUSED, "not a valid header name"),
+        (http_source(url="file:///etc/passwd"), FaultCause.REFUSED, "not a valid URL"),
+        (http_source(url="http://nobody.test"), FaultCause.SOURCE_UNREACHABLE, "cannot be reached"),
+        (http_source(url=f"{URL}/silent"), FaultCause.SOURCE_UNREACHABLE, "the response did not complete in time"),
+        (http_source(revisionHeader="Release"), FaultCause.REFUSED, "no header Release"),
+        (http_source(digestHeader="Long"), FaultCause.REFUSED, "more than 512 characters"),
+        (http_source(digestHeader="ü"), FaultCause.REFUSED, "not a valid header name"),
     ],
 )
 async def test_faults_of_a_url(ref, result, text):
-    world = World()
-    world.server.put("/a", ONE, etag="1", long="a" * 513)
-    world.server.answers["/a/silent"] = silent
-    fault = await world.look(ref)
+    cluster = ClusterWithSources()
+    cluster.server.put("/a", ONE, etag="1", long="a" * 513)
+    cluster.server.answers["/a/silent"] = never_respond
+    fault = await cluster.resolve_ref(ref)
     assert fault.cause is result
     assert text in fault.text
 
 
-async def failing(world):
+async def fail_source(cluster):
     """Returns a source whose server has just gone down, and its last version."""
     source = Repository("a")
-    first = await world.look(await (await world.flux.install()).publish("a", ONE))
-    world.flux.down.add(source)
-    await world.flux.fetch(source)
+    first = await cluster.resolve_ref(await (await cluster.flux.install()).publish("a", ONE))
+    cluster.flux.down.add(source)
+    await cluster.flux.fetch(source)
     return source, first
 
 
 async def test_a_failing_source_gives_only_its_own_last_version_and_only_if_the_pins_allow_it():
-    world = World()
-    source, first = await failing(world)
-    await world.restart()
-    found = await world.look(source.ref, last=first.status, revision="v1")
+    cluster = ClusterWithSources()
+    source, first = await fail_source(cluster)
+    await cluster.restart()
+    found = await cluster.resolve_ref(source.ref, last=first.status, revision="v1")
     assert found == first._replace(stale=Staleness(ANY, "v1", outdated=False))
-    other = await world.look(await world.flux.publish("b", TWO))
+    other = await cluster.resolve_ref(await cluster.flux.publish("b", TWO))
     for last, pins in ((None, {}), (other.status, {}), (first.status, {"revision": "v2"})):
-        assert "is not ready (failed to fetch" in (await world.look(source.ref, last=last, **pins)).text
+        assert "is not ready (failed to fetch" in (await cluster.resolve_ref(source.ref, last=last, **pins)).text
 
 
 async def test_the_last_version_is_outdated_unless_only_the_fetching_fails():
-    world = World()
-    source, first = await failing(world)
+    cluster = ClusterWithSources()
+    source, first = await fail_source(cluster)
     ready = {"type": "Ready", "status": "False", "observedGeneration": 1}
     for status, outdated in (
         ({"artifact": {"digest": "sha256:0"}}, True),
         ({"artifact": None, "conditions": [ready]}, False),  # Flux has lost its storage too
         ({"conditions": [ready | {"status": "Unknown"}]}, True),
     ):
-        await world.flux.set_status("a", **status)
-        assert (await world.look(source.ref, last=first.status)).stale.outdated is outdated
+        await cluster.flux.set_status("a", **status)
+        assert (await cluster.resolve_ref(source.ref, last=first.status)).stale.outdated is outdated
 
 
 async def test_a_source_that_does_not_say_which_generation_it_has_observed_is_used():
-    world = World()
-    ref = await (await world.flux.install()).publish("a", ONE)
+    cluster = ClusterWithSources()
+    ref = await (await cluster.flux.install()).publish("a", ONE)
     for observed in (None, -1):
-        await world.flux.set_status("a", observedGeneration=observed)
-        assert (await world.look(ref)).files == {"a": b"1"}
+        await cluster.flux.set_status("a", observedGeneration=observed)
+        assert (await cluster.resolve_ref(ref)).files == {"a": b"1"}
 
 
 async def test_the_last_version_stays_in_use_while_a_new_one_cannot_be_downloaded():
-    world = World()
-    ref = await (await world.flux.install()).publish("a", ONE)
-    first = await world.look(ref)
-    await world.flux.publish("a", TWO, "v2")
-    del world.net.hosts["artifacts.test"]
-    found = await world.look(ref, last=first.status)
+    cluster = ClusterWithSources()
+    ref = await (await cluster.flux.install()).publish("a", ONE)
+    first = await cluster.resolve_ref(ref)
+    await cluster.flux.publish("a", TWO, "v2")
+    del cluster.net.hosts["artifacts.test"]
+    found = await cluster.resolve_ref(ref, last=first.status)
     assert found == first._replace(stale=Staleness(ANY, "v1", outdated=True))
     assert "the download failed" in found.stale.text
-    assert "spec.revision is v1" in (await world.look(ref, last=first.status, revision="v1")).text
+    assert "spec.revision is v1" in (await cluster.resolve_ref(ref, last=first.status, revision="v1")).text
 
 
 async def test_a_server_that_cannot_be_reached_leaves_the_version_in_memory():
-    world = World()
-    world.server.put("/a", ONE, etag="1")
-    first = await world.look(at())
-    del world.net.hosts["artifacts.test"]
-    assert await world.look(at(), last=first.status) == first._replace(stale=Staleness(ANY, "1", outdated=False))
-    await world.restart()
-    assert (await world.look(at(), last=first.status)).cause is FaultCause.SOURCE_UNREACHABLE
+    cluster = ClusterWithSources()
+    cluster.server.put("/a", ONE, etag="1")
+    first = await cluster.resolve_ref(http_source())
+    del cluster.net.hosts["artifacts.test"]
+    assert await cluster.resolve_ref(http_source(), last=first.status) == first._replace(
+        stale=Staleness(ANY, "1", outdated=False)
+    )
+    await cluster.restart()
+    assert (await cluster.resolve_ref(http_source(), last=first.status)).cause is FaultCause.SOURCE_UNREACHABLE

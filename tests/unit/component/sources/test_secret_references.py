@@ -18,8 +18,8 @@ async def read(secrets, **fields):
     cluster = FakeCluster()
     for name, data in secrets.items():
         encoded = {key: b64encode(value).decode() for key, value in data.items()}
-        made = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "default"}}
-        await cluster.objects.create(SECRET, {**made, "data": encoded}, cluster.deadline())
+        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "default"}}
+        await cluster.objects.create(SECRET, {**secret, "data": encoded}, cluster.deadline())
     spec = ComponentSpec.model_validate({"sourceRef": {}, **fields})
     return await read_secrets("default", spec, cluster.objects, cluster.deadline())
 

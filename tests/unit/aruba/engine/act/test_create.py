@@ -1,4 +1,4 @@
-"""The last checks between the fence and the POST (protocol §5)."""
+"""The last checks between the annotation create-pending, which fences other replicas out, and the POST."""
 
 from __future__ import annotations
 
@@ -16,47 +16,57 @@ from hooks.aruba.model.wire import Call
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import Patched, Stale
-from tests.unit.aruba.engine.scene import DEADLINE, NOW, UID, FakeCloud, Scene, live, scene
+from tests.unit.aruba.engine.builders import (
+    DEADLINE,
+    NOW,
+    UID,
+    FakeCloud,
+    ObjectUnderTest,
+    cloud_resource,
+    object_under_test,
+)
 
 
-class Corrected:
-    """A Kubernetes API and a clock that its first response corrects by `error`."""
+class ClockCorrectingKube:
+    """A Kubernetes API, and a clock that is wrong by `error` until the first annotation is written."""
 
-    def __init__(self, of: Scene, error: timedelta) -> None:
-        self.marks: list[str | None] = []
-        self._live: Raw = {"metadata": {"uid": UID, "resourceVersion": "2"}, "spec": of.parent.spec}
+    def __init__(self, subject: ObjectUnderTest, error: timedelta) -> None:
+        self.pending_annotations: list[str | None] = []
+        self._live: Raw = {"metadata": {"uid": UID, "resourceVersion": "2"}, "spec": subject.parent.spec}
         self._error = error
 
     async def patch_metadata(self, target: Any, annotations: dict[str, str | None], *rest: Any) -> Patched:
         if CREATE_PENDING in annotations:
-            self.marks.append(annotations[CREATE_PENDING])
+            self.pending_annotations.append(annotations[CREATE_PENDING])
         return Patched(self._live)
 
     def now(self) -> datetime:
-        return NOW if self.marks else NOW + self._error
+        return NOW if self.pending_annotations else NOW + self._error
 
     def monotonic(self) -> float:
         return 0.0
 
 
-class Creating(FakeCloud):
+class CountingCloud(FakeCloud):
     """Accepts every create and counts them."""
 
-    sent = 0
+    creates = 0
 
     async def reserve(self, tenant: str, deadline: Deadline) -> None:
         """Has a free slot at once."""
 
     async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float) -> Live:
-        self.sent += 1
-        return live(tags=[owner_tag(UID)])
+        self.creates += 1
+        return cloud_resource(tags=[owner_tag(UID)])
 
 
 @pytest.mark.parametrize(("seconds", "sent"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])
 async def test_nothing_is_sent_if_the_fence_shows_that_the_clock_was_wrong(seconds: int, sent: int) -> None:
     """The mark would have the wrong age, so another replica could send a second request too early."""
-    subject = scene("VPC", noted={"create-pending": f"none {UID}"})
-    kube, cloud = Corrected(subject, timedelta(seconds=seconds)), Creating()
+    subject = object_under_test("VPC", annotations={"create-pending": f"none {UID}"})
+    kube, cloud = ClockCorrectingKube(subject, timedelta(seconds=seconds)), CountingCloud()
     outcome = await create(subject.assessment(), Ports(cloud, kube, kube), DEADLINE)  # type: ignore[arg-type]
-    assert (cloud.sent, isinstance(outcome, Done if sent else Stale)) == (sent, True)
-    assert [str(mark).startswith("none ") for mark in kube.marks] == ([False] if sent else [False, True])
+    assert (cloud.creates, isinstance(outcome, Done if sent else Stale)) == (sent, True)
+    assert [str(annotation).startswith("none ") for annotation in kube.pending_annotations] == (
+        [False] if sent else [False, True]
+    )

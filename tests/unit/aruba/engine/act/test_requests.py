@@ -1,4 +1,4 @@
-"""Words of a declaration that no built-in kind uses, but that other kinds may use."""
+"""Options of a kind's declaration that no built-in kind uses, but that other kinds may use."""
 
 from __future__ import annotations
 

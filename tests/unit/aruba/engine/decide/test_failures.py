@@ -12,7 +12,7 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Cause, Failure
 from tests.support.time import EPOCH
 
-ROWS = {
+EXPECTED_RULES = {
     Cause.SEMANTIC: (("ValidationFailed", True, 3600.0), ("DeleteRefused", True, 300.0)),
     Cause.NOT_READY: (("DependencyNotReady", False, 300.0), ("DeleteRefused", False, 300.0)),
     Cause.GONE: (("DependencyNotReady", False, 300.0), ("DependencyNotReady", False, 300.0)),
@@ -27,17 +27,18 @@ ROWS = {
     Cause.TECHNICAL: (("ApiUnreachable", False, 25.0), ("ApiUnreachable", False, 25.0)),
     Cause.BUSY: (("Throttled", False, 10.0), ("Throttled", False, 10.0)),
 }
+"""For each cause: the reason, the condition Stalled and the longest backoff of a write, and those of a deletion."""
 
 
 def test_both_tables_have_a_rule_for_every_class() -> None:
-    assert set(ROWS) == set(Cause) == set(WRITE_RULES) == set(DELETE_RULES)
+    assert set(EXPECTED_RULES) == set(Cause) == set(WRITE_RULES) == set(DELETE_RULES)
 
 
 @pytest.mark.parametrize("deleting", [False, True])
 @pytest.mark.parametrize("cause", Cause)
 def test_a_rule_has_reason_stalled_flag_and_maximum_backoff(cause: Cause, deleting: bool) -> None:
-    row = rule_for(Failure(cause, "text"), deleting)
-    assert (row.reason, row.stalled, row.max_backoff) == ROWS[cause][deleting]
+    rule = rule_for(Failure(cause, "text"), deleting)
+    assert (rule.reason, rule.stalled, rule.max_backoff) == EXPECTED_RULES[cause][deleting]
 
 
 def test_the_advice_follows_the_text_of_the_failure() -> None:
@@ -46,8 +47,8 @@ def test_the_advice_follows_the_text_of_the_failure() -> None:
 
 
 def test_a_failure_can_override_the_reason_of_its_rule() -> None:
-    held = rule_for(Failure(Cause.IN_USE, "text", reason="SnapshotsExist"), deleting=True)
-    assert held == DELETE_RULES[Cause.IN_USE]._replace(reason="SnapshotsExist")
+    rule = rule_for(Failure(Cause.IN_USE, "text", reason="SnapshotsExist"), deleting=True)
+    assert rule == DELETE_RULES[Cause.IN_USE]._replace(reason="SnapshotsExist")
 
 
 def delay(
@@ -64,11 +65,11 @@ def delay(
 @pytest.mark.parametrize("cause", Cause)
 def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause) -> None:
     failure = Failure(cause, "text")
-    row = rule_for(failure, deleting=True)
+    rule = rule_for(failure, deleting=True)
     waits = [delay(failure, elapsed, Goal.DELETE) for elapsed in (0.0, 10.0, 100_000.0)]
     assert 1.6 <= waits[0] < 2.4
-    assert min(5.0, row.max_backoff) * 0.8 <= waits[1] <= min(5.0, row.max_backoff) * 1.2
-    assert row.max_backoff * 0.8 <= waits[2] <= row.max_backoff * 1.2
+    assert min(5.0, rule.max_backoff) * 0.8 <= waits[1] <= min(5.0, rule.max_backoff) * 1.2
+    assert rule.max_backoff * 0.8 <= waits[2] <= rule.max_backoff * 1.2
 
 
 @pytest.mark.parametrize("goal", [Goal.KEEP, Goal.DELETE])
@@ -88,6 +89,6 @@ def test_the_delay_after_a_validation_error_doubles_up_to_an_hour_and_starts_aga
     assert delay(failure, 9000, edited=True) == 15
 
 
-@pytest.mark.parametrize(("asked", "least", "most"), [(90.0, 90.0, 90.0), (0.5, 1.6, 2.4), (0.0, 1.6, 2.4)])
-def test_retry_after_can_lengthen_the_backoff_but_not_shorten_it(asked: float, least: float, most: float) -> None:
-    assert least <= delay(Failure(Cause.THROTTLED, "text", 429, retry_after=asked), 0.0) <= most
+@pytest.mark.parametrize(("retry_after", "least", "most"), [(90.0, 90.0, 90.0), (0.5, 1.6, 2.4), (0.0, 1.6, 2.4)])
+def test_retry_after_can_lengthen_the_backoff_but_not_shorten_it(retry_after: float, least: float, most: float) -> None:
+    assert least <= delay(Failure(Cause.THROTTLED, "text", 429, retry_after=retry_after), 0.0) <= most

@@ -4,7 +4,7 @@ import pytest
 
 from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.model.asker import Activity
-from tests.unit.aruba.engine.scene import ago, scene
+from tests.unit.aruba.engine.builders import object_under_test, time_ago
 
 
 @pytest.mark.parametrize(
@@ -14,10 +14,10 @@ from tests.unit.aruba.engine.scene import ago, scene
         ("CreateOutcomeUnknown", 1, None, Activity.FAILING),
         ("CreateOutcomeUnknown", 0, None, Activity.WORKING),
         ("InUse", 1, None, Activity.WORKING),
-        ("InUse", 1, ago(1), Activity.FAILING),
+        ("InUse", 1, time_ago(1), Activity.FAILING),
     ],
 )
 def test_only_a_failure_of_the_present_generation_counts(reason, generation, next_attempt, expected):
     ready = {"type": "Ready", "status": str(reason == "Available"), "reason": reason, "observedGeneration": generation}
     status = {"conditions": [ready], "nextAttemptTime": next_attempt}
-    assert rate_limit_identity(scene("VPC", status=status).context()).activity is expected
+    assert rate_limit_identity(object_under_test("VPC", status=status).context()).activity is expected

@@ -11,42 +11,53 @@ from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.validation import Violation
-from tests.unit.aruba.engine.scene import CATALOG, Scene, absent, ago, scene
+from tests.unit.aruba.engine.builders import CATALOG, ObjectUnderTest, absent_object, object_under_test, time_ago
 
 PUT = CATALOG["BlockStorage"].changes[0]
-PRESENT = {
+EXISTING_STATES = {
     ResourceState.IN_PROGRESS,
     ResourceState.READY,
     ResourceState.FAILED,
     ResourceState.UNKNOWN,
     ResourceState.DELETING,
 }
-CALL, OTHER = PendingChange(PUT, ("sizeGB",), "digest-a"), PendingChange(PUT, ("tags",), "digest-b")
-STRAY = Violation("ProjectMustMatchCloud", "text")
+RESIZE, RETAG = PendingChange(PUT, ("sizeGB",), "digest-a"), PendingChange(PUT, ("tags",), "digest-b")
+WRONG_PARENT = Violation("ProjectMustMatchCloud", "text")
 
 
 def volume(
-    noted: dict[str, str] | None = None, spec: dict[str, Any] | None = None, ready: str = "Updating", **status: Any
-) -> Scene:
+    annotations: dict[str, str] | None = None,
+    spec: dict[str, Any] | None = None,
+    ready: str = "Updating",
+    **status: Any,
+) -> ObjectUnderTest:
     """Returns an existing volume whose condition Ready has the reason `ready` for the current generation."""
     ready_now = {"type": "Ready", "status": "False", "reason": ready, "observedGeneration": 1}
-    whole = {"phase": "Active", "resourceID": "thing-id", "projectID": "prj-a-id", "conditions": [ready_now], **status}
-    return scene("BlockStorage", spec=spec or {}, noted=noted or {}, status=whole)
+    full_status = {
+        "phase": "Active",
+        "resourceID": "thing-id",
+        "projectID": "prj-a-id",
+        "conditions": [ready_now],
+        **status,
+    }
+    return object_under_test("BlockStorage", spec=spec or {}, annotations=annotations or {}, status=full_status)
 
 
-def rules(item: Scene, comparison: Diff | None = None, cloud: ResourceState = ResourceState.READY) -> list[str]:
+def violated_rules(
+    item: ObjectUnderTest, comparison: Diff | None = None, cloud: ResourceState = ResourceState.READY
+) -> list[str]:
     found = find_violations(item.context(), Observation(cloud), comparison or Diff())
     return [violation.rule for violation in found]
 
 
 def situation(
-    item: Scene,
+    item: ObjectUnderTest,
     *calls: PendingChange,
-    strays: tuple[Violation, ...] = (),
-    wrong: tuple[Violation, ...] = (),
+    wrong_parents: tuple[Violation, ...] = (),
+    violations: tuple[Violation, ...] = (),
 ) -> Situation:
-    comparison = Diff(changes=calls, wrong_parents=strays)
-    return classify_situation(item.context(), Observation(ResourceState.READY), comparison, wrong, Dependents())
+    comparison = Diff(changes=calls, wrong_parents=wrong_parents)
+    return classify_situation(item.context(), Observation(ResourceState.READY), comparison, violations, Dependents())
 
 
 # Validation rules
@@ -54,49 +65,51 @@ def situation(
 
 @pytest.mark.parametrize("cloud", ResourceState)
 def test_rules_for_a_creation_apply_only_before_a_creation(cloud: ResourceState) -> None:
-    new = scene("BlockStorage", name="net", spec={"billingPeriod": "Month"})
-    assert rules(new, cloud=cloud) == (
-        [] if cloud in (*PRESENT, ResourceState.ADOPTABLE) else ["NameFits", "HourlyOnly"]
+    new = object_under_test("BlockStorage", name="net", spec={"billingPeriod": "Month"})
+    assert violated_rules(new, cloud=cloud) == (
+        [] if cloud in (*EXISTING_STATES, ResourceState.ADOPTABLE) else ["NameFits", "HourlyOnly"]
     )
 
 
 def test_for_an_existing_resource_only_fields_of_the_next_call_are_checked() -> None:
     item = volume(spec={"billingPeriod": "Month", "tags": ["web"]})
-    assert rules(item) == []
-    assert rules(item, Diff(changes=(CALL,))) == []
-    assert rules(item, Diff(changes=(OTHER,))) == ["TagsFit"]
-    assert rules(item, Diff(changes=(CALL, OTHER))) == []
+    assert violated_rules(item) == []
+    assert violated_rules(item, Diff(changes=(RESIZE,))) == []
+    assert violated_rules(item, Diff(changes=(RETAG,))) == ["TagsFit"]
+    assert violated_rules(item, Diff(changes=(RESIZE, RETAG))) == []
     both = PendingChange(PUT, ("tags", "billingPeriod"), "digest-c")
-    assert rules(item, Diff(changes=(both,))) == ["TagsFit", "HourlyOnly"]
+    assert violated_rules(item, Diff(changes=(both,))) == ["TagsFit", "HourlyOnly"]
 
 
 def test_rules_about_references_always_apply() -> None:
     item = volume(spec={"projectReference": {"name": "", "namespace": "default"}})
-    assert [rules(item, cloud=cloud) for cloud in (ResourceState.READY, ResourceState.GONE)] == [
+    assert [violated_rules(item, cloud=cloud) for cloud in (ResourceState.READY, ResourceState.GONE)] == [
         ["ProjectReferenceRequired"]
     ] * 2
 
 
 def test_values_of_reported_drift_are_not_checked() -> None:
     item = volume(spec={"tags": ["web"]})
-    assert rules(item, Diff(drift=(OTHER,))) == []
-    assert rules(item, Diff(changes=(OTHER,))) == ["TagsFit"]
+    assert violated_rules(item, Diff(drift=(RETAG,))) == []
+    assert violated_rules(item, Diff(changes=(RETAG,))) == ["TagsFit"]
 
 
 @pytest.mark.parametrize(
-    ("strays", "wrong", "missing", "expected"),
+    ("wrong_parents", "violations", "missing", "expected"),
     [
         ((), (), False, ReferenceState.READY),
         ((), (), True, ReferenceState.WAITING),
-        ((STRAY,), (), False, ReferenceState.INVALID),
-        ((), (STRAY,), False, ReferenceState.INVALID),
-        ((STRAY,), (STRAY,), True, ReferenceState.INVALID),
+        ((WRONG_PARENT,), (), False, ReferenceState.INVALID),
+        ((), (WRONG_PARENT,), False, ReferenceState.INVALID),
+        ((WRONG_PARENT,), (WRONG_PARENT,), True, ReferenceState.INVALID),
     ],
 )
-def test_a_wrong_parent_is_a_violation(strays: Any, wrong: Any, missing: bool, expected: ReferenceState) -> None:
+def test_a_wrong_parent_is_a_violation(
+    wrong_parents: Any, violations: Any, missing: bool, expected: ReferenceState
+) -> None:
     item = volume()
-    item.others = [absent("Project", "shop-prod")] if missing else []
-    assert situation(item, strays=strays, wrong=wrong).references is expected
+    item.others = [absent_object("Project", "shop-prod")] if missing else []
+    assert situation(item, wrong_parents=wrong_parents, violations=violations).references is expected
 
 
 # Backoff after a change
@@ -105,36 +118,36 @@ def test_a_wrong_parent_is_a_violation(strays: Any, wrong: Any, missing: bool, e
 @pytest.mark.parametrize(
     ("last", "until", "calls", "expected"),
     [
-        ("digest-a", -30, (CALL,), False),
-        ("digest-a", -30, (CALL, OTHER), False),
-        ("digest-a", -30, (OTHER, CALL), True),
-        ("digest-a", -30, (OTHER,), True),
-        ("digest-a", 0, (CALL,), True),
-        ("digest-a", 30, (CALL,), True),
-        ("digest-a", None, (CALL,), True),
-        (None, -30, (CALL,), True),
+        ("digest-a", -30, (RESIZE,), False),
+        ("digest-a", -30, (RESIZE, RETAG), False),
+        ("digest-a", -30, (RETAG, RESIZE), True),
+        ("digest-a", -30, (RETAG,), True),
+        ("digest-a", 0, (RESIZE,), True),
+        ("digest-a", 30, (RESIZE,), True),
+        ("digest-a", None, (RESIZE,), True),
+        (None, -30, (RESIZE,), True),
         ("digest-a", -30, (), False),
         ("digest-a", 30, (), True),
     ],
 )
 def test_a_backoff_applies_only_to_the_change_that_caused_it(last: Any, until: Any, calls: Any, expected: bool) -> None:
-    until = None if until is None else ago(until)
+    until = None if until is None else time_ago(until)
     assert situation(volume(lastChange=last, nextAttemptTime=until), *calls).retry_due is expected
 
 
-@pytest.mark.parametrize(("word", "due"), [("taken", False), ("refused", True)])
-def test_a_new_generation_repeats_a_change_only_if_it_was_rejected(word: str, due: bool) -> None:
+@pytest.mark.parametrize(("value", "due"), [("taken", False), ("refused", True)])
+def test_a_new_generation_repeats_a_change_only_if_it_was_rejected(value: str, due: bool) -> None:
     """An accepted change is not sent again when another field is edited. A rejected one was rejected for the old spec,
     and other changes wait behind it.
     """
-    item = volume(lastChange=f"digest-a {word}", nextAttemptTime=ago(-30))
+    item = volume(lastChange=f"digest-a {value}", nextAttemptTime=time_ago(-30))
     assert item.status is not None
     item.status["conditions"][0]["observedGeneration"] = 0
     assert item.context().retry_due
-    assert situation(item, CALL).retry_due is due
+    assert situation(item, RESIZE).retry_due is due
 
 
-TOLD = {
+IS_SENT_AGAIN = {
     "Updating": False,
     "WaitingCondition": False,
     "Timeout": False,
@@ -149,26 +162,27 @@ TOLD = {
     "TenantUnreadable": True,
     "IntentionValidationFailed": True,
 }
+"""For each reason of the condition Ready: whether an accepted change is sent again during its backoff."""
 
 
-@pytest.mark.parametrize("reason", TOLD)
+@pytest.mark.parametrize("reason", IS_SENT_AGAIN)
 def test_an_accepted_change_is_awaited_only_while_the_status_reports_it(reason: str) -> None:
     """With another reason in the status, the user cannot see that the operator waits, so it sends the change again."""
-    item = volume(ready=reason, lastChange="digest-a", nextAttemptTime=ago(-30))
-    assert situation(item, CALL).retry_due is TOLD[reason]
+    item = volume(ready=reason, lastChange="digest-a", nextAttemptTime=time_ago(-30))
+    assert situation(item, RESIZE).retry_due is IS_SENT_AGAIN[reason]
 
 
 @pytest.mark.parametrize(("handled", "expected"), [("", True), ("one", True), ("two", False)])
 def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool) -> None:
-    status = {"lastChange": "digest-a", "nextAttemptTime": ago(-30), "lastHandledReconcileAt": handled}
-    assert situation(volume({"reconcile_at": "two"}, **status), CALL).retry_due is expected
+    status = {"lastChange": "digest-a", "nextAttemptTime": time_ago(-30), "lastHandledReconcileAt": handled}
+    assert situation(volume({"reconcile_at": "two"}, **status), RESIZE).retry_due is expected
 
 
 # Lost resources
 
 
 @pytest.mark.parametrize(
-    ("kind", "word", "expected"),
+    ("kind", "value", "expected"),
     [
         ("VPC", None, True),
         ("VPC", "recreate", True),
@@ -179,7 +193,7 @@ def test_a_new_reconcile_request_ends_every_backoff(handled: str, expected: bool
         ("BlockStorage", "Recreate", False),
     ],
 )
-def test_kind_and_policy_decide_whether_a_lost_resource_is_created_again(kind: str, word: Any, expected: bool) -> None:
-    item = scene(kind, noted={} if word is None else {"on_external_delete": word})
+def test_kind_and_policy_decide_whether_a_lost_resource_is_created_again(kind: str, value: Any, expected: bool) -> None:
+    item = object_under_test(kind, annotations={} if value is None else {"on_external_delete": value})
     found = classify_situation(item.context(), Observation(ResourceState.GONE), Diff(), (), Dependents())
     assert found.recreates_lost is expected

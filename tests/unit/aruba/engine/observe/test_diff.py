@@ -15,16 +15,25 @@ from hooks.aruba.engine.observe.diff import Diff, DiffKind, ImmutableField, Unma
 from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.live import Live
-from tests.unit.aruba.engine.scene import CATALOG, Scene, absent, live, ref, scene, shown, unready
+from tests.unit.aruba.engine.builders import (
+    CATALOG,
+    ObjectUnderTest,
+    absent_object,
+    active_object,
+    cloud_resource,
+    object_under_test,
+    ref,
+    unready_object,
+)
 
 ROOT = Path(__file__).parents[5]
 NETWORK = "/projects/prj-a-id/providers/Aruba.Network"
 STORAGE = "/projects/prj-a-id/providers/Aruba.Storage/blockStorages"
 
 
-def compared(item: Scene, seen: Live | None, path: str | None = None) -> Diff:
+def diff_of(item: ObjectUnderTest, resource: Live | None, path: str | None = None) -> Diff:
     ctx = item.context()
-    return compute_diff(ctx if path is None else replace(ctx, path=path), seen)
+    return compute_diff(ctx if path is None else replace(ctx, path=path), resource)
 
 
 # Digests
@@ -54,15 +63,15 @@ def test_a_digest_is_the_same_in_every_process(seed: str) -> None:
         text=True,
         check=True,
     )
-    here = [digest(VALUES), digest(["attach", frozenset({"b", "a"}), frozenset()])]
-    assert run.stdout.split() == here == ["101c578b1e73", "622147c6fcf9"]
+    own_digests = [digest(VALUES), digest(["attach", frozenset({"b", "a"}), frozenset()])]
+    assert run.stdout.split() == own_digests == ["101c578b1e73", "622147c6fcf9"]
 
 
 def test_a_digest_depends_on_the_values_but_not_on_their_order() -> None:
     assert digest(dict(reversed(VALUES.items()))) == digest(VALUES)
     others = [VALUES | {"size": 21}, VALUES | {"on": False}, VALUES | {"none": ""}, VALUES | {"tags": frozenset()}]
-    told = {digest(values) for values in [VALUES, *others]}
-    assert len(told) == 5
+    digests = {digest(values) for values in [VALUES, *others]}
+    assert len(digests) == 5
     assert digest(["attach", frozenset({"a"}), frozenset()]) != digest(["attach", frozenset(), frozenset({"a"})])
 
 
@@ -70,24 +79,26 @@ def test_a_digest_depends_on_the_values_but_not_on_their_order() -> None:
 
 
 def volume(
-    size: int = 20, noted: dict[str, str] | None = None, status: Any = None, others: Any = (), **spec: Any
-) -> Scene:
-    asked = {"sizeGB": size, **spec}
-    return scene("BlockStorage", spec=asked, noted=noted or {}, status=status, others=list(others))
+    size: int = 20, annotations: dict[str, str] | None = None, status: Any = None, others: Any = (), **spec: Any
+) -> ObjectUnderTest:
+    desired = {"sizeGB": size, **spec}
+    return object_under_test(
+        "BlockStorage", spec=desired, annotations=annotations or {}, status=status, others=list(others)
+    )
 
 
-def shown_volume(size: int = 20, **properties: Any) -> Live:
+def cloud_volume(size: int = 20, **properties: Any) -> Live:
     body = {"sizeGb": size, "billingPeriod": "Hour", "dataCenter": "ITBG-1", "type": "Standard", **properties}
-    return live(body, location={"value": "ITBG-Bergamo"}, tags=["k8s-aaaaaaaaaaaaaaaa"])
+    return cloud_resource(body, location={"value": "ITBG-Bergamo"}, tags=["k8s-aaaaaaaaaaaaaaaa"])
 
 
 def test_without_a_resource_or_a_valid_spec_nothing_is_compared() -> None:
-    assert compared(volume(), None) == Diff()
-    assert compared(volume(size="much"), shown_volume()) == Diff()  # type: ignore[arg-type]
+    assert diff_of(volume(), None) == Diff()
+    assert diff_of(volume(size="much"), cloud_volume()) == Diff()  # type: ignore[arg-type]
 
 
 def test_an_up_to_date_resource_needs_no_change() -> None:
-    found = compared(volume(), shown_volume())
+    found = diff_of(volume(), cloud_volume())
     assert (found.changes, found.immutable, found.unmanaged, found.wrong_parents, found.kind) == (
         (),
         (),
@@ -99,33 +110,33 @@ def test_an_up_to_date_resource_needs_no_change() -> None:
 
 
 def test_one_put_covers_all_its_fields() -> None:
-    found = compared(volume(30, tags=["shop"]), shown_volume(billingPeriod="Month"))
-    (needed,) = found.changes
-    assert needed.fields == ("tags", "sizeGB", "billingPeriod")
+    found = diff_of(volume(30, tags=["shop"]), cloud_volume(billingPeriod="Month"))
+    (change,) = found.changes
+    assert change.fields == ("tags", "sizeGB", "billingPeriod")
     assert found.kind is DiffKind.PENDING
-    wishes = {"tags": frozenset({"shop"}), "sizeGB": 30, "billingPeriod": "Hour"}
-    assert needed.digest == digest(wishes)
+    desired_values = {"tags": frozenset({"shop"}), "sizeGB": 30, "billingPeriod": "Hour"}
+    assert change.digest == digest(desired_values)
 
 
 def test_the_digest_of_a_put_covers_all_desired_values() -> None:
     """If a read shows half of the change applied, the other half does not count as a new change."""
-    both, half = shown_volume(), shown_volume(30)
-    asked = volume(30, tags=["shop"])
-    first, second = (compared(asked, seen).changes[0] for seen in (both, half))
+    both, half = cloud_volume(), cloud_volume(30)
+    desired = volume(30, tags=["shop"])
+    first, second = (diff_of(desired, resource).changes[0] for resource in (both, half))
     assert (first.fields, second.fields) == (("tags", "sizeGB"), ("tags",))
     assert first.digest == second.digest
-    assert compared(volume(40, tags=["shop"]), both).changes[0].digest != first.digest
+    assert diff_of(volume(40, tags=["shop"]), both).changes[0].digest != first.digest
 
 
 def test_a_volume_can_grow_but_not_shrink() -> None:
-    found = compared(volume(10), shown_volume())
+    found = diff_of(volume(10), cloud_volume())
     assert (found.changes, found.immutable, found.kind) == ((), (ImmutableField("sizeGB", 10, 20),), DiffKind.IMMUTABLE)
-    assert [needed.fields for needed in compared(volume(21), shown_volume()).changes] == [("sizeGB",)]
+    assert [change.fields for change in diff_of(volume(21), cloud_volume()).changes] == [("sizeGB",)]
 
 
 def test_a_change_of_immutable_fields_is_reported_and_the_rest_is_sent() -> None:
-    found = compared(volume(30, zone="ITBG-2", type="Performance"), shown_volume())
-    assert [needed.fields for needed in found.changes] == [("sizeGB",)]
+    found = diff_of(volume(30, zone="ITBG-2", type="Performance"), cloud_volume())
+    assert [change.fields for change in found.changes] == [("sizeGB",)]
     assert found.immutable == (
         ImmutableField("zone", "ITBG-2", "ITBG-1"),
         ImmutableField("type", "Performance", "Standard"),
@@ -134,40 +145,40 @@ def test_a_change_of_immutable_fields_is_reported_and_the_rest_is_sent() -> None
 
 
 def test_without_a_resolved_reference_there_is_no_digest() -> None:
-    known = compared(scene("VPC"), live())
-    assert compared(scene("VPC", spec={"tags": ["shop"]}), live()).digest != known.digest != ""
-    for other in (absent("Project", "shop-prod"), unready("Project", "shop-prod")):
-        assert compared(scene("VPC", others=[other]), live()).digest == ""
+    known = diff_of(object_under_test("VPC"), cloud_resource())
+    assert diff_of(object_under_test("VPC", spec={"tags": ["shop"]}), cloud_resource()).digest != known.digest != ""
+    for other in (absent_object("Project", "shop-prod"), unready_object("Project", "shop-prod")):
+        assert diff_of(object_under_test("VPC", others=[other]), cloud_resource()).digest == ""
 
 
 # Links of a server
 
 
-def server(status: dict[str, Any] | None = None, others: tuple[Any, ...] = (), **spec: Any) -> Scene:
-    return scene("CloudServer", spec=spec, status=status or {"resourceID": "thing-id"}, others=list(others))
+def server(status: dict[str, Any] | None = None, others: tuple[Any, ...] = (), **spec: Any) -> ObjectUnderTest:
+    return object_under_test("CloudServer", spec=spec, status=status or {"resourceID": "thing-id"}, others=list(others))
 
 
-def shown_server(subnets: list[str], *uris: str) -> Live:
-    cards = [{"subnet": f"{NETWORK}/vpcs/net-a-id/subnets/{subnet}"} for subnet in subnets]
+def cloud_server(subnets: list[str], *uris: str) -> Live:
+    interfaces = [{"subnet": f"{NETWORK}/vpcs/net-a-id/subnets/{subnet}"} for subnet in subnets]
     group = f"{NETWORK}/vpcs/net-a-id/securityGroups/shop-web-id"
     links = [{"uri": uri} for uri in (group, *uris)]
     boot = {"uri": f"{STORAGE}/shop-web1-boot-id"}
-    shown = live({"networkInterfaces": cards, "linkedResources": links, "bootVolume": boot})
-    unused = (field.name for field in CATALOG["CloudServer"].attachments if field.read(shown) is None)
-    return shown._replace(known=dict.fromkeys(unused, frozenset()))  # as the other resources would tell
+    active_object = cloud_resource({"networkInterfaces": interfaces, "linkedResources": links, "bootVolume": boot})
+    unused = (field.name for field in CATALOG["CloudServer"].attachments if field.read(active_object) is None)
+    return active_object._replace(known=dict.fromkeys(unused, frozenset()))  # as the other resources would tell
 
 
-FRONT = "shop-front-id"
+SUBNET_ID = "shop-front-id"
 
 
 def test_an_up_to_date_server_needs_no_change() -> None:
-    found = compared(server(), shown_server([FRONT], f"{STORAGE}/shop-web1-boot-id"))
+    found = diff_of(server(), cloud_server([SUBNET_ID], f"{STORAGE}/shop-web1-boot-id"))
     assert (found.changes, found.immutable, found.unmanaged) == ((), (), ())
 
 
 def test_manually_attached_links_are_reported_and_kept() -> None:
-    seen = shown_server([FRONT, "other-net"], f"{STORAGE}/disk-x", f"{NETWORK}/elasticIps/addr-x")
-    found = compared(server(), seen)
+    resource = cloud_server([SUBNET_ID, "other-net"], f"{STORAGE}/disk-x", f"{NETWORK}/elasticIps/addr-x")
+    found = diff_of(server(), resource)
     assert (found.changes, found.immutable, found.kind) == ((), (), DiffKind.NONE)
     assert found.unmanaged == (
         UnmanagedLink("subnetReferences", frozenset({"other-net"})),
@@ -178,34 +189,34 @@ def test_manually_attached_links_are_reported_and_kept() -> None:
 
 def test_only_links_that_the_operator_made_are_removed() -> None:
     status = {"resourceID": "thing-id", "dataVolumeIDs": ["DISK-A"]}
-    seen = shown_server([FRONT], f"{STORAGE}/disk-a", f"{STORAGE}/disk-x")
-    found = compared(server(status), seen)
-    (needed,) = found.changes
-    assert (needed.fields, needed.add, needed.remove) == (("dataVolumeReferences",), frozenset(), {"disk-a"})
-    assert needed.digest == digest(["attachDetachDataVolumes", frozenset(), frozenset({"disk-a"})])
+    resource = cloud_server([SUBNET_ID], f"{STORAGE}/disk-a", f"{STORAGE}/disk-x")
+    found = diff_of(server(status), resource)
+    (change,) = found.changes
+    assert (change.fields, change.add, change.remove) == (("dataVolumeReferences",), frozenset(), {"disk-a"})
+    assert change.digest == digest(["attachDetachDataVolumes", frozenset(), frozenset({"disk-a"})])
     assert found.unmanaged == (UnmanagedLink("dataVolumeReferences", frozenset({"disk-x"})),)
 
 
-@pytest.mark.parametrize("missing", [absent, unready])
+@pytest.mark.parametrize("missing", [absent_object, unready_object])
 def test_no_link_is_removed_while_a_reference_of_the_list_is_unresolved(missing: Any) -> None:
     """An object can be missing for a short time, for example after a restore. That must not detach anything."""
     status = {"resourceID": "thing-id", "dataVolumeIDs": ["disk-a-id", "disk-b-id"]}
     spec = {"dataVolumeReferences": [ref("disk-a")]}
-    seen = shown_server([FRONT], f"{STORAGE}/disk-a-id", f"{STORAGE}/disk-b-id")
-    assert [needed.remove for needed in compared(server(status, **spec), seen).changes] == [{"disk-b-id"}]
-    found = compared(server(status, (missing("BlockStorage", "disk-a"),), **spec), seen)
+    resource = cloud_server([SUBNET_ID], f"{STORAGE}/disk-a-id", f"{STORAGE}/disk-b-id")
+    assert [change.remove for change in diff_of(server(status, **spec), resource).changes] == [{"disk-b-id"}]
+    found = diff_of(server(status, (missing("BlockStorage", "disk-a"),), **spec), resource)
     assert (found.changes, found.unmanaged) == ((), ())
 
 
 def test_only_active_resources_are_attached() -> None:
     spec = {"dataVolumeReferences": [ref("disk-a"), ref("disk-b")]}
-    (needed,) = compared(server(**spec), shown_server([FRONT])).changes
-    assert needed.add == {"disk-a-id", "disk-b-id"}
-    coming = shown("BlockStorage", "disk-b")
-    coming["status"]["phase"] = "Provisioning"
-    for other in (unready("BlockStorage", "disk-b"), coming):
-        (needed,) = compared(server(None, (other,), **spec), shown_server([FRONT])).changes
-        assert needed.add == {"disk-a-id"}
+    (change,) = diff_of(server(**spec), cloud_server([SUBNET_ID])).changes
+    assert change.add == {"disk-a-id", "disk-b-id"}
+    provisioning = active_object("BlockStorage", "disk-b")
+    provisioning["status"]["phase"] = "Provisioning"
+    for other in (unready_object("BlockStorage", "disk-b"), provisioning):
+        (change,) = diff_of(server(None, (other,), **spec), cloud_server([SUBNET_ID])).changes
+        assert change.add == {"disk-a-id"}
 
 
 def test_the_server_waits_for_resources_that_cannot_be_attached() -> None:
@@ -213,26 +224,26 @@ def test_the_server_waits_for_resources_that_cannot_be_attached() -> None:
     does not matter.
     """
     spec = {"dataVolumeReferences": [ref("disk-a"), ref("disk-b")]}
-    broken = shown("BlockStorage", "disk-b")
+    broken = active_object("BlockStorage", "disk-b")
     broken["status"]["phase"] = "Failed"
     item = server(None, (broken,), **spec)
     one, both = [f"{STORAGE}/disk-a-id"], [f"{STORAGE}/disk-a-id", f"{STORAGE}/disk-b-id"]
-    assert compared(item, shown_server([FRONT], *one)).waits == (
+    assert diff_of(item, cloud_server([SUBNET_ID], *one)).waits == (
         f"BlockStorage {broken['metadata']['namespace']}/disk-b has failed",
     )
-    assert compared(item, shown_server([FRONT], *both)).waits == ()
+    assert diff_of(item, cloud_server([SUBNET_ID], *both)).waits == ()
 
 
 def test_changes_are_in_the_kinds_order_and_have_their_own_digests() -> None:
     spec = {"subnetReferences": [ref("net-b")], "elasticIPReference": ref("addr-a")}
-    status = {"resourceID": "thing-id", "subnetIDs": [FRONT]}
-    found = compared(server(status, **spec), shown_server([FRONT]))
-    assert [needed.change.name for needed in found.changes] == [  # type: ignore[union-attr]
+    status = {"resourceID": "thing-id", "subnetIDs": [SUBNET_ID]}
+    found = diff_of(server(status, **spec), cloud_server([SUBNET_ID]))
+    assert [change.change.name for change in found.changes] == [  # type: ignore[union-attr]
         "associateDisassociateSubnets",
         "associateDisassociateElasticIPs",
     ]
     first, second = found.changes
-    assert (first.add, first.remove, second.add, second.remove) == ({"net-b-id"}, {FRONT}, {"addr-a-id"}, set())
+    assert (first.add, first.remove, second.add, second.remove) == ({"net-b-id"}, {SUBNET_ID}, {"addr-a-id"}, set())
     assert first.digest != second.digest
 
 
@@ -243,12 +254,12 @@ RULE_PATH = f"{NETWORK}/vpcs/net-a-id/securityGroups/shop-web-id/securityRules"
 
 
 def test_a_changed_reference_to_a_parent_is_immutable() -> None:
-    item = scene("Subnet", spec={"vpcReference": ref("net-b")})
-    found = compared(item, live(), "/projects/SHOP-PROD-ID/providers/Aruba.Network/vpcs/net-a-id/subnets")
+    item = object_under_test("Subnet", spec={"vpcReference": ref("net-b")})
+    found = diff_of(item, cloud_resource(), "/projects/SHOP-PROD-ID/providers/Aruba.Network/vpcs/net-a-id/subnets")
     assert found.immutable == (ImmutableField("vpcReference", "net-b-id", "net-a-id"),)
 
 
-STRAYS = [
+PARENTS_IN_RESPONSE = [
     ({}, {}, []),
     ({"vpc": {"uri": f"{NETWORK}/vpcs/net-a-id"}}, {"project": {"id": "prj-a-id"}}, []),
     ({"vpc": {"uri": "/x/vpcs/NET-A-ID/"}}, {"project": {"id": "PRJ-A-ID"}}, []),
@@ -261,19 +272,19 @@ STRAYS = [
 ]
 
 
-@pytest.mark.parametrize(("properties", "metadata", "rules"), STRAYS)
+@pytest.mark.parametrize(("properties", "metadata", "rules"), PARENTS_IN_RESPONSE)
 def test_parents_in_the_live_resource_are_compared(properties: Any, metadata: Any, rules: list[str]) -> None:
     """A parent that the response does not contain is no conflict."""
-    found = compared(scene("SecurityRule"), live(properties, **metadata), RULE_PATH)
-    assert [stray.rule for stray in found.wrong_parents] == rules
+    found = diff_of(object_under_test("SecurityRule"), cloud_resource(properties, **metadata), RULE_PATH)
+    assert [violation.rule for violation in found.wrong_parents] == rules
 
 
 def test_the_message_about_a_wrong_parent_names_both_and_the_field() -> None:
     path = "/projects/prj-a-id/providers/Aruba.Network/vpcs"
-    found = compared(scene("VPC"), live(project={"id": "prj-b"}), path)
+    found = diff_of(object_under_test("VPC"), cloud_resource(project={"id": "prj-b"}), path)
     text = "the cloud shows it in Project prj-b, but spec.projectReference refers to prj-a-id"
     assert found.wrong_parents == (Violation("ProjectMustMatchCloud", text),)
-    assert compared(scene("VPC"), live(project={"id": "prj-A-id"}), path).wrong_parents == ()
+    assert diff_of(object_under_test("VPC"), cloud_resource(project={"id": "prj-A-id"}), path).wrong_parents == ()
 
 
 # Drift
@@ -281,10 +292,12 @@ def test_the_message_about_a_wrong_parent_names_both_and_the_field() -> None:
 
 def drifted_volume(policy: str | None, applied: str | None, **more: Any) -> Diff:
     """Returns the diff of a volume that was resized in the cloud. `applied` is the last digest without a difference."""
-    item = volume(noted={} if policy is None else {"drift_policy": policy}, status={"resourceID": "thing-id"}, **more)
+    item = volume(
+        annotations={} if policy is None else {"drift_policy": policy}, status={"resourceID": "thing-id"}, **more
+    )
     assert item.status is not None
-    item.status["appliedSpec"] = compared(item, shown_volume(10)).digest if applied == "present" else applied
-    return compared(item, shown_volume(10))
+    item.status["appliedSpec"] = diff_of(item, cloud_volume(10)).digest if applied == "present" else applied
+    return diff_of(item, cloud_volume(10))
 
 
 @pytest.mark.parametrize("policy", ["correct", "report", "odd", None])
@@ -299,10 +312,10 @@ def test_a_difference_is_drift_if_the_spec_was_applied_before(policy: Any, appli
 
 
 def test_with_an_unresolved_reference_a_difference_counts_as_drift() -> None:
-    assert drifted_volume("report", "older", others=[unready("Project", "shop-prod")]).drift
+    assert drifted_volume("report", "older", others=[unready_object("Project", "shop-prod")]).drift
 
 
 def test_without_a_difference_there_is_no_drift() -> None:
-    item = volume(noted={"drift_policy": "report"}, status={"appliedSpec": "now"})
-    found = compared(item, shown_volume())
+    item = volume(annotations={"drift_policy": "report"}, status={"appliedSpec": "now"})
+    found = diff_of(item, cloud_volume())
     assert (found.drifted, found.drift, found.changes) == (False, (), ())

@@ -10,21 +10,34 @@ from hooks.aruba.engine.observe.preflight import check_delete_blockers, check_ex
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing
-from tests.unit.aruba.engine.scene import DEADLINE, NOW, FakeCloud, Scene, ago, linked, live, ports, ref, scene
+from tests.unit.aruba.engine.builders import (
+    DEADLINE,
+    NOW,
+    FakeCloud,
+    ObjectUnderTest,
+    cloud_resource,
+    linked_resource,
+    object_under_test,
+    ports,
+    ref,
+    time_ago,
+)
 
 ROOT = "/projects/prj-a-id/providers"
 VOLUMES, ADDRESSES = f"{ROOT}/Aruba.Storage/blockStorages", f"{ROOT}/Aruba.Network/elasticIps"
 SERVERS, SNAPSHOTS = f"{ROOT}/Aruba.Compute/cloudServers", f"{ROOT}/Aruba.Storage/snapshots"
 DISK, ADDRESS, BOOT = f"{VOLUMES}/disk-a-id", f"{ADDRESSES}/addr-a-id", f"{VOLUMES}/shop-web1-boot-id"
-EVERYTHING = ("disk-a-id", "addr-a-id", "shop-web1-boot-id", "shop-front-id", "shop-web-id")
+ALL_ATTACHMENT_IDS = ("disk-a-id", "addr-a-id", "shop-web1-boot-id", "shop-front-id", "shop-web-id")
 
 
-def server(**status: Any) -> Scene:
+def server(**status: Any) -> ObjectUnderTest:
     spec = {"dataVolumeReferences": [ref("disk-a")], "elasticIPReference": ref("addr-a")}
-    return scene("CloudServer", spec=spec, status={"resourceID": "me-id", "projectID": "prj-a-id", **status})
+    return object_under_test(
+        "CloudServer", spec=spec, status={"resourceID": "me-id", "projectID": "prj-a-id", **status}
+    )
 
 
-async def find_user(cloud: FakeCloud, *ids: str, item: Scene | None = None) -> Failure | None:
+async def find_user(cloud: FakeCloud, *ids: str, item: ObjectUnderTest | None = None) -> Failure | None:
     return await check_exclusive_use((item or server()).assessment(), ids, ports(cloud), DEADLINE)
 
 
@@ -33,24 +46,24 @@ def in_use(text: str) -> Failure:
 
 
 async def test_free_resources_need_one_lookup_each() -> None:
-    cloud = FakeCloud(items={DISK: live(), ADDRESS: linked(), BOOT: linked()})
-    assert await find_user(cloud, *EVERYTHING) is None
-    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.asked] == [
+    cloud = FakeCloud(items={DISK: cloud_resource(), ADDRESS: linked_resource(), BOOT: linked_resource()})
+    assert await find_user(cloud, *ALL_ATTACHMENT_IDS) is None
+    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.calls] == [
         ("item", path, 15.0, False) for path in (BOOT, DISK, ADDRESS)
     ]
 
 
 async def test_after_a_rejection_the_lookup_must_be_newer_than_it() -> None:
-    cloud = FakeCloud(items={DISK: live()})
-    assert await find_user(cloud, "disk-a-id", item=server(nextAttemptTime=ago(0))) is None
-    assert [age.total_seconds() for _, _, age, _ in cloud.asked] == [1.0]
+    cloud = FakeCloud(items={DISK: cloud_resource()})
+    assert await find_user(cloud, "disk-a-id", item=server(nextAttemptTime=time_ago(0))) is None
+    assert [age.total_seconds() for _, _, age, _ in cloud.calls] == [1.0]
 
 
 async def test_only_resources_that_the_call_attaches_are_looked_up() -> None:
-    cloud = FakeCloud(items={ADDRESS: live()})
+    cloud = FakeCloud(items={ADDRESS: cloud_resource()})
     assert await find_user(cloud, "addr-a-id") is None
     assert await find_user(cloud) is None
-    assert [path for _, path, _, _ in cloud.asked] == [ADDRESS]
+    assert [path for _, path, _, _ in cloud.calls] == [ADDRESS]
 
 
 @pytest.mark.parametrize(
@@ -58,15 +71,17 @@ async def test_only_resources_that_the_call_attaches_are_looked_up() -> None:
 )
 @pytest.mark.field_case(45)
 async def test_the_message_names_the_server_that_uses_the_resource(path: str, what: str) -> None:
-    cloud = FakeCloud(items={path: linked(f"{SERVERS}/Other-Id"), f"{SERVERS}/Other-Id": live(name="srv-b")})
+    cloud = FakeCloud(
+        items={path: linked_resource(f"{SERVERS}/Other-Id"), f"{SERVERS}/Other-Id": cloud_resource(name="srv-b")}
+    )
     text = f"{what} is in use by cloudServers 'srv-b' (other-id)"
     assert await find_user(cloud, path.rsplit("/", 1)[1]) == in_use(text)
-    assert [path for _, path, _, _ in cloud.asked] == [path, f"{SERVERS}/Other-Id"]
+    assert [path for _, path, _, _ in cloud.calls] == [path, f"{SERVERS}/Other-Id"]
 
 
-@pytest.mark.parametrize("seen", [None, Failure(Cause.FORBIDDEN, "Forbidden", 403)])
-async def test_a_server_that_cannot_be_read_is_named_by_its_id(seen: Any) -> None:
-    cloud = FakeCloud(items={DISK: linked(f"{SERVERS}/other-id/"), f"{SERVERS}/other-id": seen})
+@pytest.mark.parametrize("resource", [None, Failure(Cause.FORBIDDEN, "Forbidden", 403)])
+async def test_a_server_that_cannot_be_read_is_named_by_its_id(resource: Any) -> None:
+    cloud = FakeCloud(items={DISK: linked_resource(f"{SERVERS}/other-id/"), f"{SERVERS}/other-id": resource})
     assert await find_user(cloud, "disk-a-id") == in_use(
         "BlockStorage default/disk-a is in use by cloudServers (other-id)"
     )
@@ -75,14 +90,14 @@ async def test_a_server_that_cannot_be_read_is_named_by_its_id(seen: Any) -> Non
 @pytest.mark.parametrize("uri", [f"{SERVERS}/me-id", f"{SERVERS}/ME-ID/", f"{SNAPSHOTS}/snap-id", "odd", ""])
 async def test_links_that_do_not_block_an_attachment(uri: str) -> None:
     """The server itself in any spelling, a snapshot (it blocks only the deletion of a volume), and invalid links."""
-    cloud = FakeCloud(items={DISK: linked(uri)})
+    cloud = FakeCloud(items={DISK: linked_resource(uri)})
     assert await find_user(cloud, "disk-a-id") is None
-    assert len(cloud.asked) == 1
+    assert len(cloud.calls) == 1
 
 
 async def test_a_snapshot_does_not_hide_a_server_that_uses_the_volume() -> None:
-    seen = linked(f"{SNAPSHOTS}/snap-id", f"{SERVERS}/me-id", f"{SERVERS}/other-id")
-    cloud = FakeCloud(items={DISK: seen, f"{SERVERS}/other-id": live(name="srv-b")})
+    resource = linked_resource(f"{SNAPSHOTS}/snap-id", f"{SERVERS}/me-id", f"{SERVERS}/other-id")
+    cloud = FakeCloud(items={DISK: resource, f"{SERVERS}/other-id": cloud_resource(name="srv-b")})
     failure = await find_user(cloud, "disk-a-id")
     assert failure is not None
     assert failure.text.endswith("is in use by cloudServers 'srv-b' (other-id)")
@@ -90,40 +105,44 @@ async def test_a_snapshot_does_not_hide_a_server_that_uses_the_volume() -> None:
 
 async def test_before_a_creation_every_server_counts_as_another() -> None:
     new = server(resourceID="")
-    cloud = FakeCloud(items={BOOT: linked(f"{SERVERS}/me-id"), f"{SERVERS}/me-id": live(name="srv-b")})
+    cloud = FakeCloud(
+        items={BOOT: linked_resource(f"{SERVERS}/me-id"), f"{SERVERS}/me-id": cloud_resource(name="srv-b")}
+    )
     text = "BlockStorage default/shop-web1-boot is in use by cloudServers 'srv-b' (me-id)"
     assert await find_user(cloud, "shop-web1-boot-id", item=new) == in_use(text)
 
 
-@pytest.mark.parametrize("seen", [None, Failure(Cause.TECHNICAL, "down", 503)])
-async def test_if_the_lookup_fails_the_call_is_sent_anyway(seen: Any) -> None:
-    assert await find_user(FakeCloud(items={DISK: seen}), "disk-a-id") is None
+@pytest.mark.parametrize("resource", [None, Failure(Cause.TECHNICAL, "down", 503)])
+async def test_if_the_lookup_fails_the_call_is_sent_anyway(resource: Any) -> None:
+    assert await find_user(FakeCloud(items={DISK: resource}), "disk-a-id") is None
 
 
 # Before a DELETE
 
 
-def volume() -> Scene:
-    return scene("BlockStorage", status={"resourceID": "Disk-A", "projectID": "prj-a-id"})
+def volume() -> ObjectUnderTest:
+    return object_under_test("BlockStorage", status={"resourceID": "Disk-A", "projectID": "prj-a-id"})
 
 
-def snapshot(name: str, of: str = "disk-a", state: str = "Active") -> Live:
-    return live({"volume": {"uri": f"{VOLUMES}/{of}"}}, state=state, id=f"{name}-id", name=name)
+def snapshot(name: str, volume_id: str = "disk-a", state: str = "Active") -> Live:
+    return cloud_resource({"volume": {"uri": f"{VOLUMES}/{volume_id}"}}, state=state, id=f"{name}-id", name=name)
 
 
-async def check_delete(item: Scene, *how: Any) -> Failure | None:
-    story = item.assessment()
-    return await check_delete_blockers(story, story.resource_path, *how)
+async def check_delete(item: ObjectUnderTest, *arguments: Any) -> Failure | None:
+    assessment = item.assessment()
+    return await check_delete_blockers(assessment, assessment.resource_path, *arguments)
 
 
-async def check_with(*rows: Live) -> Failure | None:
+async def check_delete_with_snapshots(*rows: Live) -> Failure | None:
     return await check_delete(volume(), ports(FakeCloud(listings={SNAPSHOTS: list(rows)})), DEADLINE)
 
 
 async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing() -> None:
-    cloud = FakeCloud(listings={SNAPSHOTS: [snapshot("snap-x", of="disk-x"), snapshot("snap-y", state="Deleted")]})
+    cloud = FakeCloud(
+        listings={SNAPSHOTS: [snapshot("snap-x", volume_id="disk-x"), snapshot("snap-y", state="Deleted")]}
+    )
     assert await check_delete(volume(), ports(cloud), DEADLINE) is None
-    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.asked] == [
+    assert [(what, path, age.total_seconds(), proof) for what, path, age, proof in cloud.calls] == [
         ("listing", SNAPSHOTS, 15.0, True)
     ]
 
@@ -133,7 +152,9 @@ async def test_a_volume_without_snapshots_can_be_deleted_after_one_new_listing()
 async def test_a_snapshot_in_any_state_blocks_the_deletion(state: str) -> None:
     text = "it still has snapshots: 'snap-a' (snap-a-id)"
     expected = Failure(Cause.IN_USE, text, title="Still needed", detail=text, sent=False, reason="SnapshotsExist")
-    found = await check_with(snapshot("snap-x", of="disk-x"), snapshot("snap-a", of="DISK-A/", state=state))
+    found = await check_delete_with_snapshots(
+        snapshot("snap-x", volume_id="disk-x"), snapshot("snap-a", volume_id="DISK-A/", state=state)
+    )
     assert found._replace(remedies=()) == expected
 
 
@@ -141,7 +162,7 @@ async def test_the_message_names_up_to_five_snapshots() -> None:
     five = [snapshot(f"snap-{n}") for n in range(5)]
     named = ", ".join(f"'snap-{n}' (snap-{n}-id)" for n in range(5))
     for rows, more in ((five, ""), ([*five, snapshot("snap-5")], ", and more")):
-        failure = await check_with(*rows)
+        failure = await check_delete_with_snapshots(*rows)
         assert failure is not None
         assert failure.text == f"it still has snapshots: {named}{more}"
 
@@ -155,11 +176,11 @@ async def test_a_failed_listing_blocks_the_deletion() -> None:
 async def test_an_incomplete_listing_blocks_the_deletion() -> None:
     """Only a complete listing proves that there are no snapshots."""
 
-    class Unreliable(FakeCloud):
+    class IncompleteListings(FakeCloud):
         async def list_resources(self, *args: Any, **more: Any) -> Listing:
-            return Listing((snapshot("snap-x", of="disk-x"),), False, NOW)
+            return Listing((snapshot("snap-x", volume_id="disk-x"),), False, NOW)
 
-    failure = await check_delete(volume(), ports(Unreliable()), DEADLINE)
+    failure = await check_delete(volume(), ports(IncompleteListings()), DEADLINE)
     assert failure is not None
     assert not failure.sent
 
@@ -167,6 +188,6 @@ async def test_an_incomplete_listing_blocks_the_deletion() -> None:
 @pytest.mark.parametrize("kind", ["Project", "VPC", "Subnet", "KeyPair", "ElasticIP", "CloudServer"])
 async def test_other_kinds_are_deleted_without_a_listing(kind: str) -> None:
     cloud = FakeCloud()
-    item = scene(kind, status={"resourceID": "thing-id", "projectID": "prj-a-id"})
+    item = object_under_test(kind, status={"resourceID": "thing-id", "projectID": "prj-a-id"})
     assert await check_delete(item, ports(cloud), DEADLINE) is None
-    assert cloud.asked == []
+    assert cloud.calls == []

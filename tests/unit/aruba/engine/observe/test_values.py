@@ -1,4 +1,4 @@
-"""Desired and actual values are converted to one form, and missing values are not compared (protocol §14, cases 15)."""
+"""Desired and actual values are converted to one form, and missing values are not compared (protocol §14)."""
 
 from __future__ import annotations
 
@@ -8,22 +8,30 @@ import pytest
 
 from hooks.aruba.engine.observe.values import actual_values, as_set, desired_values, differs
 from hooks.aruba.model.annotations import owner_tag
-from tests.unit.aruba.engine.scene import CATALOG, UID, linked, live, ref, scene, unready
+from tests.unit.aruba.engine.builders import (
+    CATALOG,
+    UID,
+    cloud_resource,
+    linked_resource,
+    object_under_test,
+    ref,
+    unready_object,
+)
 
-NOBODY: frozenset[str] = frozenset()
+EMPTY_SET: frozenset[str] = frozenset()
 
 
 def field(kind: str, name: str) -> Any:
     return CATALOG[kind].by_name[name]
 
 
-DIFFER = [
+COMPARISONS = [
     ("VPC", "region", "ITBG-Bergamo", "itbg-BERGAMO", False),
     ("VPC", "region", "ITBG-Bergamo", " ITBG-Bergamo\n", False),
     ("VPC", "region", "ITBG-Bergamo", "ITMI-Milan", True),
     ("VPC", "region", "ITBG-Bergamo", None, False),
     ("VPC", "tags", frozenset({"shop"}), frozenset({"shop", "more"}), True),
-    ("VPC", "tags", NOBODY, frozenset({"more"}), True),
+    ("VPC", "tags", EMPTY_SET, frozenset({"more"}), True),
     ("VPC", "tags", frozenset({"shop"}), frozenset({"Shop"}), True),
     ("KeyPair", "tags", frozenset({"shop"}), frozenset({"shop", "more"}), False),
     ("KeyPair", "tags", frozenset({"shop", "more"}), frozenset({"shop"}), True),
@@ -40,26 +48,30 @@ DIFFER = [
     ("CloudServer", "keyPairReference", "a", "b", True),
     ("CloudServer", "keyPairReference", None, "b", False),
     ("CloudServer", "elasticIPReference", None, "b", True),
-    ("CloudServer", "elasticIPReference", None, NOBODY, False),
+    ("CloudServer", "elasticIPReference", None, EMPTY_SET, False),
     ("CloudServer", "elasticIPReference", "b", frozenset({"a", "b"}), True),
     ("CloudServer", "elasticIPReference", "b", None, False),
     ("CloudServer", "subnetReferences", frozenset({"a", "b"}), frozenset({"b", "a"}), False),
     ("CloudServer", "subnetReferences", frozenset({"a"}), frozenset({"b", "a"}), True),
-    ("CloudServer", "dataVolumeReferences", NOBODY, frozenset({"a"}), True),
+    ("CloudServer", "dataVolumeReferences", EMPTY_SET, frozenset({"a"}), True),
 ]
+"""The kind, the field, its desired and its actual value, and whether they differ."""
 
 
-@pytest.mark.parametrize(("kind", "name", "asked", "has", "expected"), DIFFER)
-def test_when_two_values_differ(kind: str, name: str, asked: Any, has: Any, expected: bool) -> None:
-    assert differs(CATALOG[kind], field(kind, name), asked, has) is expected
+@pytest.mark.parametrize(("kind", "name", "desired", "actual", "expected"), COMPARISONS)
+def test_when_two_values_differ(kind: str, name: str, desired: Any, actual: Any, expected: bool) -> None:
+    assert differs(CATALOG[kind], field(kind, name), desired, actual) is expected
 
 
 def test_unset_fields_have_no_desired_value() -> None:
     """An empty value is a desired one."""
-    assert desired_values(CATALOG["Project"], scene("Project").references) == {"tags": None, "description": None}
-    emptied = scene("Project", spec={"description": "", "tags": []}).references
-    assert desired_values(CATALOG["Project"], emptied) == {"tags": NOBODY, "description": ""}
-    volume = desired_values(CATALOG["BlockStorage"], scene("BlockStorage").references)
+    assert desired_values(CATALOG["Project"], object_under_test("Project").references) == {
+        "tags": None,
+        "description": None,
+    }
+    emptied = object_under_test("Project", spec={"description": "", "tags": []}).references
+    assert desired_values(CATALOG["Project"], emptied) == {"tags": EMPTY_SET, "description": ""}
+    volume = desired_values(CATALOG["BlockStorage"], object_under_test("BlockStorage").references)
     assert {name: volume[name] for name in ("type", "bootable", "image")} == dict.fromkeys(
         ("type", "bootable", "image")
     )
@@ -67,24 +79,27 @@ def test_unset_fields_have_no_desired_value() -> None:
 
 @pytest.mark.parametrize(("shown", "expected"), [({"description": None}, ""), ({}, ""), ({"description": "x"}, "x")])
 def test_a_missing_description_counts_as_empty(shown: dict[str, Any], expected: str) -> None:
-    assert actual_values(CATALOG["Project"], live(shown))["description"] == expected
+    assert actual_values(CATALOG["Project"], cloud_resource(shown))["description"] == expected
 
 
 def test_owner_tags_are_not_compared() -> None:
     tag, other = owner_tag(UID), owner_tag("another")
-    asked = desired_values(CATALOG["VPC"], scene("VPC", spec={"tags": ["shop", tag, "k8s-prod"]}).references)
-    has = actual_values(CATALOG["VPC"], live(tags=["k8s-prod", tag, other, "shop"]))
-    assert asked["tags"] == has["tags"] == {"shop", "k8s-prod"}
+    desired = desired_values(
+        CATALOG["VPC"], object_under_test("VPC", spec={"tags": ["shop", tag, "k8s-prod"]}).references
+    )
+    actual = actual_values(CATALOG["VPC"], cloud_resource(tags=["k8s-prod", tag, other, "shop"]))
+    assert desired["tags"] == actual["tags"] == {"shop", "k8s-prod"}
 
 
 def test_references_are_compared_by_id_once_they_are_resolved() -> None:
     subnets = [ref("Front"), ref("back"), ref("late")]
     spec = {"subnetReferences": subnets, "elasticIPReference": ref("Addr")}
-    asked = desired_values(
-        CATALOG["CloudServer"], scene("CloudServer", spec=spec, others=[unready("Subnet", "late")]).references
+    desired = desired_values(
+        CATALOG["CloudServer"],
+        object_under_test("CloudServer", spec=spec, others=[unready_object("Subnet", "late")]).references,
     )
-    assert asked["subnetReferences"] == {"front-id", "back-id"}
-    assert (asked["elasticIPReference"], asked["dataVolumeReferences"]) == ("addr-id", NOBODY)
+    assert desired["subnetReferences"] == {"front-id", "back-id"}
+    assert (desired["elasticIPReference"], desired["dataVolumeReferences"]) == ("addr-id", EMPTY_SET)
 
 
 ADDRESS = "/projects/P/providers/Aruba.Network/elasticIps/"
@@ -95,46 +110,51 @@ ADDRESS = "/projects/P/providers/Aruba.Network/elasticIps/"
     [([ADDRESS + "E1"], {"e1"}), ([ADDRESS + "E1/", ADDRESS + "E2"], {"e1", "e2"})],
 )
 def test_a_single_reference_is_read_from_the_links(links: list[str], expected: Any) -> None:
-    has = actual_values(CATALOG["CloudServer"], linked(*links))["elasticIPReference"]
-    assert has is not None
-    assert as_set(has) == expected
-    assert differs(CATALOG["CloudServer"], field("CloudServer", "elasticIPReference"), "addr-id", has)
+    actual = actual_values(CATALOG["CloudServer"], linked_resource(*links))["elasticIPReference"]
+    assert actual is not None
+    assert as_set(actual) == expected
+    assert differs(CATALOG["CloudServer"], field("CloudServer", "elasticIPReference"), "addr-id", actual)
 
 
 @pytest.mark.parametrize("shown", [None, [], [None], [{}], [{"subnet": None, "uri": None}], [{"subnet": ""}], "", 0])
 def test_references_that_the_server_does_not_show_are_unknown(shown: Any) -> None:
-    has = actual_values(CATALOG["CloudServer"], live({"networkInterfaces": shown, "linkedResources": shown}))
-    assert [has[name] for name in ("elasticIPReference", "securityGroupReferences", "subnetReferences")] == [None] * 3
+    actual = actual_values(
+        CATALOG["CloudServer"], cloud_resource({"networkInterfaces": shown, "linkedResources": shown})
+    )
+    assert [actual[name] for name in ("elasticIPReference", "securityGroupReferences", "subnetReferences")] == [
+        None
+    ] * 3
 
 
-def rule(**spec: Any) -> dict[str, Any]:
-    return dict(desired_values(CATALOG["SecurityRule"], scene("SecurityRule", spec=spec).references))
+def desired_rule(**spec: Any) -> dict[str, Any]:
+    return dict(desired_values(CATALOG["SecurityRule"], object_under_test("SecurityRule", spec=spec).references))
 
 
-def shown_rule(**properties: Any) -> dict[str, Any]:
-    return dict(actual_values(CATALOG["SecurityRule"], live(properties)))
+def actual_rule(**properties: Any) -> dict[str, Any]:
+    return dict(actual_values(CATALOG["SecurityRule"], cloud_resource(properties)))
 
 
 def test_a_security_rule_is_compared_in_the_form_of_the_api() -> None:
-    asked = rule(protocol="ALL", port="ALL", target={"type": "Ip", "value": "10.0.0.1/8"})
-    assert (asked["protocol"], asked["port"], asked["target.value"]) == ("ANY", None, "10.0.0.0/8")
-    has = shown_rule(protocol="Any", port={"value": "*"}, target={"kind": "IP", "value": "10.0.0.0/8"})
-    assert (has["protocol"], has["port"], has["target.value"]) == ("ANY", None, "10.0.0.0/8")
+    desired = desired_rule(protocol="ALL", port="ALL", target={"type": "Ip", "value": "10.0.0.1/8"})
+    assert (desired["protocol"], desired["port"], desired["target.value"]) == ("ANY", None, "10.0.0.0/8")
+    actual = actual_rule(protocol="Any", port={"value": "*"}, target={"kind": "IP", "value": "10.0.0.0/8"})
+    assert (actual["protocol"], actual["port"], actual["target.value"]) == ("ANY", None, "10.0.0.0/8")
     fields = CATALOG["SecurityRule"].fields
     assert [
-        f.name for f in fields if f.compared and differs(CATALOG["SecurityRule"], f, asked[f.name], has[f.name])
+        f.name for f in fields if f.compared and differs(CATALOG["SecurityRule"], f, desired[f.name], actual[f.name])
     ] == []
 
 
 def test_a_target_group_is_compared_by_its_id() -> None:
     uri = "/projects/P/providers/Aruba.Network/vpcs/V/securityGroups/G1"
-    asked = rule(target={"type": "SecurityGroup", "value": uri})
-    assert asked["target.value"] == "g1"
-    assert shown_rule(target={"kind": "securitygroup", "value": uri.upper()})["target.value"] == "g1"
+    desired = desired_rule(target={"type": "SecurityGroup", "value": uri})
+    assert desired["target.value"] == "g1"
+    assert actual_rule(target={"kind": "securitygroup", "value": uri.upper()})["target.value"] == "g1"
 
 
 @pytest.mark.parametrize(
-    ("value", "expected"), [(None, NOBODY), ("a", {"a"}), (frozenset({"a", "b"}), {"a", "b"}), (NOBODY, NOBODY)]
+    ("value", "expected"),
+    [(None, EMPTY_SET), ("a", {"a"}), (frozenset({"a", "b"}), {"a", "b"}), (EMPTY_SET, EMPTY_SET)],
 )
 def test_one_value_none_or_several_become_a_set(value: Any, expected: Any) -> None:
     assert as_set(value) == expected

@@ -28,7 +28,7 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.common.kube_types.object_meta import ObjectMeta
 
-MEMBER = {
+POLICY_FIELDS = {
     ADOPTION_POLICY: "adoption",
     DELETE_POLICY: "deletion",
     ON_EXTERNAL_DELETE: "external_delete",
@@ -37,48 +37,54 @@ MEMBER = {
     SUSPEND: "suspended",
     PROTECTION: "protected",
 }
-FLAGS = {MODE: "observe", SUSPEND: "true", PROTECTION: "true"}
+"""The attribute of `Policies` for each annotation."""
+TRUE_VALUES = {MODE: "observe", SUSPEND: "true", PROTECTION: "true"}
+"""The policies that are booleans, with the value of the annotation that means true."""
 
 
-def read(here: Mapping[str, str], space: Mapping[str, str] = {}, defaults: Mapping[str, str] = {}) -> Policies:
-    return read_policies(ObjectMeta(name="thing-a", uid="uid", annotations=dict(here)), space, defaults)
+def read(
+    on_object: Mapping[str, str], on_namespace: Mapping[str, str] = {}, defaults: Mapping[str, str] = {}
+) -> Policies:
+    return read_policies(ObjectMeta(name="thing-a", uid="uid", annotations=dict(on_object)), on_namespace, defaults)
 
 
 def value_of(annotation: str, found: Policies) -> Any:
-    return getattr(found, MEMBER[annotation])
+    return getattr(found, POLICY_FIELDS[annotation])
 
 
-def parsed(annotation: str, word: str) -> Any:
-    return word == FLAGS[annotation] if annotation in FLAGS else word
+def parsed(annotation: str, value: str) -> Any:
+    return value == TRUE_VALUES[annotation] if annotation in TRUE_VALUES else value
 
 
 def test_every_policy_has_a_member() -> None:
-    assert set(MEMBER) == set(ALLOWED_VALUES)
+    assert set(POLICY_FIELDS) == set(ALLOWED_VALUES)
 
 
 @pytest.mark.parametrize("annotation", ALLOWED_VALUES)
 def test_the_object_overrides_its_namespace_and_the_defaults(annotation: str) -> None:
-    *_, bold, cautious = ALLOWED_VALUES[annotation]
-    for one, other in ((bold, cautious), (cautious, bold)):
-        for here in ({annotation: one},):
-            assert value_of(annotation, read(here, {annotation: other}, {annotation: other})) == parsed(annotation, one)
-            assert value_of(annotation, read({}, here, {annotation: other})) == parsed(annotation, one)
-            assert value_of(annotation, read({}, {}, here)) == parsed(annotation, one)
-            assert read(here).invalid == ()
-    assert value_of(annotation, read({})) == (False if annotation in FLAGS else "")
+    *_, permissive, safest = ALLOWED_VALUES[annotation]
+    for winner, loser in ((permissive, safest), (safest, permissive)):
+        for on_object in ({annotation: winner},):
+            assert value_of(annotation, read(on_object, {annotation: loser}, {annotation: loser})) == parsed(
+                annotation, winner
+            )
+            assert value_of(annotation, read({}, on_object, {annotation: loser})) == parsed(annotation, winner)
+            assert value_of(annotation, read({}, {}, on_object)) == parsed(annotation, winner)
+            assert read(on_object).invalid == ()
+    assert value_of(annotation, read({})) == (False if annotation in TRUE_VALUES else "")
 
 
 @pytest.mark.parametrize("value", ["", "Delete", "CORRECT", "recreate ", "yes", "True"])
 @pytest.mark.parametrize("annotation", ALLOWED_VALUES)
 def test_an_invalid_value_counts_as_the_safest_one_and_is_reported(annotation: str, value: str) -> None:
-    words = ALLOWED_VALUES[annotation]
-    rest = f"{annotation} has the invalid value {value!r}, so {words[-1]} applies: set {' or '.join(words)}"
-    here = read({annotation: value}, {annotation: words[0]})
-    assert value_of(annotation, here) == parsed(annotation, words[-1])
-    assert here.invalid == ((annotation, f"the annotation {rest}"),)
-    space = read({}, {annotation: value}, {annotation: words[0]})
-    assert value_of(annotation, space) == parsed(annotation, words[-1])
-    assert space.invalid == ((annotation, f"the annotation of the Namespace, {rest}"),)
+    allowed = ALLOWED_VALUES[annotation]
+    rest = f"{annotation} has the invalid value {value!r}, so {allowed[-1]} applies: set {' or '.join(allowed)}"
+    on_object = read({annotation: value}, {annotation: allowed[0]})
+    assert value_of(annotation, on_object) == parsed(annotation, allowed[-1])
+    assert on_object.invalid == ((annotation, f"the annotation {rest}"),)
+    on_namespace = read({}, {annotation: value}, {annotation: allowed[0]})
+    assert value_of(annotation, on_namespace) == parsed(annotation, allowed[-1])
+    assert on_namespace.invalid == ((annotation, f"the annotation of the Namespace, {rest}"),)
 
 
 def test_a_value_of_another_policy_is_invalid() -> None:

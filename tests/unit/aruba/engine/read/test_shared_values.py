@@ -8,13 +8,16 @@ import pytest
 
 from hooks.aruba.engine.read.validation import Violation
 from tests.support.types import Object
-from tests.unit.aruba.engine.scene import ref, scene, shown
+from tests.unit.aruba.engine.builders import active_object, object_under_test, ref
 
-PLACE = {"tenant": "t-1", "region": "ITBG-Bergamo", "projectReference": ref("shop-prod")}
+SHARED_VALUES = {"tenant": "t-1", "region": "ITBG-Bergamo", "projectReference": ref("shop-prod")}
 
 
-def others(**vpc: Any) -> list[Object]:
-    return [shown("Project", "shop-prod", tenant="t-1"), shown("VPC", "shop-net", **{**PLACE, **vpc})]
+def referenced_objects(**vpc: Any) -> list[Object]:
+    return [
+        active_object("Project", "shop-prod", tenant="t-1"),
+        active_object("VPC", "shop-net", **{**SHARED_VALUES, **vpc}),
+    ]
 
 
 MISTAKES: dict[str, tuple[Object, Object, list[Violation]]] = {
@@ -52,5 +55,5 @@ MISTAKES: dict[str, tuple[Object, Object, list[Violation]]] = {
 @pytest.mark.parametrize("mistake", MISTAKES)
 def test_each_mistake_is_reported_once(mistake: str) -> None:
     own, vpc, expected = MISTAKES[mistake]
-    subnet = scene("Subnet", spec={**PLACE, **own}, others=others(**vpc))
+    subnet = object_under_test("Subnet", spec={**SHARED_VALUES, **own}, others=referenced_objects(**vpc))
     assert subnet.context().violations == tuple(expected)

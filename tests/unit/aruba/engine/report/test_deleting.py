@@ -16,24 +16,24 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.report.reply import build_reply
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.webhook_api.replies import SyncReply
-from tests.unit.aruba.engine.scene import NOW, Scene, ago, scene
+from tests.unit.aruba.engine.builders import NOW, ObjectUnderTest, object_under_test, time_ago
 
 DOWN = Failure(Cause.TECHNICAL, "down", 503)
 
 
-def deleting_vpc(**status: Any) -> Scene:
+def deleting_vpc(**status: Any) -> ObjectUnderTest:
     """Returns a VPC whose DELETE was sent a minute ago. It has a `nextAttemptTime` if the DELETE was not accepted."""
     names = {"Active": "False", "Deleting": "True", "Ready": "False"}
-    told = [
+    conditions = [
         {"type": name, "status": value, "reason": "Synchronizing", "observedGeneration": 1}
         for name, value in names.items()
     ]
     ids = {"resourceID": "thing-id", "projectID": "shop-prod-id", "cloudState": "Active"}
-    start = {"phase": "Deleting", "phaseStartTime": ago(60), "observedGeneration": 1}
-    return scene("VPC", deleting=True, status={**ids, **start, "conditions": told, **status})
+    start = {"phase": "Deleting", "phaseStartTime": time_ago(60), "observedGeneration": 1}
+    return object_under_test("VPC", deleting=True, status={**ids, **start, "conditions": conditions, **status})
 
 
-def after_a_failed_lookup(item: Scene) -> Scene:
+def after_a_failed_lookup(item: ObjectUnderTest) -> ObjectUnderTest:
     """Returns the object with the status that a pass with a failed lookup writes."""
     observation = Observation(ResourceState.UNREACHABLE, None, DOWN)
     situation = classify_situation(item.context(), observation, Diff(), (), Dependents())
@@ -54,6 +54,6 @@ def test_an_accepted_delete_stays_accepted_after_a_failed_lookup() -> None:
 @pytest.mark.parametrize("until", [5, -5], ids=["due", "paused"])
 def test_other_deletes_do_not_become_accepted_after_a_failed_lookup(until: float) -> None:
     """Otherwise the operator would accept the next 404 without a check, although the cloud rejected the DELETE."""
-    item = deleting_vpc(nextAttemptTime=ago(until))
+    item = deleting_vpc(nextAttemptTime=time_ago(until))
     assert not is_deletion_accepted(item.context())
     assert not is_deletion_accepted(after_a_failed_lookup(item).context())

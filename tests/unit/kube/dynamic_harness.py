@@ -11,21 +11,21 @@ from hooks.kube.dynamic import DynamicClient
 from tests.support.time import LoopClock
 
 
-class World:
-    """`seen` are the calls of `objects`: verb, resource, status and seconds."""
+class DynamicClientHarness:
+    """A `DynamicClient` (`objects`). `observed` has the verb, resource, status and seconds of each of its calls."""
 
     def __init__(self):
         self.clock = LoopClock()
         self.api = KubernetesApi(self.clock, seeded_random(1))
-        self.seen = []
+        self.observed = []
         self._scripted = []
         self.client = AsyncClient(transport=Loopback({"kube": self.api.app}), base_url="http://kube")
         scripted = AsyncClient(transport=Loopback({"kube": self._serve}), base_url="http://kube")
-        self.objects = DynamicClient(scripted, self.clock, "maker", lambda *call: self.seen.append(call))
+        self.objects = DynamicClient(scripted, self.clock, "maker", lambda *call: self.observed.append(call))
 
-    def script(self, *answers):
+    def script(self, *responses):
         """Sets the responses to the next calls of `objects`; the API answers later ones."""
-        self._scripted = list(answers)
+        self._scripted = list(responses)
 
     async def _serve(self, scope, receive, send):
         app = self._scripted.pop(0) if self._scripted else self.api.app

@@ -43,53 +43,53 @@ def ref(name: str) -> Object:
     return {"name": name, "namespace": "default"}
 
 
-def ago(seconds: float) -> str:
+def time_ago(seconds: float) -> str:
     return format_time(NOW - timedelta(seconds=seconds))
 
 
-def shown(kind: str, name: str, **spec: Any) -> Object:
+def active_object(kind: str, name: str, **spec: Any) -> Object:
     """Returns an Active object. Its resource has the ID `<name>-id` in the project prj-a and the VPC net-a."""
     status = {"phase": "Active", "resourceID": f"{name}-id", "projectID": "prj-a-id", "vpcID": "net-a-id"}
     meta = {"name": name, "namespace": "default", "uid": f"{name}-uid"}
     return {"kind": kind, "metadata": meta, "spec": spec, "status": status}
 
 
-def absent(kind: str, name: str) -> Object:
+def absent_object(kind: str, name: str) -> Object:
     """Returns the placeholder for an object that does not exist."""
     return {"kind": kind, "metadata": {"name": name, "namespace": "default"}, "absent": True}
 
 
-def unready(kind: str, name: str) -> Object:
+def unready_object(kind: str, name: str) -> Object:
     """Returns an object that has no resource yet."""
-    return shown(kind, name) | {"status": {"phase": "Creating"}}
+    return active_object(kind, name) | {"status": {"phase": "Creating"}}
 
 
 @dataclass
-class Scene:
-    """An object with its references. `others` replace generated ones. `noted` are annotations without their prefix."""
+class ObjectUnderTest:
+    """An object with its references. `others` replace generated references. `annotations` have no prefix."""
 
     kind: Kind
     spec: Object
     status: Object | None = None
     others: list[Object] = field(default_factory=list)
-    noted: dict[str, str] = field(default_factory=dict)
+    annotations: dict[str, str] = field(default_factory=dict)
     name: str = "thing-a"
     deleting: bool = False
 
     @property
     def parent(self) -> Parent:
         meta: Object = {"name": self.name, "namespace": "default", "uid": UID, "generation": 1, "resourceVersion": "1"}
-        meta["annotations"] = {PREFIX + key.replace("_", "-"): value for key, value in self.noted.items()}
+        meta["annotations"] = {PREFIX + key.replace("_", "-"): value for key, value in self.annotations.items()}
         if self.deleting:
-            meta["deletionTimestamp"] = ago(30)
-        whole = {"apiVersion": "arubacloud.com/v1alpha1", "kind": str(self.kind), "metadata": meta}
-        return Parent.model_validate(whole | {"spec": self.spec, "status": self.status})
+            meta["deletionTimestamp"] = time_ago(30)
+        head = {"apiVersion": "arubacloud.com/v1alpha1", "kind": str(self.kind), "metadata": meta}
+        return Parent.model_validate(head | {"spec": self.spec, "status": self.status})
 
     @property
     def related(self) -> dict[str, dict[str, Object]]:
         found = [
-            shown(f.to.kind, one.name)
-            for f, one in named_references(self.kind, self.spec, "default")
+            active_object(f.to.kind, reference.name)
+            for f, reference in named_references(self.kind, self.spec, "default")
             if f.to is not None
         ]
         groups: dict[str, dict[str, Object]] = {}
@@ -116,48 +116,48 @@ class Scene:
 
     def assessment(self, situation: Situation | None = None) -> Assessment:
         """Returns the state of a pass that has not checked the cloud yet."""
-        seen: dict[str, Any] = {"observation": Observation(ResourceState.NOT_CHECKED), "diff": Diff()}
-        seen |= {"all_violations": (), "dependents": Dependents(), "situation": situation, "decided_step": Step.WAIT}
-        return Assessment(**vars(self.context()), **seen)
+        fields: dict[str, Any] = {"observation": Observation(ResourceState.NOT_CHECKED), "diff": Diff()}
+        fields |= {"all_violations": (), "dependents": Dependents(), "situation": situation, "decided_step": Step.WAIT}
+        return Assessment(**vars(self.context()), **fields)
 
 
-def scene(kind: str, **more: Any) -> Scene:
+def object_under_test(kind: str, **more: Any) -> ObjectUnderTest:
     """Returns an object of this kind with the spec of its sample. `spec` replaces fields; None removes one."""
     found = CATALOG[kind]
     spec = dict(found.sample) | more.pop("spec", {})
-    return Scene(found, {name: value for name, value in spec.items() if value is not None}, **more)
+    return ObjectUnderTest(found, {name: value for name, value in spec.items() if value is not None}, **more)
 
 
-def live(properties: Object | None = None, *, state: str = "Active", **metadata: Any) -> Live:
+def cloud_resource(properties: Object | None = None, *, state: str = "Active", **metadata: Any) -> Live:
     meta = {"id": "thing-id", "name": "thing-a", "tags": []} | metadata
     return Live({"metadata": meta, "status": {"state": state}, "properties": properties or {}})
 
 
-def linked(*uris: str, **more: Any) -> Live:
+def linked_resource(*uris: str, **more: Any) -> Live:
     """Returns a resource with these links."""
-    return live({"linkedResources": [{"uri": uri} for uri in uris]}, **more)
+    return cloud_resource({"linkedResources": [{"uri": uri} for uri in uris]}, **more)
 
 
 @dataclass
 class FakeCloud:
-    """Returns a prepared result for each path, and records the calls in `asked`."""
+    """Returns a prepared result for each path. `calls` has the type, path, accepted age and `proof` of each read."""
 
     items: dict[str, Live | Failure | None] = field(default_factory=dict)
     listings: dict[str, list[Live] | Failure] = field(default_factory=dict)
-    surroundings: ProjectVisibility | Failure = ProjectVisibility.PROJECT_EXISTS
-    asked: list[tuple[str, str, timedelta, bool]] = field(default_factory=list)
+    visibility: ProjectVisibility | Failure = ProjectVisibility.PROJECT_EXISTS
+    calls: list[tuple[str, str, timedelta, bool]] = field(default_factory=list)
 
     async def get_resource(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Reading | Failure:
-        self.asked.append(("item", f"{path}/{resource_id}", NOW - since, proof))
+        self.calls.append(("item", f"{path}/{resource_id}", NOW - since, proof))
         found = self.items[f"{path}/{resource_id}"]
         return found if isinstance(found, Failure) else Reading(found, NOW)
 
     async def list_resources(
         self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
     ) -> Listing | Failure:
-        self.asked.append(("listing", path, NOW - since, proof))
+        self.calls.append(("listing", path, NOW - since, proof))
         found = self.listings[path]
         return found if isinstance(found, Failure) else Listing(tuple(found), True, NOW)
 
@@ -167,11 +167,11 @@ class FakeCloud:
     async def project_visibility(
         self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
     ) -> ProjectVisibility | Failure:
-        self.asked.append(("around", f"{path}/{resource_id}", NOW - since, True))
-        return self.surroundings
+        self.calls.append(("visibility", f"{path}/{resource_id}", NOW - since, True))
+        return self.visibility
 
 
-class Still:
+class FrozenClock:
     """A clock that always shows the same time."""
 
     def now(self) -> datetime:
@@ -182,4 +182,4 @@ class Still:
 
 
 def ports(cloud: FakeCloud) -> Ports:
-    return Ports(cloud, None, Still())  # type: ignore[arg-type]
+    return Ports(cloud, None, FrozenClock())  # type: ignore[arg-type]

@@ -9,21 +9,21 @@ from tests.support.impossible_values import CASES, CATALOG, changed_sample
 RULES = warning_rules(CATALOG)
 
 
-def stored(kind, change):
+def stored_object(kind, change):
     item = changed_sample(kind, change)
     return item | {"spec": CATALOG[kind].spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)}
 
 
 def test_each_impossible_value_is_named_and_no_other():
-    said = set()
+    warned_texts = set()
     for kind, change, field in CASES:
-        item = stored(kind, change)
+        item = stored_object(kind, change)
         texts = list(admission_warnings(RULES, item, None))
         assert any(f"spec.{field}" in text for text in texts) if field else not texts, (kind, change, texts)
         spec = CATALOG[kind].spec.model_validate(item["spec"])
         assert field or not any(check.test(spec) for check in CATALOG[kind].checks), change
-        said |= {text.partition(": ")[2] for text in texts}
-    untried = {rule["text"] for rule in RULES} - said
+        warned_texts |= {text.partition(": ")[2] for text in texts}
+    untried = {rule["text"] for rule in RULES} - warned_texts
     assert all("needs the name of an object" in text or "more than once" in text for text in untried), untried
 
 
@@ -34,12 +34,15 @@ def test_each_kind_with_checks_has_warnings():
 
 def test_the_name_of_an_object_is_free_if_the_spec_names_the_resource():
     for kind, warned in (("DBaaS", True), ("DBaaSDatabase", False)):
-        assert bool(list(admission_warnings(RULES, stored(kind, {}) | {"metadata": {"name": "db"}}, None))) == warned
+        assert (
+            bool(list(admission_warnings(RULES, stored_object(kind, {}) | {"metadata": {"name": "db"}}, None)))
+            == warned
+        )
 
 
 def test_only_the_write_that_makes_it_wrong_is_warned_and_no_adoption():
-    right, wrong = stored("BlockStorage", {}), stored("BlockStorage", {"bootable": True})
+    right, wrong = stored_object("BlockStorage", {}), stored_object("BlockStorage", {"bootable": True})
     assert list(admission_warnings(RULES, wrong, right))
-    assert not list(admission_warnings(RULES, stored("BlockStorage", {"bootable": True, "sizeGB": 99}), wrong))
+    assert not list(admission_warnings(RULES, stored_object("BlockStorage", {"bootable": True, "sizeGB": 99}), wrong))
     wrong["metadata"]["annotations"] = {RESOURCE_ID: "1"}
     assert not list(admission_warnings(RULES, wrong, None))

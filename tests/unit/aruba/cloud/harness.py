@@ -23,8 +23,8 @@ from hooks.common.http import AsyncClient
 from hooks.fakes.loopback import Loopback
 from tests.support.time import LoopClock
 
-P1 = "/projects/p1"
-VPCS = f"{P1}/providers/Aruba.Network/vpcs"
+PROJECT_PATH = "/projects/p1"
+VPCS = f"{PROJECT_PATH}/providers/Aruba.Network/vpcs"
 PROBLEM = {"content-type": "application/problem+json"}
 HTML = {"content-type": "text/html; charset=utf-8"}
 NOT_FOUND = {"title": "Not Found", "status": 404, "traceId": "00-4bf9-00f0-00"}
@@ -32,7 +32,7 @@ CREATE = Call("POST", VPCS, {"metadata": {"name": "main"}})
 
 
 @dataclass
-class Asked:
+class ReceivedRequest:
     """A request that the fake server received."""
 
     method: str
@@ -42,7 +42,7 @@ class Asked:
     body: bytes
 
     @property
-    def bearer(self) -> str:
+    def bearer_token(self) -> str:
         return self.headers.get("authorization", "").removeprefix("Bearer ")
 
 
@@ -63,23 +63,23 @@ class Reply:
         return b"" if self.body is None else json.dumps(self.body).encode()
 
 
-Handler = Callable[[Asked], Reply]
+Handler = Callable[[ReceivedRequest], Reply]
 
 
-class App:
-    """An ASGI app that calls `handler`, which a test may replace, and records the requests in `asked`."""
+class ScriptedServer:
+    """An ASGI app that calls `handler`, which a test may replace, and records the `requests`."""
 
     def __init__(self, handler: Handler) -> None:
         self.handler = handler
-        self.asked: list[Asked] = []
+        self.requests: list[ReceivedRequest] = []
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         body = (await receive())["body"]
         query = {name: values[0] for name, values in parse_qs(scope["query_string"].decode()).items()}
         headers = {name.decode(): value.decode() for name, value in scope["headers"]}
-        asked = Asked(scope["method"], scope["path"], query, headers, body)
-        self.asked.append(asked)
-        reply = self.handler(asked)
+        request = ReceivedRequest(scope["method"], scope["path"], query, headers, body)
+        self.requests.append(request)
+        reply = self.handler(request)
         await asyncio.sleep(reply.delay)
         if reply.cut == "head":
             raise ConnectionResetError
@@ -91,10 +91,10 @@ class App:
         await send({"type": "http.response.body", "body": reply.content})
 
     def count(self, method: str = "", path: str = "") -> int:
-        return sum(method in ("", item.method) and path in ("", item.path) for item in self.asked)
+        return sum(method in ("", item.method) and path in ("", item.path) for item in self.requests)
 
 
-class Keycloak:
+class FakeKeycloak:
     """Issues `token-1`, `token-2`, … to known clients, which authenticate by form fields or HTTP Basic."""
 
     def __init__(self) -> None:
@@ -103,62 +103,64 @@ class Keycloak:
         self.expires_in: Any = 3600
         self.delay = 0.0
         self.override: Reply | None = None
-        self.owner: dict[str, str] = {}
-        self.tried: Counter[str] = Counter()
+        self.client_by_token: dict[str, str] = {}
+        self.attempts: Counter[str] = Counter()
 
-    def __call__(self, asked: Asked) -> Reply:
+    def __call__(self, request: ReceivedRequest) -> Reply:
         if self.override is not None:
             return self.override
-        way, client, secret = _client(asked)
-        self.tried[way] += 1
-        if way not in self.accepts or self.clients.get(client) != secret:
+        method, client, secret = _client(request)
+        self.attempts[method] += 1
+        if method not in self.accepts or self.clients.get(client) != secret:
             text = f"Invalid client or Invalid client credentials {secret}"
             return Reply(401, {"error": "invalid_client", "error_description": text}, delay=self.delay)
-        token = f"token-{len(self.owner) + 1}"
-        self.owner[token] = client
+        token = f"token-{len(self.client_by_token) + 1}"
+        self.client_by_token[token] = client
         body = {"access_token": token, "token_type": "Bearer"}
-        told = {} if self.expires_in is None else {"expires_in": self.expires_in}
-        return Reply(200, body | told, delay=self.delay)
+        fields = {} if self.expires_in is None else {"expires_in": self.expires_in}
+        return Reply(200, body | fields, delay=self.delay)
 
 
-def _client(asked: Asked) -> tuple[str, str, str]:
-    header = asked.headers.get("authorization", "")
+def _client(request: ReceivedRequest) -> tuple[str, str, str]:
+    header = request.headers.get("authorization", "")
     if header.startswith("Basic "):
         client, _, secret = base64.b64decode(header[6:]).decode().partition(":")
         return "basic", unquote_plus(client), unquote_plus(secret)
-    form = {name: values[0] for name, values in parse_qs(asked.body.decode()).items()}
+    form = {name: values[0] for name, values in parse_qs(request.body.decode()).items()}
     return "body", form.get("client_id", ""), form.get("client_secret", "")
 
 
-class Jumpy(LoopClock):
-    """A clock whose `now` is shifted by `off`. Its monotonic time is not."""
+class ShiftableClock(LoopClock):
+    """A clock whose `now` is shifted by `offset`. Its monotonic time is not."""
 
-    off = timedelta()
+    offset = timedelta()
 
     def now(self) -> datetime:
-        return super().now() + self.off
+        return super().now() + self.offset
 
 
-class World:
-    """Both fake servers, the network, and a `Cloud` that uses them."""
+class CloudHarness:
+    """A `CloudClient` (`cloud`) with a scripted API (`api`) and token endpoint (`login`) on an in-memory network."""
 
-    def __init__(self, handler: Handler | None = None, *, rate: float = 1000.0, page: int = 100, flight: int = 50):
-        self.clock = Jumpy()
-        self.api = App(handler or (lambda asked: Reply(200, {})))
-        self.keycloak = Keycloak()
-        self.login = App(self.keycloak)
+    def __init__(
+        self, handler: Handler | None = None, *, rate: float = 1000.0, page: int = 100, max_in_flight: int = 50
+    ):
+        self.clock = ShiftableClock()
+        self.api = ScriptedServer(handler or (lambda request: Reply(200, {})))
+        self.keycloak = FakeKeycloak()
+        self.login = ScriptedServer(self.keycloak)
         self.net = Loopback({"cloud": self.api, "login": self.login})
         self.http = AsyncClient(transport=self.net)
-        self.pair = ("id-1", "secret-1")
+        self.credentials = ("id-1", "secret-1")
         self.observed: list[tuple[str, str, int, float]] = []
-        self.limits = ClientLimits(rate, flight, page)
-        self.cloud = self.made(StaticCredentials(lambda: self.pair))
+        self.limits = ClientLimits(rate, max_in_flight, page)
+        self.cloud = self.new_client(StaticCredentials(lambda: self.credentials))
 
     def origin(self) -> CloudUrls:
         return CloudUrls("http://cloud/", "http://login/token")
 
-    def made(self, credentials: Any) -> CloudClient:
-        seen = self.observed
+    def new_client(self, credentials: Any) -> CloudClient:
+        observed = self.observed
         return CloudClient(
             self.origin,
             credentials,
@@ -166,29 +168,33 @@ class World:
             self.clock,
             seeded_random(1),
             self.limits,
-            observe=lambda *told: seen.append(told),
+            observe=lambda *fields: observed.append(fields),
         )
 
     def deadline(self, seconds: float = 8.0) -> Deadline:
         return Deadline(self.clock.monotonic() + seconds)
 
     def ago(self, seconds: float = 0.0) -> datetime:
+        """Returns an earlier time. As `since`, it is the oldest read that a caller accepts from the cache."""
         return self.clock.now() - timedelta(seconds=seconds)
 
     async def send(self, call: Call = CREATE, seconds: float = 8.0, leave_within: float | None = None) -> Any:
+        """Sends a write. `seconds` is its deadline, and it must not be sent later than `leave_within` seconds."""
         leave_by = None if leave_within is None else self.clock.monotonic() + leave_within
         return await self.cloud.write("t", call, self.deadline(seconds), leave_by)
 
-    async def listing(self, since: datetime, *, proof: bool = False, path: str = VPCS, seconds: float = 8.0) -> Any:
+    async def list(self, since: datetime, *, proof: bool = False, path: str = VPCS, seconds: float = 8.0) -> Any:
+        """Lists a collection. With `proof`, the listing must be good enough to prove that a resource is absent."""
         found = await self.cloud.list_resources("t", path, since, self.deadline(seconds), proof=proof)
         return found if isinstance(found, Failure) else found._replace(account="")
 
-    async def item(self, name: str, since: datetime, *, proof: bool = False, path: str = VPCS) -> Any:
+    async def get(self, name: str, since: datetime, *, proof: bool = False, path: str = VPCS) -> Any:
+        """Reads one resource. With `proof`, it is read by its ID, since a listing may miss it."""
         found = await self.cloud.get_resource("t", path, name, since, self.deadline(), proof=proof)
         return found if isinstance(found, Failure) else found._replace(account="")
 
 
-class ByTenant:
+class CredentialsByTenant:
     """A source with one credential for each tenant."""
 
     def __init__(self, pairs: dict[str, tuple[str, str]]) -> None:
@@ -198,21 +204,21 @@ class ByTenant:
         return Credential(*self.pairs[tenant])
 
 
-def row(name: str, **more: Any) -> dict[str, Any]:
+def resource_json(name: str, **more: Any) -> dict[str, Any]:
     return {"metadata": {"id": name, "name": f"name-{name}"}, "status": {"state": "Active"}, **more}
 
 
-def shelf(ids: list[str], **more: Any) -> Handler:
+def vpc_collection(ids: list[str], **more: Any) -> Handler:
     """Returns the handler for a collection of VPCs with correct pages, and for its project."""
 
-    def answer(asked: Asked) -> Reply:
-        if asked.path == VPCS:
-            start, size = int(asked.query["offset"]), int(asked.query["limit"])
-            page = [row(name) for name in ids[start : start + size]]
+    def response(request: ReceivedRequest) -> Reply:
+        if request.path == VPCS:
+            start, size = int(request.query["offset"]), int(request.query["limit"])
+            page = [resource_json(name) for name in ids[start : start + size]]
             return Reply(200, {"total": len(ids), "values": page, **more})
-        name = asked.path.rsplit("/", 1)[-1]
-        if name in ids or asked.path == P1:
-            return Reply(200, row(name))
+        name = request.path.rsplit("/", 1)[-1]
+        if name in ids or request.path == PROJECT_PATH:
+            return Reply(200, resource_json(name))
         return Reply(404, NOT_FOUND, PROBLEM)
 
-    return answer
+    return response
