@@ -37,8 +37,9 @@ pytestmark = pytest.mark.real_time
 OK = b"HTTP/1.1 200 OK\r\n"
 PLAIN = OK + b"Content-Length: 2\r\n\r\n{}"
 ZIPPED = gzip.compress(b"{}")
-BOMB = OK + b"Content-Encoding: gzip\r\n\r\n" + gzip.compress(b" " * 10_000) + b"<close>"
+GZIP_BOMB = OK + b"Content-Encoding: gzip\r\n\r\n" + gzip.compress(b" " * 10_000) + b"<close>"
 CLOSE = b"<close>"
+"""In a scripted response, this makes the server close the connection."""
 
 
 @asynccontextmanager
@@ -46,7 +47,7 @@ async def answering(
     *responses: bytes, largest: float = inf, tls: ssl.SSLContext | None = None, encoding: str = "gzip"
 ) -> AsyncIterator[tuple[AsyncClient, asyncio.Queue[int]]]:
     """Yields a client, and the client's port of each request that arrives."""
-    left, ports = list(responses), asyncio.Queue[int]()
+    remaining, ports = list(responses), asyncio.Queue[int]()
 
     async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with closing(writer), suppress(asyncio.IncompleteReadError, OSError):
@@ -54,7 +55,7 @@ async def answering(
             while not ends:
                 await reader.readuntil(b"\r\n\r\n")
                 ports.put_nowait(writer.get_extra_info("peername")[1])
-                response, ends, _ = left.pop(0).partition(CLOSE)
+                response, ends, _ = remaining.pop(0).partition(CLOSE)
                 writer.write(response)
 
     async with await asyncio.start_server(serve, "127.0.0.1", ssl=tls) as server:
@@ -108,7 +109,7 @@ async def test_a_header_cannot_add_another_and_a_closed_port_is_an_error() -> No
             await client.get("/")
 
 
-@pytest.mark.parametrize("response", [BOMB, OK + b"\r\n" + b" " * 1000 + CLOSE], ids=["gzip", "long"])
+@pytest.mark.parametrize("response", [GZIP_BOMB, OK + b"\r\n" + b" " * 1000 + CLOSE], ids=["gzip", "long"])
 async def test_a_response_that_could_fill_the_memory_is_refused(response: bytes) -> None:
     async with answering(response, PLAIN, largest=500) as (client, _):
         with pytest.raises(ReadError):
@@ -177,11 +178,11 @@ def test_the_cloud_needs_a_trusted_certificate_for_its_name(
         async with answering(PLAIN, tls=tls) as (client, _):
             return await create_at(f"https://localhost:{client.base_url.port}")
 
-    answer = uvloop.run(create())  # the event loop of `serve`
+    result = uvloop.run(create())  # the event loop of `serve`
     if trusted and name == "localhost":
-        assert answer.body == b"{}"
+        assert result.body == b"{}"
     else:
-        assert (("another name" if trusted else "not signed by a trusted CA") in answer.text, answer.sent) == (
+        assert (("another name" if trusted else "not signed by a trusted CA") in result.text, result.sent) == (
             True,
             False,
         )

@@ -7,7 +7,7 @@ from base64 import b64encode
 import pytest
 
 from hooks.aruba.model.annotations import SUSPEND
-from tests.behaviour.databases.test_connection import MERGE, until_value, values
+from tests.behaviour.databases.test_connection import until_value, values
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
 from tests.support.console import last_call_number
@@ -25,6 +25,7 @@ from tests.support.databases import (
     valid_password,
 )
 from tests.support.system import System, running_system
+from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 SECRETS = "/api/v1/namespaces/default/secrets"
@@ -128,13 +129,15 @@ async def adopted(system: System, *, with_secret: bool = True) -> None:
 
 
 async def touch(system: System, **metadata: dict[str, str]) -> None:
-    answer = await system.kube.patch(f"{SECRETS}/password", json={"metadata": metadata}, headers=MERGE)
+    answer = await system.kube.patch(f"{SECRETS}/password", json={"metadata": metadata}, headers=MERGE_PATCH_HEADERS)
     assert answer.is_success, answer.text
     await system.clock.sleep(45)
 
 
 async def set_status(system: System, **status: str | None) -> None:
-    answer = await system.kube.patch(f"{system.path(dbaas_user())}/shop/status", json={"status": status}, headers=MERGE)
+    answer = await system.kube.patch(
+        f"{system.path(dbaas_user())}/shop/status", json={"status": status}, headers=MERGE_PATCH_HEADERS
+    )
     assert answer.is_success, answer.text
 
 

@@ -54,8 +54,8 @@ def test_forms(secret: str, quoted: str) -> None:
 def test_no_cut_leaves_a_part(place: int) -> None:
     assert filtered(one_line(f"is {LONG_SECRET} ok", place + 4), LONG_SECRET) == "is (hidden)…"
     message = f"{'#' * (450 - place)}{LONG_SECRET}{'#' * 500}{LONG_SECRET}{'#' * (450 - place)}"
-    said = filtered(to_failure(Response(422, json={"message": message})).text, LONG_SECRET)
-    assert said.replace("#", "").endswith(": (hidden) ... (hidden)")
+    redacted = filtered(to_failure(Response(422, json={"message": message})).text, LONG_SECRET)
+    assert redacted.replace("#", "").endswith(": (hidden) ... (hidden)")
 
 
 def test_ordinary_values_leave_a_message_readable() -> None:

@@ -1,3 +1,5 @@
+"""How the webhooks connect to Kubernetes: with a kubeconfig, or with the ServiceAccount of their Pod."""
+
 from __future__ import annotations
 
 import base64
@@ -12,14 +14,14 @@ from hooks.kube.connection import BearerToken
 from hooks.kube.kubeconfig import read_kubeconfig
 
 
-def write(folder, cluster=None, user=None, **whole):
+def write_kubeconfig(folder, cluster=None, user=None, **fields):
     cluster = {"server": "http://127.0.0.1:6443/", **(cluster or {})}
     content = {
         "current-context": "here",
         "contexts": [{"name": "other", "context": {}}, {"name": "here", "context": {"cluster": "c", "user": "u"}}],
         "clusters": [{"name": "c", "cluster": cluster}],
         "users": [{"name": "u", "user": user or {"token": "t-1"}}],
-        **whole,
+        **fields,
     }
     file = folder / "config"
     file.write_text(yaml.safe_dump(content))
@@ -33,25 +35,25 @@ async def authorization(client, httpx2_mock):
 
 
 async def test_server_and_token_come_from_the_kubeconfig(tmp_path, httpx2_mock):
-    client = connect(write(tmp_path), "test")
+    client = connect(write_kubeconfig(tmp_path), "test")
     assert str(client.base_url) == "http://127.0.0.1:6443"
     assert await authorization(client, httpx2_mock) == "Bearer t-1"
 
 
 async def test_without_a_user_there_is_no_authorization_header(tmp_path, httpx2_mock):
     contexts = [{"name": "here", "context": {"cluster": "c"}}]
-    assert await authorization(connect(write(tmp_path, contexts=contexts), "test"), httpx2_mock) is None
+    assert await authorization(connect(write_kubeconfig(tmp_path, contexts=contexts), "test"), httpx2_mock) is None
 
 
 def test_paths_are_relative_to_the_file_and_inline_data_has_priority(tmp_path):
     (tmp_path / "ca.pem").write_text("from the file")
     (tmp_path / "me.pem").write_text("cert")
     user = {"client-certificate": "me.pem", "client-key-data": base64.b64encode(b"key").decode(), "tokenFile": "tok"}
-    access = read_kubeconfig(write(tmp_path, {"certificate-authority": "ca.pem"}, user))
+    access = read_kubeconfig(write_kubeconfig(tmp_path, {"certificate-authority": "ca.pem"}, user))
     assert (access.authority, access.certificate, access.key) == ("from the file", b"cert", b"key")
     assert access.token == tmp_path / "tok"
     both = {"certificate-authority": "ca.pem", "certificate-authority-data": base64.b64encode(b"inline").decode()}
-    assert read_kubeconfig(write(tmp_path, both)).authority == "inline"
+    assert read_kubeconfig(write_kubeconfig(tmp_path, both)).authority == "inline"
 
 
 def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_path):
@@ -66,7 +68,7 @@ def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_p
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "message"),
     [
         ({"user": {"exec": {"command": "aws"}}}, "'exec' is not supported"),
         ({"user": {"auth-provider": {"name": "gcp"}}}, "'auth-provider' is not supported"),
@@ -80,9 +82,9 @@ def test_a_token_file_is_read_again_after_a_change_and_kept_if_it_vanishes(tmp_p
         ({"clusters": []}, "clusters has no entry named 'c'"),
     ],
 )
-def test_an_unsupported_kubeconfig_is_rejected_with_its_path(tmp_path, change, said):
-    file = write(tmp_path, **change)
-    with pytest.raises(KubeconfigError, match=said) as refused:
+def test_an_unsupported_kubeconfig_is_rejected_with_its_path(tmp_path, change, message):
+    file = write_kubeconfig(tmp_path, **change)
+    with pytest.raises(KubeconfigError, match=message) as refused:
         connect(file, "test")
     assert str(file) in str(refused.value)
 
@@ -97,11 +99,11 @@ def test_a_file_that_is_not_a_kubeconfig_is_rejected(tmp_path, text):
 def test_invalid_certificates_are_rejected(tmp_path):
     bad = {"server": "https://127.0.0.1", "certificate-authority-data": base64.b64encode(b"hello").decode()}
     with pytest.raises(KubeconfigError, match="the certificates for https"):
-        connect(write(tmp_path, bad), "test")
+        connect(write_kubeconfig(tmp_path, bad), "test")
 
 
 def test_outside_a_cluster_a_kubeconfig_is_required(tmp_path, monkeypatch):
-    monkeypatch.setenv("KUBECONFIG", str(write(tmp_path)))
+    monkeypatch.setenv("KUBECONFIG", str(write_kubeconfig(tmp_path)))
     with pytest.raises(KubeconfigError, match="pass --kubeconfig"):
         connect(None, "test", {})
     with pytest.raises(KubeconfigError, match="no service account at"):

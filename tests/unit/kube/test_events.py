@@ -1,3 +1,5 @@
+"""The client writes Events in the background, counts equal ones, and limits their queue."""
+
 from __future__ import annotations
 
 import asyncio
@@ -10,7 +12,7 @@ from tests.unit.kube.server import PATH, KubeClientHarness, vpc
 EVENTS = "/api/v1/namespaces/team-blue/events"
 
 
-def _kept(harness):
+def _stored_events(harness):
     return [raw for path, raw in harness.api.objects.items() if path.startswith(EVENTS)]
 
 
@@ -18,7 +20,7 @@ async def test_an_event_names_the_object_and_its_source():
     harness = KubeClientHarness()
     harness.kube.record_event(vpc(), "VPC", True, "ChangeRefused", "spec.cidr\ncannot\x1b change")
     await harness.kube.drain(harness.deadline())
-    (event,) = _kept(harness)
+    (event,) = _stored_events(harness)
     assert event["involvedObject"] == {
         "apiVersion": "arubacloud.com/v1alpha1",
         "kind": "VPC",
@@ -55,7 +57,7 @@ async def test_an_equal_event_within_ten_minutes_is_sent_once():
     harness.kube.record_event(vpc(uid="u-2"), "VPC", False, "Created", "x")
     harness.kube.record_event(vpc(), "VPC", False, "Created", "y")
     await harness.kube.drain(harness.deadline())
-    assert len(harness.api.requests) == len(_kept(harness)) == 3
+    assert len(harness.api.requests) == len(_stored_events(harness)) == 3
 
 
 async def test_later_equal_events_and_those_of_other_replicas_are_counted():
@@ -68,7 +70,7 @@ async def test_later_equal_events_and_those_of_other_replicas_are_counted():
     await asyncio.sleep(700)
     harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
     await harness.kube.drain(harness.deadline())
-    (event,) = _kept(harness)
+    (event,) = _stored_events(harness)
     assert event["count"] == 3
     assert (event["firstTimestamp"], event["lastTimestamp"]) == ("2026-07-01T08:00:00Z", "2026-07-01T08:12:10Z")
 
@@ -79,7 +81,7 @@ async def test_an_event_that_was_not_accepted_can_be_sent_again():
     for _ in range(2):
         harness.kube.record_event(vpc(), "VPC", False, "Created", "x")
         await asyncio.sleep(1)
-    assert len(_kept(harness)) == 1
+    assert len(_stored_events(harness)) == 1
 
 
 async def test_a_full_queue_drops_the_oldest_events():
@@ -87,7 +89,7 @@ async def test_a_full_queue_drops_the_oldest_events():
     for n in range(1500):
         harness.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
     await harness.kube.drain(harness.deadline(60))
-    kept = {event["message"] for event in _kept(harness)}
+    kept = {event["message"] for event in _stored_events(harness)}
     assert len(kept) == 1000
     assert "message 1499" in kept
     assert "message 499" not in kept
@@ -101,7 +103,7 @@ async def test_a_flood_in_one_namespace_neither_drops_nor_delays_the_events_of_a
             harness.kube.record_event(vpc(), "VPC", False, "Created", f"message {n}")
     await harness.kube.drain(harness.deadline(60))
     first = [raw["message"] for raw in list(harness.api.objects.values())[:10] if raw["kind"] == "Event"]
-    assert [event["message"] for event in _kept(harness)] == ["message 0", "message 1400"]
+    assert [event["message"] for event in _stored_events(harness)] == ["message 0", "message 1400"]
     assert "message 1400" in first
 
 
@@ -118,7 +120,7 @@ async def test_long_messages_and_names_are_shortened():
     harness = KubeClientHarness()
     harness.kube.record_event(vpc(name="n" * 229 + "." + "n" * 23), "VPC", False, "Created", "m" * 5000)
     await harness.kube.drain(harness.deadline())
-    (event,) = _kept(harness)
+    (event,) = _stored_events(harness)
     assert len(event["message"]) == 1024
     assert len(event["metadata"]["name"]) <= 253
     assert ".." not in event["metadata"]["name"]

@@ -22,8 +22,8 @@ pytestmark = pytest.mark.real_time
 
 @pytest.mark.parametrize("encoding", ["gzip", "identity"])
 async def test_large_objects_are_read_in_small_pages_and_only_their_summaries_stay(encoding):
-    ballast = "x" * (MAX_PAGE_BYTES // SMALL_PAGE)
-    items = [{"metadata": {"name": str(n)}, "spec": ballast if 100 <= n < 120 else ""} for n in range(250)]
+    padding = "x" * (MAX_PAGE_BYTES // SMALL_PAGE)
+    items = [{"metadata": {"name": str(n)}, "spec": padding if 100 <= n < 120 else ""} for n in range(250)]
     limits = []
 
     async def api(scope, receive, send):

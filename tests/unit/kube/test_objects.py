@@ -11,29 +11,29 @@ from hooks.kube import dynamic as client
 from hooks.kube.dynamic import ABSENT_VERSION
 from tests.unit.kube.dynamic_harness import DynamicClientHarness
 
-MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", True)
-ACCOUNTS = ApiResource("", "v1", "ServiceAccount", "serviceaccounts", True)
-SPACES = ApiResource("", "v1", "Namespace", "namespaces", False)
+CONFIG_MAPS = ApiResource("", "v1", "ConfigMap", "configmaps", True)
+SERVICE_ACCOUNTS = ApiResource("", "v1", "ServiceAccount", "serviceaccounts", True)
+NAMESPACES = ApiResource("", "v1", "Namespace", "namespaces", False)
 LEASES = ApiResource("coordination.k8s.io", "v1", "Lease", "leases", True)
 TOYS = ApiResource("toys.example.com", "v1", "Toy", "toys", True)
 
 
-def config(name="one", data=None, **metadata):
+def config_map(name="one", data=None, **metadata):
     meta = {"name": name, "namespace": "default", **metadata}
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": data or {"a": "1"}}
 
 
-def renewed(obj, version):
+def with_version(obj, version):
     return {**obj, "metadata": {**obj["metadata"], "resourceVersion": version}}
 
 
 class TestReading:
     async def test_an_object_is_read_or_is_not_there(self):
         harness = DynamicClientHarness()
-        made = await harness.objects.create(MAPS, config(), harness.deadline())
-        assert await harness.objects.get(MAPS, "default", "one", harness.deadline()) == made
-        assert await harness.objects.get(MAPS, "default", "two", harness.deadline()) is None
-        assert (await harness.objects.get(SPACES, "", "default", harness.deadline()))["kind"] == "Namespace"
+        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
+        assert await harness.objects.get(CONFIG_MAPS, "default", "two", harness.deadline()) is None
+        assert (await harness.objects.get(NAMESPACES, "", "default", harness.deadline()))["kind"] == "Namespace"
 
     async def test_a_kind_that_is_not_served_proves_no_absence(self):
         harness = DynamicClientHarness()
@@ -46,68 +46,76 @@ class TestReading:
         harness = DynamicClientHarness()
         monkeypatch.setattr(client, "PAGE", 2)
         for number in range(5):
-            await harness.objects.create(MAPS, config(f"c{number}", labels={"side": "left"}), harness.deadline())
-        await harness.objects.create(MAPS, config("other"), harness.deadline())
+            await harness.objects.create(
+                CONFIG_MAPS, config_map(f"c{number}", labels={"side": "left"}), harness.deadline()
+            )
+        await harness.objects.create(CONFIG_MAPS, config_map("other"), harness.deadline())
         harness.observed.clear()
-        found = await harness.objects.list(MAPS, harness.deadline(), selector="side=left", namespace="default")
+        found = await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=left", namespace="default")
         assert [item["metadata"]["name"] for item in found] == ["c0", "c1", "c2", "c3", "c4"]
         assert {(item["apiVersion"], item["kind"]) for item in found} == {("v1", "ConfigMap")}
         assert len(harness.observed) == 3
-        assert len(await harness.objects.list(MAPS, harness.deadline(), limit=1)) == 1
+        assert len(await harness.objects.list(CONFIG_MAPS, harness.deadline(), limit=1)) == 1
         assert len(harness.observed) == 4
 
     async def test_lists_of_metadata_have_the_real_kind_and_no_data(self):
         harness = DynamicClientHarness()
-        await harness.objects.create(MAPS, config(labels={"side": "left"}), harness.deadline())
-        (item,) = await harness.objects.list(MAPS, harness.deadline(), metadata_only=True)
+        await harness.objects.create(CONFIG_MAPS, config_map(labels={"side": "left"}), harness.deadline())
+        (item,) = await harness.objects.list(CONFIG_MAPS, harness.deadline(), metadata_only=True)
         assert (item["apiVersion"], item["kind"], item["metadata"]["name"]) == ("v1", "ConfigMap", "one")
         assert "data" not in item
-        assert await harness.objects.list(MAPS, harness.deadline(), selector="side=right", metadata_only=True) == []
+        assert (
+            await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=right", metadata_only=True) == []
+        )
 
     async def test_a_failed_page_fails_the_list(self):
         harness = DynamicClientHarness()
         harness.script(JSONResponse({"items": [], "metadata": {"continue": "x"}}), JSONResponse({}, 410))
-        failure = await harness.objects.list(MAPS, harness.deadline())
+        failure = await harness.objects.list(CONFIG_MAPS, harness.deadline())
         assert "410" in failure.text
         assert not failure.permanent
 
     @pytest.mark.parametrize(("namespace", "name"), [("default", ""), ("default", ".."), ("..", "one")])
     async def test_a_name_cannot_lead_to_another_path(self, namespace, name):
         harness = DynamicClientHarness()
-        assert (await harness.objects.get(MAPS, namespace, name, harness.deadline())).permanent
+        assert (await harness.objects.get(CONFIG_MAPS, namespace, name, harness.deadline())).permanent
         assert harness.observed == []
 
     async def test_names_are_quoted(self):
         harness = DynamicClientHarness()
-        await harness.objects.create(MAPS, config(), harness.deadline())
-        assert await harness.objects.get(MAPS, "default", "one?x", harness.deadline()) is None
+        await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one?x", harness.deadline()) is None
 
 
 class TestApply:
     async def test_creates_only_if_absent(self):
         harness = DynamicClientHarness()
-        made = await harness.objects.apply(MAPS, config(resourceVersion=ABSENT_VERSION), harness.deadline())
-        assert made["metadata"]["managedFields"][0]["manager"] == "maker"
+        created = await harness.objects.apply(
+            CONFIG_MAPS, config_map(resourceVersion=ABSENT_VERSION), harness.deadline()
+        )
+        assert created["metadata"]["managedFields"][0]["manager"] == "maker"
         again = await harness.objects.apply(
-            MAPS, config(data={"a": "2"}, resourceVersion=ABSENT_VERSION), harness.deadline()
+            CONFIG_MAPS, config_map(data={"a": "2"}, resourceVersion=ABSENT_VERSION), harness.deadline()
         )
         assert isinstance(again, Stale)
-        assert await harness.objects.get(MAPS, "default", "one", harness.deadline()) == made
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
 
     async def test_takes_fields_over_but_only_from_the_version_that_was_read(self):
         harness = DynamicClientHarness()
-        made = (await harness.client.post("/api/v1/namespaces/default/configmaps", json=config())).json()
-        version = made["metadata"]["resourceVersion"]
+        created = (await harness.client.post("/api/v1/namespaces/default/configmaps", json=config_map())).json()
+        version = created["metadata"]["resourceVersion"]
         changed = await harness.objects.apply(
-            MAPS, config(data={"a": "2"}, resourceVersion=version), harness.deadline()
+            CONFIG_MAPS, config_map(data={"a": "2"}, resourceVersion=version), harness.deadline()
         )
         assert changed["data"] == {"a": "2"}
-        stale = await harness.objects.apply(MAPS, config(data={"a": "3"}, resourceVersion=version), harness.deadline())
+        stale = await harness.objects.apply(
+            CONFIG_MAPS, config_map(data={"a": "3"}, resourceVersion=version), harness.deadline()
+        )
         assert "has been modified" in stale.text
 
     async def test_fields_that_the_schema_lacks_are_refused_for_good(self):
         harness = DynamicClientHarness()
-        failure = await harness.objects.apply(MAPS, {**config(), "spec": {}}, harness.deadline())
+        failure = await harness.objects.apply(CONFIG_MAPS, {**config_map(), "spec": {}}, harness.deadline())
         assert ".spec: field not declared in schema" in failure.text
         assert failure.permanent
 
@@ -115,30 +123,32 @@ class TestApply:
         harness = DynamicClientHarness()
         text = "failed to convert new object (default/one; /v1, Kind=Secret) to proper version: illegal base64 data"
         harness.script(JSONResponse({"kind": "Status", "message": text}, 500))
-        assert (await harness.objects.apply(MAPS, config(), harness.deadline())).permanent
+        assert (await harness.objects.apply(CONFIG_MAPS, config_map(), harness.deadline())).permanent
 
     async def test_the_reason_after_a_long_value_is_kept(self):
         harness = DynamicClientHarness()
         text = f"spec.template: Invalid value: {{{'x' * 5000}}}: field is immutable"
         harness.script(JSONResponse({"kind": "Status", "message": text}, 422))
-        failure = await harness.objects.apply(MAPS, config(), harness.deadline())
+        failure = await harness.objects.apply(CONFIG_MAPS, config_map(), harness.deadline())
         assert "spec.template: Invalid value" in failure.text
         assert failure.text.endswith("field is immutable")
 
     async def test_a_missing_namespace_is_a_failure_that_can_pass(self):
         harness = DynamicClientHarness()
         for write in (harness.objects.apply, harness.objects.create):
-            failure = await write(MAPS, config(namespace="nowhere"), harness.deadline())
+            failure = await write(CONFIG_MAPS, config_map(namespace="nowhere"), harness.deadline())
             assert 'namespaces "nowhere" not found' in failure.text
             assert not failure.permanent
 
     async def test_a_namespace_that_is_being_deleted_is_a_failure_that_can_pass(self):
         harness = DynamicClientHarness()
-        space = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "old"}}
-        made = await harness.objects.create(SPACES, space, harness.deadline())
-        await harness.objects.create(MAPS, config(namespace="old", finalizers=["example.com/hold"]), harness.deadline())
-        await harness.objects.delete(SPACES, made, harness.deadline())
-        failure = await harness.objects.apply(MAPS, config("two", namespace="old"), harness.deadline())
+        namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "old"}}
+        created = await harness.objects.create(NAMESPACES, namespace, harness.deadline())
+        await harness.objects.create(
+            CONFIG_MAPS, config_map(namespace="old", finalizers=["example.com/hold"]), harness.deadline()
+        )
+        await harness.objects.delete(NAMESPACES, created, harness.deadline())
+        failure = await harness.objects.apply(CONFIG_MAPS, config_map("two", namespace="old"), harness.deadline())
         assert "because it is being terminated" in failure.text
         assert not failure.permanent
 
@@ -146,91 +156,98 @@ class TestApply:
 class TestOtherWrites:
     async def test_create_never_changes_what_exists(self):
         harness = DynamicClientHarness()
-        await harness.objects.create(MAPS, config(), harness.deadline())
-        assert "already exists" in (await harness.objects.create(MAPS, config(), harness.deadline())).text
+        await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        assert "already exists" in (await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())).text
 
     async def test_an_invalid_object_is_refused_for_good(self):
         harness = DynamicClientHarness()
-        failure = await harness.objects.create(MAPS, config("Not A Name"), harness.deadline())
+        failure = await harness.objects.create(CONFIG_MAPS, config_map("Not A Name"), harness.deadline())
         assert isinstance(failure, KubeFailure)
         assert failure.permanent
 
     async def test_replace_removes_what_is_not_given(self):
         harness = DynamicClientHarness()
-        made = await harness.objects.create(MAPS, config(data={"a": "1", "b": "2"}), harness.deadline())
-        replaced = await harness.objects.replace(MAPS, {**made, "data": {"b": "3"}}, harness.deadline())
+        created = await harness.objects.create(CONFIG_MAPS, config_map(data={"a": "1", "b": "2"}), harness.deadline())
+        replaced = await harness.objects.replace(CONFIG_MAPS, {**created, "data": {"b": "3"}}, harness.deadline())
         assert replaced["data"] == {"b": "3"}
-        assert isinstance(await harness.objects.replace(MAPS, made, harness.deadline()), Stale)
+        assert isinstance(await harness.objects.replace(CONFIG_MAPS, created, harness.deadline()), Stale)
 
     async def test_a_merge_patch_can_name_the_version_that_was_read(self):
         harness = DynamicClientHarness()
-        made = await harness.objects.create(MAPS, config(), harness.deadline())
-        change = {"metadata": {"resourceVersion": made["metadata"]["resourceVersion"]}, "data": {"b": "2"}}
-        assert (await harness.objects.patch(MAPS, made, change, harness.deadline()))["data"] == {"a": "1", "b": "2"}
-        assert isinstance(await harness.objects.patch(MAPS, made, change, harness.deadline()), Stale)
+        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        change = {"metadata": {"resourceVersion": created["metadata"]["resourceVersion"]}, "data": {"b": "2"}}
+        assert (await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()))["data"] == {
+            "a": "1",
+            "b": "2",
+        }
+        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()), Stale)
         other = {"metadata": {"uid": "another"}}
-        assert isinstance(await harness.objects.patch(MAPS, made, other, harness.deadline()), Stale)
+        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, other, harness.deadline()), Stale)
 
     async def test_a_json_patch_can_test_the_version_that_was_read(self):
         harness = DynamicClientHarness()
-        made = await harness.objects.create(MAPS, config(), harness.deadline())
-        test = {"op": "test", "path": "/metadata/resourceVersion", "value": made["metadata"]["resourceVersion"]}
+        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        test = {"op": "test", "path": "/metadata/resourceVersion", "value": created["metadata"]["resourceVersion"]}
         change = [test, {"op": "replace", "path": "/data/a", "value": "2"}]
-        assert (await harness.objects.patch(MAPS, made, change, harness.deadline()))["data"] == {"a": "2"}
-        assert isinstance(await harness.objects.patch(MAPS, made, change, harness.deadline()), Stale)
+        assert (await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()))["data"] == {"a": "2"}
+        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, change, harness.deadline()), Stale)
 
     async def test_an_object_that_is_gone_cannot_be_changed(self):
         harness = DynamicClientHarness()
-        made = await harness.objects.create(MAPS, config(), harness.deadline())
-        assert await harness.objects.delete(MAPS, made, harness.deadline()) is None
-        assert isinstance(await harness.objects.replace(MAPS, made, harness.deadline()), Stale)
-        assert isinstance(await harness.objects.patch(MAPS, made, {"data": None}, harness.deadline()), Stale)
+        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        assert await harness.objects.delete(CONFIG_MAPS, created, harness.deadline()) is None
+        assert isinstance(await harness.objects.replace(CONFIG_MAPS, created, harness.deadline()), Stale)
+        assert isinstance(await harness.objects.patch(CONFIG_MAPS, created, {"data": None}, harness.deadline()), Stale)
 
 
 class TestDelete:
     async def test_only_the_object_that_was_read(self):
         harness = DynamicClientHarness()
-        made = await harness.objects.create(MAPS, config(), harness.deadline())
-        version = made["metadata"]["resourceVersion"]
-        changed = await harness.objects.patch(MAPS, made, {"data": {"b": "2"}}, harness.deadline())
-        assert "ResourceVersion" in (await harness.objects.delete(MAPS, made, harness.deadline())).text
-        assert isinstance(await harness.objects.delete(MAPS, renewed(changed, version), harness.deadline()), Stale)
+        created = await harness.objects.create(CONFIG_MAPS, config_map(), harness.deadline())
+        version = created["metadata"]["resourceVersion"]
+        changed = await harness.objects.patch(CONFIG_MAPS, created, {"data": {"b": "2"}}, harness.deadline())
+        assert "ResourceVersion" in (await harness.objects.delete(CONFIG_MAPS, created, harness.deadline())).text
+        assert isinstance(
+            await harness.objects.delete(CONFIG_MAPS, with_version(changed, version), harness.deadline()), Stale
+        )
         other = {**changed, "metadata": {**changed["metadata"], "uid": "another"}}
-        assert "UID" in (await harness.objects.delete(MAPS, other, harness.deadline())).text
-        assert await harness.objects.delete(MAPS, changed, harness.deadline()) is None
-        assert await harness.objects.delete(MAPS, changed, harness.deadline()) is None
-        assert await harness.objects.get(MAPS, "default", "one", harness.deadline()) is None
+        assert "UID" in (await harness.objects.delete(CONFIG_MAPS, other, harness.deadline())).text
+        assert await harness.objects.delete(CONFIG_MAPS, changed, harness.deadline()) is None
+        assert await harness.objects.delete(CONFIG_MAPS, changed, harness.deadline()) is None
+        assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) is None
 
     async def test_an_object_with_finalizers_is_returned_and_one_that_is_gone_is_not(self):
         harness = DynamicClientHarness()
-        made = await harness.objects.create(MAPS, config(finalizers=["example.com/hold"]), harness.deadline())
-        assert (await harness.objects.delete(MAPS, made, harness.deadline()))["metadata"]["deletionTimestamp"]
+        created = await harness.objects.create(
+            CONFIG_MAPS, config_map(finalizers=["example.com/hold"]), harness.deadline()
+        )
+        assert (await harness.objects.delete(CONFIG_MAPS, created, harness.deadline()))["metadata"]["deletionTimestamp"]
         account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "one", "namespace": "default"}}
-        made = await harness.objects.create(ACCOUNTS, account, harness.deadline())
-        assert await harness.objects.delete(ACCOUNTS, made, harness.deadline()) is None
-        made = await harness.objects.create(ACCOUNTS, account, harness.deadline())
+        created = await harness.objects.create(SERVICE_ACCOUNTS, account, harness.deadline())
+        assert await harness.objects.delete(SERVICE_ACCOUNTS, created, harness.deadline()) is None
+        created = await harness.objects.create(SERVICE_ACCOUNTS, account, harness.deadline())
         path = "/api/v1/namespaces/default/serviceaccounts/one"
         assert (await harness.client.delete(path)).json()["kind"] == "ServiceAccount"
 
     async def test_a_protected_object_is_refused_for_good(self):
         harness = DynamicClientHarness()
-        space = await harness.objects.get(SPACES, "", "default", harness.deadline())
-        assert (await harness.objects.delete(SPACES, space, harness.deadline())).permanent
+        namespace = await harness.objects.get(NAMESPACES, "", "default", harness.deadline())
+        assert (await harness.objects.delete(NAMESPACES, namespace, harness.deadline())).permanent
 
 
 async def test_named_groups_have_their_own_path():
     harness = DynamicClientHarness()
     lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "a", "namespace": "default"}}
-    made = await harness.objects.apply(LEASES, lease, harness.deadline())
-    assert made["metadata"]["uid"]
+    created = await harness.objects.apply(LEASES, lease, harness.deadline())
+    assert created["metadata"]["uid"]
 
 
 async def test_a_server_that_does_not_answer_in_time_is_a_failure():
     harness = DynamicClientHarness()
     for call in (
-        harness.objects.get(MAPS, "default", "one", harness.deadline(0)),
-        harness.objects.list(MAPS, harness.deadline(0)),
-        harness.objects.apply(MAPS, config(), harness.deadline(0)),
-        harness.objects.delete(MAPS, config(uid="u", resourceVersion="2"), harness.deadline(0)),
+        harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline(0)),
+        harness.objects.list(CONFIG_MAPS, harness.deadline(0)),
+        harness.objects.apply(CONFIG_MAPS, config_map(), harness.deadline(0)),
+        harness.objects.delete(CONFIG_MAPS, config_map(uid="u", resourceVersion="2"), harness.deadline(0)),
     ):
         assert "no time was left" in (await call).text

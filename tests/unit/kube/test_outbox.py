@@ -7,7 +7,7 @@ import asyncio
 from hooks.kube.send_queue import MAX_IN_FLIGHT, MAX_QUEUED, SendQueue
 
 
-def slow(length: int) -> tuple[SendQueue[int], list[int]]:
+def slow_queue(length: int) -> tuple[SendQueue[int], list[int]]:
     sent: list[int] = []
 
     async def send(message: int) -> None:
@@ -18,7 +18,7 @@ def slow(length: int) -> tuple[SendQueue[int], list[int]]:
 
 
 async def test_a_sender_with_many_messages_loses_only_its_own_and_lets_others_pass() -> None:
-    outbox, sent = slow(3)
+    outbox, sent = slow_queue(3)
     assert [outbox.put(number, "loud") for number in range(5)] == [True, True, True, False, False]
     assert outbox.put(9, "quiet")
     await outbox.drain(60)
@@ -27,7 +27,7 @@ async def test_a_sender_with_many_messages_loses_only_its_own_and_lets_others_pa
 
 
 async def test_memory_and_connections_are_limited_for_all_senders_together() -> None:
-    outbox, sent = slow(MAX_QUEUED)
+    outbox, sent = slow_queue(MAX_QUEUED)
     for rounds in (1, 2):
         assert sum(outbox.put(number, str(number % 10)) for number in range(MAX_QUEUED + 50)) == MAX_QUEUED
         await outbox.drain(0.5)

@@ -29,7 +29,7 @@ def manifest(name):
     return {"apiVersion": "arubacloud.com/v1alpha1", "kind": "VPC", "metadata": {"name": name}, "spec": spec}
 
 
-async def _world():
+async def _start_api():
     clock = LoopClock()
     api = KubernetesApi(clock, seeded_random(1))
     client = AsyncClient(transport=Loopback({"kube": api.app}), base_url="http://kube")
@@ -48,56 +48,60 @@ async def _world():
 async def _create(client, name, **metadata):
     body = manifest(name)
     body["metadata"] |= metadata
-    answer = await client.post(VPCS, json=body)
-    assert answer.status_code == 201, answer.text
-    return answer.json()
+    result = await client.post(VPCS, json=body)
+    assert result.status_code == 201, result.text
+    return result.json()
 
 
 async def test_patch_get_list_and_delete():
-    kube, client, soon = await _world()
-    made = await _create(client, "net-a", labels={"side": "left"})
+    kube, client, deadline = await _start_api()
+    created = await _create(client, "net-a", labels={"side": "left"})
     await _create(client, "net-b", labels={"side": "right"})
-    meta = made["metadata"]
+    meta = created["metadata"]
     target = FencedObject("vpcs", "team-blue", "net-a", meta["uid"], meta["resourceVersion"])
-    patched = await kube.patch_metadata(target, {"arubacloud.com/x": "1"}, {}, soon)
+    patched = await kube.patch_metadata(target, {"arubacloud.com/x": "1"}, {}, deadline)
     assert isinstance(patched, Patched)
     assert patched.raw["metadata"]["annotations"] == {"arubacloud.com/x": "1"}
-    again = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {}, soon)
+    again = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {}, deadline)
     assert isinstance(again, Stale)
-    assert await kube.get_object("vpcs", "team-blue", "net-a", soon) == patched.raw
-    assert await kube.get_object("vpcs", "team-blue", "net-z", soon) is None
-    found = await kube.list_objects("vpcs", "side=left", soon)
+    assert await kube.get_object("vpcs", "team-blue", "net-a", deadline) == patched.raw
+    assert await kube.get_object("vpcs", "team-blue", "net-z", deadline) is None
+    found = await kube.list_objects("vpcs", "side=left", deadline)
     assert [item["metadata"]["name"] for item in found] == ["net-a"]
-    assert isinstance(await kube.delete("vpcs", "team-blue", "net-a", "another", soon), Stale)
-    assert await kube.delete("vpcs", "team-blue", "net-a", meta["uid"], soon) is None
-    assert await kube.get_object("vpcs", "team-blue", "net-a", soon) is None
+    assert isinstance(await kube.delete("vpcs", "team-blue", "net-a", "another", deadline), Stale)
+    assert await kube.delete("vpcs", "team-blue", "net-a", meta["uid"], deadline) is None
+    assert await kube.get_object("vpcs", "team-blue", "net-a", deadline) is None
 
 
 async def test_a_patch_with_another_uid_is_stale_even_with_the_right_version():
-    kube, client, soon = await _world()
+    kube, client, deadline = await _start_api()
     meta = (await _create(client, "net-a"))["metadata"]
     target = FencedObject("vpcs", "team-blue", "net-a", "another", meta["resourceVersion"])
-    answer = await kube.patch_metadata(target, {"a": "1"}, {}, soon)
-    assert isinstance(answer, Stale)
+    result = await kube.patch_metadata(target, {"a": "1"}, {}, deadline)
+    assert isinstance(result, Stale)
 
 
 async def test_a_kind_that_is_not_served_is_a_failure_and_proves_no_absence():
-    kube, _, soon = await _world()
-    assert isinstance(await kube.get_object("subnets", "team-blue", "net-a", soon), KubeFailure)
+    kube, _, deadline = await _start_api()
+    assert isinstance(await kube.get_object("subnets", "team-blue", "net-a", deadline), KubeFailure)
 
 
 async def test_equal_events_are_counted():
-    kube, client, _ = await _world()
-    made = await _create(client, "net-a")
-    kube.record_event(made, "VPC", False, "Created", "VPC 123 was created")
+    kube, client, _ = await _start_api()
+    created = await _create(client, "net-a")
+    kube.record_event(created, "VPC", False, "Created", "VPC 123 was created")
     await asyncio.sleep(700)
-    kube.record_event(made, "VPC", False, "Created", "VPC 123 was created")
+    kube.record_event(created, "VPC", False, "Created", "VPC 123 was created")
     await kube.drain(Deadline(kube.monotonic() + 10))
     (event,) = (await client.get("/api/v1/namespaces/team-blue/events")).json()["items"]
-    assert (event["reason"], event["count"], event["involvedObject"]["uid"]) == ("Created", 2, made["metadata"]["uid"])
+    assert (event["reason"], event["count"], event["involvedObject"]["uid"]) == (
+        "Created",
+        2,
+        created["metadata"]["uid"],
+    )
 
 
-def _requests(client, answer_after=0.0):
+def _record_requests(client, answer_after=0.0):
     """Returns the list of all later requests, and delays their responses."""
     urls = []
 
@@ -110,54 +114,56 @@ def _requests(client, answer_after=0.0):
 
 
 async def test_readers_share_a_request_but_never_one_that_was_already_sent():
-    kube, client, soon = await _world()
-    urls = _requests(client, answer_after=2)
-    early = asyncio.gather(*(kube.get_shared("vpcs", "team-blue", "net-a", soon) for _ in range(5)))
+    kube, client, deadline = await _start_api()
+    urls = _record_requests(client, answer_after=2)
+    early = asyncio.gather(*(kube.get_shared("vpcs", "team-blue", "net-a", deadline) for _ in range(5)))
     await asyncio.sleep(1)
     assert len(urls) == 1
-    made = await _create(client, "net-a")
-    del made["metadata"]["managedFields"]
-    assert await kube.get_shared("vpcs", "team-blue", "net-a", soon) == made
+    created = await _create(client, "net-a")
+    del created["metadata"]["managedFields"]
+    assert await kube.get_shared("vpcs", "team-blue", "net-a", deadline) == created
     assert await early == [None] * 5
 
 
 @pytest.mark.parametrize(("others", "requests"), [(1, 2), (2 * OBJECTS_PER_REQUEST, 5)])
 async def test_selectors_share_one_list_only_while_the_kind_is_small(others, requests):
-    kube, client, soon = await _world()
+    kube, client, deadline = await _start_api()
     for number in range(others):
         await _create(client, f"a-{number}")
     for side in ("left", "right"):
         await _create(client, side, labels={"side": side})
-    urls = _requests(client)
+    urls = _record_requests(client)
     for _ in range(2):
-        found = await kube.gather(kube.list_objects("vpcs", by, soon) for by in ("side=left", "side in (left,right)"))
+        found = await kube.gather(
+            kube.list_objects("vpcs", by, deadline) for by in ("side=left", "side in (left,right)")
+        )
         assert [[item["metadata"]["name"] for item in items] for items in found] == [["left"], ["left", "right"]]
     assert len(urls) == requests
 
 
 async def test_a_namespace_is_read_again_unless_the_caller_names_the_known_version():
-    kube, client, soon = await _world()
-    version = (await kube.get_namespace("team-blue", soon))["metadata"]["resourceVersion"]
-    urls = _requests(client)
-    await kube.get_namespace("team-blue", soon, version)
+    kube, client, deadline = await _start_api()
+    version = (await kube.get_namespace("team-blue", deadline))["metadata"]["resourceVersion"]
+    urls = _record_requests(client)
+    await kube.get_namespace("team-blue", deadline, version)
     assert urls == []
-    await kube.get_namespace("team-blue", soon, "another")
-    await kube.get_namespace("team-blue", soon)
+    await kube.get_namespace("team-blue", deadline, "another")
+    await kube.get_namespace("team-blue", deadline)
     assert len(urls) == 2
 
 
 async def test_readers_gather_behind_a_running_request():
-    kube, client, soon = await _world()
-    urls = _requests(client, answer_after=2)
+    kube, client, deadline = await _start_api()
+    urls = _record_requests(client, answer_after=2)
 
     async def read(after):
         await asyncio.sleep(after)
-        await kube.get_shared("vpcs", "team-blue", "net-a", soon)
+        await kube.get_shared("vpcs", "team-blue", "net-a", deadline)
 
     await asyncio.gather(*map(read, (0, 0.1, 0.2, 0.3, 1)))
     assert len(urls) == 3
 
 
 async def test_only_the_true_object_is_patched():
-    _, client, _ = await _world()
+    _, client, _ = await _start_api()
     await check_conditional_patch(client, LoopClock())

@@ -11,24 +11,24 @@ import pytest
 from hooks.server import ServerLimits, streaming_json
 from hooks.server.body import SMALL_BODY
 from hooks.server.memory import MemoryBudget
-from tests.unit.server.test_calls import BAD
-from tests.unit.server.world import API, World, call, vpc
+from tests.unit.server.harness import API, WebhookHarness, hook_call, vpc
+from tests.unit.server.test_calls import INVALID_BODIES
 
 SUBNETS = f"Subnet.{API}"
-OURS = {"arubacloud.com/mode": "observe"}
-NAMESPACE = {"Namespace.v1": {"team-blue": {"metadata": {"annotations": OURS}}}}
+OWN_ANNOTATIONS = {"arubacloud.com/mode": "observe"}
+NAMESPACE = {"Namespace.v1": {"team-blue": {"metadata": {"annotations": OWN_ANNOTATIONS}}}}
 both_parsers = pytest.mark.parametrize("padding", [0, SMALL_BODY])
 
 
-def text(body, padding=0):
+def encode(body, padding=0):
     return json.dumps(body).encode() + b" " * padding
 
 
-def family(count, annotations):
+def related_subnets(count, annotations):
     return {SUBNETS: {f"a/s-{n}": {"metadata": {"annotations": annotations}} for n in range(count)}}
 
 
-class Rounds:
+class LoopIterations:
     """Counts the rounds of the event loop."""
 
     def __enter__(self):
@@ -46,36 +46,44 @@ class Rounds:
 
 @both_parsers
 async def test_related_objects_lose_only_what_no_pass_reads(padding):
-    world = World()
-    metadata = {"annotations": {"a": "b", **OURS}, "labels": {"a": "b", **OURS}, "managedFields": [{}]}
+    harness = WebhookHarness()
+    metadata = {
+        "annotations": {"a": "b", **OWN_ANNOTATIONS},
+        "labels": {"a": "b", **OWN_ANNOTATIONS},
+        "managedFields": [{}],
+    }
     parent = vpc(metadata=vpc()["metadata"] | metadata)
     related = {"Secret.v1": {"a/b": {"metadata": metadata, "data": {"k": "v"}}}, SUBNETS: {}}
-    await world.post("sync", text(call(parent, related=related), padding))
-    seen = world.engine.calls[0][1]
-    kept = {"metadata": {"annotations": OURS, "labels": OURS}, "data": {"k": "v"}}
-    assert seen.related == {"Secret.v1": {"a/b": kept}, SUBNETS: {}}
-    assert seen.parent.metadata.annotations == metadata["annotations"]
+    await harness.post("sync", encode(hook_call(parent, related=related), padding))
+    received = harness.engine.calls[0][1]
+    kept = {"metadata": {"annotations": OWN_ANNOTATIONS, "labels": OWN_ANNOTATIONS}, "data": {"k": "v"}}
+    assert received.related == {"Secret.v1": {"a/b": kept}, SUBNETS: {}}
+    assert received.parent.metadata.annotations == metadata["annotations"]
 
 
 async def test_a_large_body_takes_less_memory_than_its_size_and_lets_others_run():
-    world = World()
-    body = text(call(related=family(400, {f"k{n}": "v" * 60 for n in range(200)})))
+    harness = WebhookHarness()
+    body = encode(hook_call(related=related_subnets(400, {f"k{n}": "v" * 60 for n in range(200)})))
     tracemalloc.start()
     try:
-        with Rounds() as rounds:
-            assert (await world.post("sync", body)).status_code == 200
+        with LoopIterations() as rounds:
+            assert (await harness.post("sync", body)).status_code == 200
         assert tracemalloc.get_traced_memory()[1] < len(body)
     finally:
         tracemalloc.stop()
-    with Rounds() as usual:
-        await world.post("sync")
+    with LoopIterations() as usual:
+        await harness.post("sync")
     assert rounds.count - usual.count >= len(body) // (3 * streaming_json.CHUNK_SIZE)
 
 
 @pytest.mark.parametrize("step", [1, 2, 3, 7])
 async def test_a_body_may_be_cut_anywhere(step, monkeypatch):
     monkeypatch.setattr(streaming_json, "CHUNK_SIZE", step)
-    body = {"n": -1.25e30, **call(vpc(spec={'é"}': "😀\\"}), related=family(2, OURS) | NAMESPACE), "last": 123}
+    body = {
+        "n": -1.25e30,
+        **hook_call(vpc(spec={'é"}': "😀\\"}), related=related_subnets(2, OWN_ANNOTATIONS) | NAMESPACE),
+        "last": 123,
+    }
     data = json.dumps(body, ensure_ascii=False, indent=1).encode()
 
     async def parts():
@@ -86,45 +94,50 @@ async def test_a_body_may_be_cut_anywhere(step, monkeypatch):
 
 
 async def test_large_invalid_calls_get_a_400():
-    world, valid = World(), text(call())
-    broken = (valid + b"x", valid[:-1] + b",}", text(call(related={"\ud800": {}})), text(call(related={"a": 7})))
-    for body in (*BAD.values(), *broken):
-        assert (await world.post("finalize", body + b" " * SMALL_BODY)).status_code == 400, body[:300]
+    harness, valid = WebhookHarness(), encode(hook_call())
+    broken = (
+        valid + b"x",
+        valid[:-1] + b",}",
+        encode(hook_call(related={"\ud800": {}})),
+        encode(hook_call(related={"a": 7})),
+    )
+    for body in (*INVALID_BODIES.values(), *broken):
+        assert (await harness.post("finalize", body + b" " * SMALL_BODY)).status_code == 400, body[:300]
 
 
 async def test_an_endless_object_gets_a_400_in_finalize_too():
-    assert (await World().post("finalize", call(vpc(spec={"x": "y" * 5 * 2**20})))).status_code == 400
+    assert (await WebhookHarness().post("finalize", hook_call(vpc(spec={"x": "y" * 5 * 2**20})))).status_code == 400
 
 
 async def test_the_body_limit_does_not_stop_a_deletion():
-    world, related = World(ServerLimits(body=2000)), family(5000, OURS)
-    assert (await world.post("finalize", call(related=related))).status_code == 200
-    assert world.engine.calls[0][1].related == related
+    harness, related = WebhookHarness(ServerLimits(body=2000)), related_subnets(5000, OWN_ANNOTATIONS)
+    assert (await harness.post("finalize", hook_call(related=related))).status_code == 200
+    assert harness.engine.calls[0][1].related == related
 
 
 @pytest.mark.parametrize("namespace_first", [True, False])
 async def test_finalize_continues_with_only_the_namespace_if_related_objects_do_not_fit(namespace_first):
-    world, children = World(ServerLimits(memory=2**20)), family(2000, OURS)
-    body = call(related=NAMESPACE | children if namespace_first else children | NAMESPACE, finalizing=True)
-    assert [(await world.post(hook, body)).status_code for hook in ("sync", "finalize")] == [413, 200]
-    ((_, seen, _),) = world.engine.calls
-    assert (seen.related, seen.finalizing) == ({SUBNETS: {}, **NAMESPACE}, True)
+    harness, children = WebhookHarness(ServerLimits(memory=2**20)), related_subnets(2000, OWN_ANNOTATIONS)
+    body = hook_call(related=NAMESPACE | children if namespace_first else children | NAMESPACE, finalizing=True)
+    assert [(await harness.post(hook, body)).status_code for hook in ("sync", "finalize")] == [413, 200]
+    ((_, received, _),) = harness.engine.calls
+    assert (received.related, received.finalizing) == ({SUBNETS: {}, **NAMESPACE}, True)
 
 
 @pytest.mark.parametrize(("size", "running"), [(100_000, 1), (150_000, 2)])
 async def test_passes_wait_for_memory_and_then_get_a_429_but_customize_does_neither(size, running):
-    world, go = World(ServerLimits(memory=2**20)), asyncio.Event()
-    world.engine.before = go.wait
-    bodies = [call(vpc(f"u-{n}", spec={"x": "y" * size})) for n in range(6)]
-    calls = [asyncio.ensure_future(world.post("sync", body)) for body in bodies[:4]]
+    harness, proceed = WebhookHarness(ServerLimits(memory=2**20)), asyncio.Event()
+    harness.engine.before_reply = proceed.wait
+    bodies = [hook_call(vpc(f"u-{n}", spec={"x": "y" * size})) for n in range(6)]
+    calls = [asyncio.ensure_future(harness.post("sync", body)) for body in bodies[:4]]
     await asyncio.sleep(8)
-    calls += [asyncio.ensure_future(world.post("sync", body)) for body in bodies[4:]]
-    assert len(world.engine.calls) == running
-    answers = await asyncio.gather(*(world.post("customize", body) for body in bodies))
-    assert ({answer.status_code for answer in answers}, world.clock.monotonic()) == ({200}, 8)
+    calls += [asyncio.ensure_future(harness.post("sync", body)) for body in bodies[4:]]
+    assert len(harness.engine.calls) == running
+    responses = await asyncio.gather(*(harness.post("customize", body) for body in bodies))
+    assert ({response.status_code for response in responses}, harness.clock.monotonic()) == ({200}, 8)
     await asyncio.sleep(4)
-    go.set()
-    codes = [answer.status_code for answer in await asyncio.gather(*calls)]
+    proceed.set()
+    codes = [response.status_code for response in await asyncio.gather(*calls)]
     assert codes == [200] * running + [429] * (4 - running) + [200, 200]
 
 
@@ -141,32 +154,32 @@ async def test_smaller_calls_do_not_overtake_a_large_one():
 
 
 async def test_customize_and_probes_overtake_a_wave_of_passes():
-    world = World()
-    wave = [asyncio.ensure_future(world.post("finalize", call(vpc(f"u-{n}")))) for n in range(200)]
+    harness = WebhookHarness()
+    wave = [asyncio.ensure_future(harness.post("finalize", hook_call(vpc(f"u-{n}")))) for n in range(200)]
     for _ in range(2):
-        before = len(world.engine.calls)
-        await asyncio.gather(world.post("customize"), world.client.get("/healthz"))
-        assert len(world.engine.calls) - before < 10
-    assert {answer.status_code for answer in await asyncio.gather(*wave)} == {200}
+        before = len(harness.engine.calls)
+        await asyncio.gather(harness.post("customize"), harness.client.get("/healthz"))
+        assert len(harness.engine.calls) - before < 10
+    assert {response.status_code for response in await asyncio.gather(*wave)} == {200}
 
 
-WRONG = {
-    "parent.status.conditions": call(vpc(status={"conditions": 7})),
-    "parent.status.conditions.0.type": call(vpc(status={"conditions": [{"type": []}]})),
-    "deletionTimestamp": call(vpc(metadata=vpc()["metadata"] | {"deletionTimestamp": "2026-07-01T08:00:00"})),
-    "a/b.metadata": call(related={SUBNETS: {"a/b": {}}}),
-    "a/b.metadata.annotations": call(related={SUBNETS: {"a/b": {"metadata": {"annotations": ["x"]}}}}),
-    "a/b.status.conditions.0": call(related={SUBNETS: {"a/b": {"metadata": {}, "status": {"conditions": [7]}}}}),
-    "Namespace.v1.a.metadata": call(related={"Namespace.v1": {"a": {"metadata": "x"}}}),
+WRONG_TYPES = {
+    "parent.status.conditions": hook_call(vpc(status={"conditions": 7})),
+    "parent.status.conditions.0.type": hook_call(vpc(status={"conditions": [{"type": []}]})),
+    "deletionTimestamp": hook_call(vpc(metadata=vpc()["metadata"] | {"deletionTimestamp": "2026-07-01T08:00:00"})),
+    "a/b.metadata": hook_call(related={SUBNETS: {"a/b": {}}}),
+    "a/b.metadata.annotations": hook_call(related={SUBNETS: {"a/b": {"metadata": {"annotations": ["x"]}}}}),
+    "a/b.status.conditions.0": hook_call(related={SUBNETS: {"a/b": {"metadata": {}, "status": {"conditions": [7]}}}}),
+    "Namespace.v1.a.metadata": hook_call(related={"Namespace.v1": {"a": {"metadata": "x"}}}),
 }
 
 
 @both_parsers
-@pytest.mark.parametrize("field", WRONG)
+@pytest.mark.parametrize("field", WRONG_TYPES)
 async def test_a_wrong_type_gets_a_400_that_names_the_field(field, padding):
-    answer = await World().post("sync", text(WRONG[field], padding))
-    assert answer.status_code == 400
-    assert f"{field}: " in answer.json()["error"]
+    response = await WebhookHarness().post("sync", encode(WRONG_TYPES[field], padding))
+    assert response.status_code == 400
+    assert f"{field}: " in response.json()["error"]
 
 
 @both_parsers
@@ -176,24 +189,24 @@ async def test_odd_objects_that_kubernetes_can_store_are_accepted(padding):
         SUBNETS: {"a/b": {"metadata": {"creationTimestamp": None}, "status": status}},
         "Bucket.example.com/v1": {"a/b": {"metadata": {}, "spec": 7, "status": {"conditions": "none"}}},
     }
-    body = call(vpc(status=status, spec={"tenant": ["\x00", None]}), related=related)
-    assert (await World().post("sync", text(body, padding))).status_code == 200
+    body = hook_call(vpc(status=status, spec={"tenant": ["\x00", None]}), related=related)
+    assert (await WebhookHarness().post("sync", encode(body, padding))).status_code == 200
 
 
 async def test_thousands_of_errors_are_only_counted():
-    answer = await World().post("sync", call(children=dict.fromkeys(range(2000), 7)))
-    assert "2000 values have a wrong type" in answer.json()["error"]
+    response = await WebhookHarness().post("sync", hook_call(children=dict.fromkeys(range(2000), 7)))
+    assert "2000 values have a wrong type" in response.json()["error"]
 
 
-async def test_guests_from_other_namespaces_cannot_fill_the_room_of_a_call():
-    guests = family(400, {"arubacloud.com/ballast": "x" * 10_000})[SUBNETS]
-    home = f"{vpc()['metadata']['namespace']}/own"
-    guests["a/s-399"]["status"] = {"attached": True}
-    proofs = {SUBNETS: lambda _, guest: guest.get("status") == {"attached": True}}
+async def test_objects_of_other_namespaces_cannot_use_up_the_memory_of_a_call():
+    foreign_objects = related_subnets(400, {"arubacloud.com/ballast": "x" * 10_000})[SUBNETS]
+    own_key = f"{vpc()['metadata']['namespace']}/own"
+    foreign_objects["a/s-399"]["status"] = {"attached": True}
+    proofs = {SUBNETS: lambda _, foreign: foreign.get("status") == {"attached": True}}
 
     async def parts():
-        yield text(call(related={SUBNETS: guests | {home: guests["a/s-0"]}}))
+        yield encode(hook_call(related={SUBNETS: foreign_objects | {own_key: foreign_objects["a/s-0"]}}))
 
-    seen = (await streaming_json.StreamingParser(parts(), "arubacloud.com", 2**20, False, proofs).read())["related"]
-    assert {"a/s-0", "a/s-399", home} < seen[SUBNETS].keys()
-    assert len(seen[SUBNETS]) < 30
+    received = (await streaming_json.StreamingParser(parts(), "arubacloud.com", 2**20, False, proofs).read())["related"]
+    assert {"a/s-0", "a/s-399", own_key} < received[SUBNETS].keys()
+    assert len(received[SUBNETS]) < 30

@@ -8,46 +8,55 @@ import pytest
 
 from hooks.server import TokenAuthenticator
 from hooks.server import authentication as module
-from tests.unit.server.world import World
+from tests.unit.server.harness import WebhookHarness
 
-ONE, TWO = "first-token-of-the-test", "second-token-of-the-test"
-
-
-def world(*tokens: str, trusted: bool = False) -> World:
-    return World(authorise=TokenAuthenticator(lambda: tokens, trusted))
+FIRST_TOKEN, SECOND_TOKEN = "first-token-of-the-test", "second-token-of-the-test"
 
 
-async def ask(world: World, hook: str = "sync", **headers: str):
-    return await world.post(hook, headers=headers)
+def harness_with_tokens(*tokens: str, trusted: bool = False) -> WebhookHarness:
+    return WebhookHarness(authorise=TokenAuthenticator(lambda: tokens, trusted))
+
+
+async def post_with_headers(harness: WebhookHarness, hook: str = "sync", **headers: str):
+    return await harness.post(hook, headers=headers)
 
 
 @pytest.mark.parametrize("hook", ["sync", "finalize", "customize"])
 @pytest.mark.field_case(19)
 async def test_requests_without_the_right_token_are_rejected(hook):
     """A missing, wrong or partial token and another scheme get a 401, which does not repeat the sent value."""
-    here = world(ONE)
-    for sent in ("", ONE, f"Bearer {ONE[:-1]}", f"Bearer {ONE}x", "Bearer ", f"Basic {ONE}", "Bearer wróng", "Bearer"):
-        answer = await ask(here, hook, **({"authorization": sent.encode()} if sent else {}))
-        assert answer.status_code == 401, sent
-        assert answer.headers["www-authenticate"] == "Bearer"
-        assert ONE[:8] not in answer.text
-        assert "wr" not in answer.json()["error"]
-    assert here.engine.calls == []
-    assert ONE[:8] not in here.lines.getvalue()
-    assert (await ask(here, hook, authorization=f"Bearer {ONE}")).status_code == 200
-    assert (await ask(here, hook, authorization=f"bearer {ONE} ")).status_code == 200
+    harness = harness_with_tokens(FIRST_TOKEN)
+    for sent in (
+        "",
+        FIRST_TOKEN,
+        f"Bearer {FIRST_TOKEN[:-1]}",
+        f"Bearer {FIRST_TOKEN}x",
+        "Bearer ",
+        f"Basic {FIRST_TOKEN}",
+        "Bearer wróng",
+        "Bearer",
+    ):
+        response = await post_with_headers(harness, hook, **({"authorization": sent.encode()} if sent else {}))
+        assert response.status_code == 401, sent
+        assert response.headers["www-authenticate"] == "Bearer"
+        assert FIRST_TOKEN[:8] not in response.text
+        assert "wr" not in response.json()["error"]
+    assert harness.engine.calls == []
+    assert FIRST_TOKEN[:8] not in harness.lines.getvalue()
+    assert (await post_with_headers(harness, hook, authorization=f"Bearer {FIRST_TOKEN}")).status_code == 200
+    assert (await post_with_headers(harness, hook, authorization=f"bearer {FIRST_TOKEN} ")).status_code == 200
 
 
 async def test_during_a_rotation_both_tokens_are_accepted():
-    here = world(ONE, TWO)
-    for token, status in ((ONE, 200), (TWO, 200), ("third-token-of-the-test", 401)):
-        assert (await ask(here, authorization=f"Bearer {token}")).status_code == status
+    harness = harness_with_tokens(FIRST_TOKEN, SECOND_TOKEN)
+    for token, status in ((FIRST_TOKEN, 200), (SECOND_TOKEN, 200), ("third-token-of-the-test", 401)):
+        assert (await post_with_headers(harness, authorization=f"Bearer {token}")).status_code == status
 
 
 @pytest.mark.parametrize(("trusted", "status"), [(True, 200), (False, 401)])
 async def test_without_a_configured_token_only_trusted_connections_are_accepted(trusted, status):
     """If a configured token disappears, the hooks do not become open."""
-    assert (await ask(world(trusted=trusted))).status_code == status
+    assert (await post_with_headers(harness_with_tokens(trusted=trusted))).status_code == status
 
 
 @pytest.mark.field_case(19)
@@ -55,11 +64,11 @@ async def test_every_token_is_compared_in_constant_time(monkeypatch):
     """All tokens are compared with hmac, even after a match."""
     seen = []
     monkeypatch.setattr(module, "compare_digest", lambda a, b: seen.append((a, b)) or hmac.compare_digest(a, b))
-    await ask(world(ONE, TWO), authorization=f"Bearer {ONE}")
-    assert seen == [(ONE.encode(), ONE.encode()), (ONE.encode(), TWO.encode())]
+    await post_with_headers(harness_with_tokens(FIRST_TOKEN, SECOND_TOKEN), authorization=f"Bearer {FIRST_TOKEN}")
+    assert seen == [(FIRST_TOKEN.encode(), FIRST_TOKEN.encode()), (FIRST_TOKEN.encode(), SECOND_TOKEN.encode())]
 
 
 async def test_health_and_metrics_need_no_token():
-    here = world(ONE)
+    harness = harness_with_tokens(FIRST_TOKEN)
     for path in ("/healthz", "/readyz", "/metrics"):
-        assert (await here.client.get(path)).status_code == 200
+        assert (await harness.client.get(path)).status_code == 200

@@ -1,3 +1,5 @@
+"""The hook routes: the form of their replies, the errors for invalid calls, and what they log and count."""
+
 from __future__ import annotations
 
 import json
@@ -6,68 +8,73 @@ import pytest
 
 from hooks.common.webhook_api.replies import CustomizeReply, RelatedRule, RetryLater, SyncReply
 from hooks.server import ServerLimits
-from tests.unit.server.world import API, World, call, vpc
+from tests.unit.server.harness import API, WebhookHarness, hook_call, vpc
 
 
 async def test_a_sync_reply_has_status_and_children_but_not_finalized():
-    world = World()
-    world.engine.answer = SyncReply(status={"phase": "Active", "x": 1}, resyncAfterSeconds=12.5)
-    answer = await world.post("sync")
-    assert answer.status_code == 200
-    assert answer.headers["content-type"] == "application/json"
-    assert answer.json() == {"status": {"phase": "Active", "x": 1}, "children": [], "resyncAfterSeconds": 12.5}
+    harness = WebhookHarness()
+    harness.engine.sync_reply = SyncReply(status={"phase": "Active", "x": 1}, resyncAfterSeconds=12.5)
+    response = await harness.post("sync")
+    assert response.status_code == 200
+    assert response.headers["content-type"] == "application/json"
+    assert response.json() == {"status": {"phase": "Active", "x": 1}, "children": [], "resyncAfterSeconds": 12.5}
 
 
 async def test_finalized_is_removed_from_a_sync_reply():
-    world = World()
-    world.engine.answer = world.engine.last
-    assert "finalized" not in (await world.post("sync")).json()
+    harness = WebhookHarness()
+    harness.engine.sync_reply = harness.engine.finalize_reply
+    assert "finalized" not in (await harness.post("sync")).json()
 
 
 async def test_a_finalize_reply_carries_finalized():
-    world = World()
-    answer = await world.post("finalize", call(finalizing=True))
-    assert answer.json() == {"status": {"phase": "Deleted"}, "children": [], "resyncAfterSeconds": 0, "finalized": True}
-    assert world.engine.calls[0][1].finalizing
+    harness = WebhookHarness()
+    response = await harness.post("finalize", hook_call(finalizing=True))
+    assert response.json() == {
+        "status": {"phase": "Deleted"},
+        "children": [],
+        "resyncAfterSeconds": 0,
+        "finalized": True,
+    }
+    assert harness.engine.calls[0][1].finalizing
 
 
 async def test_a_sync_reply_from_finalize_means_not_finalized():
-    world = World()
-    world.engine.last = SyncReply(status={"phase": "Deleting"}, resyncAfterSeconds=5)
-    assert (await world.post("finalize")).json()["finalized"] is False
+    harness = WebhookHarness()
+    harness.engine.finalize_reply = SyncReply(status={"phase": "Deleting"}, resyncAfterSeconds=5)
+    assert (await harness.post("finalize")).json()["finalized"] is False
 
 
 async def test_the_engine_gets_the_object_its_related_ones_and_a_deadline():
-    world = World(ServerLimits(budget=8))
+    harness = WebhookHarness(ServerLimits(budget=8))
     related = {f"Project.{API}": {"team-blue/p": {"metadata": {}}}}
-    await world.post("sync", call(vpc(status={"phase": "Creating"}), related=related))
-    hook, seen, deadline = world.engine.calls[0]
-    assert (hook, seen.parent.metadata.uid, seen.related, seen.parent.status) == (
+    await harness.post("sync", hook_call(vpc(status={"phase": "Creating"}), related=related))
+    hook, received, deadline = harness.engine.calls[0]
+    assert (hook, received.parent.metadata.uid, received.related, received.parent.status) == (
         "sync",
         "u-1",
         related,
         {"phase": "Creating"},
     )
-    assert deadline.remaining(world.clock.monotonic()) == pytest.approx(8, abs=0.1)
+    assert deadline.remaining(harness.clock.monotonic()) == pytest.approx(8, abs=0.1)
 
 
-@pytest.mark.parametrize(("asked", "header"), [(3, "3"), (0, "1"), (-4, "1"), (1.2, "2")])
-async def test_busy_becomes_a_429_with_whole_seconds_above_zero(asked, header):
-    world = World()
-    world.engine.answer = RetryLater(asked, "the mark is young")
-    answer = await world.post("sync")
-    assert (answer.status_code, answer.headers["retry-after"]) == (429, header)
-    assert answer.json()["error"] == "the mark is young"
+@pytest.mark.parametrize(("delay", "header"), [(3, "3"), (0, "1"), (-4, "1"), (1.2, "2")])
+async def test_busy_becomes_a_429_with_whole_seconds_above_zero(delay, header):
+    harness = WebhookHarness()
+    harness.engine.sync_reply = RetryLater(delay, "the mark is young")
+    response = await harness.post("sync")
+    assert (response.status_code, response.headers["retry-after"]) == (429, header)
+    assert response.json()["error"] == "the mark is young"
 
 
 async def test_related_rules_have_no_null_values():
-    world = World()
+    harness = WebhookHarness()
     rules = [
         RelatedRule(apiVersion="v1", resource="namespaces", names=["team-blue"]),
         RelatedRule(apiVersion=API, resource="vpcs", labelSelector={"matchLabels": {"a": "b"}}),
     ]
-    world.engine.rules = CustomizeReply(relatedResources=rules)
-    assert (await world.post("customize")).json() == {
+    harness.engine.rules = CustomizeReply(relatedResources=rules)
+    assert (await harness.post("customize")).json() == {
         "relatedResources": [
             {"apiVersion": "v1", "resource": "namespaces", "names": ["team-blue"]},
             {"apiVersion": API, "resource": "vpcs", "labelSelector": {"matchLabels": {"a": "b"}}},
@@ -97,7 +104,7 @@ def _bad_bodies():
     for path in (("metadata", "uid"), ("metadata", "name"), ("metadata",), ("kind",), ("apiVersion",)):
         parent = vpc()
         _without(parent, *path)
-        yield "no " + ".".join(path), json.dumps(call(parent)).encode()
+        yield "no " + ".".join(path), json.dumps(hook_call(parent)).encode()
     for name, change in {
         "empty uid": {"metadata": {**vpc()["metadata"], "uid": ""}},
         "uid number": {"metadata": {**vpc()["metadata"], "uid": 7}},
@@ -109,84 +116,84 @@ def _bad_bodies():
         "another version": {"apiVersion": "arubacloud.com/v9"},
         "another group": {"apiVersion": "example.com/v1alpha1"},
     }.items():
-        yield name, json.dumps(call(vpc(**change))).encode()
-    whole = json.dumps(call()).encode()
+        yield name, json.dumps(hook_call(vpc(**change))).encode()
+    whole = json.dumps(hook_call()).encode()
     yield from (("truncated", whole[:-20]), ("empty", b""), ("null", b"null"), ("a list", b"[]"), ("text", b"hello"))
     yield from (("not utf-8", whole.replace(b"net-a", b"net\xff")), ("too deep", _deep(100_000)))
-    yield "children null", json.dumps(call(children=None)).encode()
-    yield "finalizing text", json.dumps(call(finalizing="perhaps")).encode()
+    yield "children null", json.dumps(hook_call(children=None)).encode()
+    yield "finalizing text", json.dumps(hook_call(finalizing="perhaps")).encode()
 
 
-BAD = dict(_bad_bodies())
+INVALID_BODIES = dict(_bad_bodies())
 
 
-@pytest.mark.parametrize("name", BAD)
+@pytest.mark.parametrize("name", INVALID_BODIES)
 @pytest.mark.parametrize("hook", ["sync", "finalize"])
 async def test_an_invalid_hook_call_gets_a_400_and_does_not_reach_the_engine(hook, name):
-    world = World()
-    answer = await world.post(hook, BAD[name])
-    assert answer.status_code == 400
-    assert set(answer.json()) == {"error", "hint"}
-    assert not world.engine.calls
+    harness = WebhookHarness()
+    response = await harness.post(hook, INVALID_BODIES[name])
+    assert response.status_code == 400
+    assert set(response.json()) == {"error", "hint"}
+    assert not harness.engine.calls
 
 
 @pytest.mark.parametrize("name", ["no metadata.uid", "another kind", "truncated", "too deep"])
 async def test_customize_also_rejects_invalid_calls(name):
-    world = World()
-    assert (await world.post("customize", BAD[name])).status_code == 400
-    assert not world.engine.calls
+    harness = WebhookHarness()
+    assert (await harness.post("customize", INVALID_BODIES[name])).status_code == 400
+    assert not harness.engine.calls
 
 
 async def test_an_error_names_the_field_but_not_its_value():
-    world = World()
-    answer = await world.post("sync", call(vpc(spec="s3cr3t-value")))
-    assert "parent.spec" in answer.json()["error"]
-    assert "s3cr3t" not in answer.text + world.lines.getvalue()
+    harness = WebhookHarness()
+    response = await harness.post("sync", hook_call(vpc(spec="s3cr3t-value")))
+    assert "parent.spec" in response.json()["error"]
+    assert "s3cr3t" not in response.text + harness.lines.getvalue()
 
 
 async def test_moderate_nesting_is_accepted():
-    world = World()
-    assert (await world.post("sync", _deep(50))).status_code == 200
+    harness = WebhookHarness()
+    assert (await harness.post("sync", _deep(50))).status_code == 200
 
 
 @pytest.mark.parametrize("declared", [True, False])
 async def test_a_body_over_the_limit_gets_a_413(declared):
-    world = World(ServerLimits(body=2000))
-    body = json.dumps(call(vpc(spec={"x": "y" * 2000}))).encode()
+    harness = WebhookHarness(ServerLimits(body=2000))
+    body = json.dumps(hook_call(vpc(spec={"x": "y" * 2000}))).encode()
 
     async def parts():
         for at in range(0, len(body), 100):
             yield body[at : at + 100]
 
-    answer = await (world.post("sync", body) if declared else world.client.post("/v2/vpcs/sync", content=parts()))
-    assert answer.status_code == 413
-    assert "body-limit" in answer.json()["hint"]
-    assert not world.engine.calls
-    assert (await world.post("sync")).status_code == 200
+    response = await (harness.post("sync", body) if declared else harness.client.post("/v2/vpcs/sync", content=parts()))
+    assert response.status_code == 413
+    assert "body-limit" in response.json()["hint"]
+    assert not harness.engine.calls
+    assert (await harness.post("sync")).status_code == 200
 
 
 async def test_an_exception_gets_a_500_and_its_traceback_is_only_in_the_log():
-    world = World()
-    world.engine.answer = ZeroDivisionError("password=hunter2")
-    answer = await world.post("sync")
-    assert answer.status_code == 500
-    assert answer.json() == {"error": "internal error", "hint": "see the operator's log for details"}
-    failed, line = world.log()
+    harness = WebhookHarness()
+    harness.engine.sync_reply = ZeroDivisionError("password=hunter2")
+    response = await harness.post("sync")
+    assert response.status_code == 500
+    assert response.json() == {"error": "internal error", "hint": "see the operator's log for details"}
+    failed, line = harness.log()
     assert "ZeroDivisionError" in failed["exception"]
     assert "hunter2" not in failed["exception"]
     assert (failed["name"], line["outcome"]) == ("net-a", "error")
 
 
 async def test_an_exception_in_customize_gets_a_500():
-    world = World()
-    world.engine.rules = RuntimeError("x")
-    assert (await world.post("customize")).status_code == 500
+    harness = WebhookHarness()
+    harness.engine.rules = RuntimeError("x")
+    assert (await harness.post("customize")).status_code == 500
 
 
 async def test_a_reply_that_is_not_valid_json_gets_a_500():
-    world = World()
-    world.engine.answer = SyncReply(status={"phase": object()})
-    assert (await world.post("sync")).status_code == 500
+    harness = WebhookHarness()
+    harness.engine.sync_reply = SyncReply(status={"phase": object()})
+    assert (await harness.post("sync")).status_code == 500
 
 
 @pytest.mark.parametrize(
@@ -202,29 +209,31 @@ async def test_a_reply_that_is_not_valid_json_gets_a_500():
     ],
 )
 async def test_unknown_paths_and_methods_get_an_error_in_the_usual_form(method, path, status):
-    answer = await World().client.request(method, path)
-    assert answer.status_code == status
-    assert set(answer.json()) == {"error", "hint"}
+    response = await WebhookHarness().client.request(method, path)
+    assert response.status_code == status
+    assert set(response.json()) == {"error", "hint"}
 
 
 async def test_unauthorised_callers_do_not_reach_the_engine():
-    world = World(authorise=lambda headers: None if headers.get("authorization") == "Bearer x" else "no valid token")
+    harness = WebhookHarness(
+        authorise=lambda headers: None if headers.get("authorization") == "Bearer x" else "no valid token"
+    )
     for hook in ("sync", "finalize", "customize"):
-        denied = await world.post(hook)
+        denied = await harness.post(hook)
         assert (denied.status_code, denied.json()["error"]) == (401, "no valid token")
-    assert not world.engine.calls
-    assert (await world.post("sync", headers={"Authorization": "Bearer x"})).status_code == 200
-    assert (await world.client.get("/healthz")).status_code == 200
+    assert not harness.engine.calls
+    assert (await harness.post("sync", headers={"Authorization": "Bearer x"})).status_code == 200
+    assert (await harness.client.get("/healthz")).status_code == 200
 
 
 async def test_each_pass_writes_one_log_line_and_one_sample():
-    world = World()
+    harness = WebhookHarness()
     creating = [{"type": "Creating", "status": "True", "reason": "Synchronizing"}]
-    world.engine.answer = SyncReply(
+    harness.engine.sync_reply = SyncReply(
         status={"phase": "Active", "conditions": [{"type": "Active", "status": "True", "reason": "Done"}]}
     )
-    await world.post("sync", call(vpc(status={"phase": "Creating", "conditions": creating})))
-    (line,) = world.log()
+    await harness.post("sync", hook_call(vpc(status={"phase": "Creating", "conditions": creating})))
+    (line,) = harness.log()
     expected = {
         "message": "pass", "level": "INFO", "kind": "VPC", "namespace": "team-blue", "name": "net-a", "uid": "u-1",
         "resourceVersion": "41", "generation": 3, "finalizing": False, "hook": "sync", "outcome": "ok",
@@ -232,16 +241,16 @@ async def test_each_pass_writes_one_log_line_and_one_sample():
     assert expected.items() <= line.items()
     assert line["ms"] >= 0
     assert line["timestamp"].startswith("2026-07-01T08:00:0")
-    assert world.counted("aruba_hook_duration_seconds_count", kind="VPC", hook="sync", outcome="ok") == 1
-    assert world.counted("aruba_phase_transitions_total", kind="VPC", **{"from": "Creating", "to": "Active"}) == 1
+    assert harness.metric("aruba_hook_duration_seconds_count", kind="VPC", hook="sync", outcome="ok") == 1
+    assert harness.metric("aruba_phase_transitions_total", kind="VPC", **{"from": "Creating", "to": "Active"}) == 1
     labels = {"previous_phase": "Creating", "previous_reason": "Synchronizing", "phase": "Active", "reason": "Done"}
     assert (
-        world.counted("aruba_reconcile_step_duration_seconds_count", resource_kind="VPC", result="success", **labels)
+        harness.metric("aruba_reconcile_step_duration_seconds_count", resource_kind="VPC", result="success", **labels)
         == 1
     )
 
 
 async def test_an_unchanged_phase_is_not_counted_as_a_transition():
-    world = World()
-    await world.post("sync", call(vpc(status={"phase": "Active"})))
-    assert world.counted("aruba_phase_transitions_total", kind="VPC", **{"from": "Active", "to": "Active"}) == 0
+    harness = WebhookHarness()
+    await harness.post("sync", hook_call(vpc(status={"phase": "Active"})))
+    assert harness.metric("aruba_phase_transitions_total", kind="VPC", **{"from": "Active", "to": "Active"}) == 0

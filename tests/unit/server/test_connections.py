@@ -14,22 +14,22 @@ from hooks.server import Server
 from hooks.server.connections import PortLimits
 from tests.process.serve.certificates import trusting
 from tests.process.serve.process import CALL
-from tests.unit.server.world import World
+from tests.unit.server.harness import WebhookHarness
 
 pytestmark = pytest.mark.real_time
 
 PROBE = b"GET /healthz HTTP/1.1\r\n\r\n"
-STRANGE = b"POST /v2/vpcs/sync HTTP/1.1\r\n"
-POST = STRANGE + b"Authorization: x\r\n"
+UNAUTHENTICATED_POST = b"POST /v2/vpcs/sync HTTP/1.1\r\n"
+POST = UNAUTHENTICATED_POST + b"Authorization: x\r\n"
 SYNC = POST + b"Content-Length: %d\r\n\r\n%b" % (len(CALL), CALL)
 CHUNKED = POST + b"Transfer-Encoding: chunked\r\n\r\n"
 
 
-class Line:
+class Connection:
     def __init__(self, reader, writer):
         self.reader, self.writer = reader, writer
 
-    async def ask(self, data=b""):
+    async def request_status(self, data=b""):
         self.writer.write(data)
         head = await self.reader.readuntil(b"\r\n\r\n")
         await self.reader.readexactly(int(head.split(b"content-length: ")[1].split()[0]))
@@ -41,35 +41,35 @@ class Line:
 
 
 @asynccontextmanager
-async def port(app=None, tls=None, **limits):
+async def listening_port(app=None, tls=None, **limits):
     """Yields a function that opens a connection and sends its first bytes."""
-    world = World(authorise=lambda headers: None if "authorization" in headers else "no token")
-    world.gate.limits = replace(world.gate.limits, budget=600)
-    server = Server(app or world.app, tls=tls, limits=replace(PortLimits(header_time=600, body_time=600), **limits))
-    lines = []
+    harness = WebhookHarness(authorise=lambda headers: None if "authorization" in headers else "no token")
+    harness.limiter.limits = replace(harness.limiter.limits, budget=600)
+    server = Server(app or harness.app, tls=tls, limits=replace(PortLimits(header_time=600, body_time=600), **limits))
+    connections = []
 
     async def connect(data=b"", tls=None):
-        lines.append(Line(*await asyncio.open_connection(server.host, server.port, ssl=tls)))
-        lines[-1].writer.write(data)
-        return lines[-1]
+        connections.append(Connection(*await asyncio.open_connection(server.host, server.port, ssl=tls)))
+        connections[-1].writer.write(data)
+        return connections[-1]
 
     await server.start()
     try:
         async with asyncio.timeout(60):
             yield connect
     finally:
-        for line in lines:
-            line.writer.transport.abort()
+        for connection in connections:
+            connection.writer.transport.abort()
         await server.stop()
 
 
-def certified():
+def tls_contexts():
     ca, context = trustme.CA(), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     ca.issue_cert("127.0.0.1").configure_cert(context)
     return context, trusting(ca)
 
 
-TOO_MUCH = {
+OVERSIZED_REQUESTS = {
     "lines": POST + b"a: b\r\n" * 200,
     "endless line": POST + b"a: " + b"b" * 40_000,
     "complete line": PROBE[:-2] + b"a: " + b"b" * 40_000 + b"\r\n\r\n",
@@ -78,76 +78,78 @@ TOO_MUCH = {
     "trailers": CHUNKED + b"1\r\n{\r\n0\r\n" + b"a: b\r\n" * 200,
     "endless trailer": CHUNKED + b"1\r\n{\r\n0\r\na: " + b"b" * 40_000,
     "chunk line": CHUNKED + b"1;" + b"a" * 40_000,
-    "unread body": STRANGE + b"Content-Length: 99999999\r\n\r\n" + b"a" * 2**21,
+    "unread body": UNAUTHENTICATED_POST + b"Content-Length: 99999999\r\n\r\n" + b"a" * 2**21,
     "pipeline": PROBE * 50,
 }
 
 
-@pytest.mark.parametrize("name", TOO_MUCH)
+@pytest.mark.parametrize("name", OVERSIZED_REQUESTS)
 async def test_too_many_bytes_close_the_connection(name):
-    async with port() as connect:
-        await (await connect(TOO_MUCH[name])).closed()
-        assert await (await connect()).ask(PROBE) == 200
+    async with listening_port() as connect:
+        await (await connect(OVERSIZED_REQUESTS[name])).closed()
+        assert await (await connect()).request_status(PROBE) == 200
 
 
 async def test_bodies_and_earlier_requests_do_not_count_as_headers():
-    async with port(header_bytes=200) as connect:
-        line = await connect()
+    async with listening_port(header_bytes=200) as connect:
+        connection = await connect()
         chunks = b"".join(b"1\r\n%c\r\n" % byte for byte in CALL) + b"100000\r\n" + b" " * 2**20
-        assert await line.ask(CHUNKED + chunks + b"\r\n0\r\n\r\n") == 200
-        assert {await line.ask(SYNC) for _ in range(10)} == {200}
+        assert await connection.request_status(CHUNKED + chunks + b"\r\n0\r\n\r\n") == 200
+        assert {await connection.request_status(SYNC) for _ in range(10)} == {200}
 
 
 async def test_slow_callers_are_dropped():
     unfinished = b"Content-Length: 9\r\n\r\n{"
-    async with port(header_time=0.1) as connect:
-        for line in [await connect(data) for data in (b"", POST, PROBE + b"G", STRANGE + unfinished)]:
-            await line.closed()
-        line = await connect(POST + b"a: ")
-        closed = asyncio.ensure_future(line.closed())
+    async with listening_port(header_time=0.1) as connect:
+        for connection in [
+            await connect(data) for data in (b"", POST, PROBE + b"G", UNAUTHENTICATED_POST + unfinished)
+        ]:
+            await connection.closed()
+        connection = await connect(POST + b"a: ")
+        closed = asyncio.ensure_future(connection.closed())
         while not closed.done():
-            line.writer.write(b"b")
+            connection.writer.write(b"b")
             await asyncio.wait([closed], timeout=0.02)
-    async with port(header_time=0.1, body_time=0.1) as connect:
+    async with listening_port(header_time=0.1, body_time=0.1) as connect:
         await (await connect(POST + unfinished)).closed()
-    async with port(tls=certified()[0], header_time=0.1) as connect:
+    async with listening_port(tls=tls_contexts()[0], header_time=0.1) as connect:
         await (await connect(b"\x16\x03\x01")).closed()
 
 
 @pytest.mark.parametrize("encrypted", [False, True])
-async def test_strangers_push_out_only_each_other(encrypted):
-    tls, trust = certified() if encrypted else (None, None)
-    async with port(tls=tls, untrusted=3) as connect:
-        metacontroller, denied = await connect(SYNC, trust), await connect(STRANGE + b"\r\n", trust)
-        assert (await metacontroller.ask(), await denied.ask()) == (200, 401)
+async def test_unauthenticated_connections_displace_only_each_other(encrypted):
+    tls, trust = tls_contexts() if encrypted else (None, None)
+    async with listening_port(tls=tls, untrusted=3) as connect:
+        metacontroller, denied = await connect(SYNC, trust), await connect(UNAUTHENTICATED_POST + b"\r\n", trust)
+        assert (await metacontroller.request_status(), await denied.request_status()) == (200, 401)
         silent = [await connect() for _ in range(10)]
-        for line in (denied, *silent[:7]):
-            await line.closed()
-        assert await metacontroller.ask(SYNC) == 200
-        assert await (await connect(PROBE, trust)).ask() == 200
-        assert await (await connect(SYNC, trust)).ask() == 200
+        for connection in (denied, *silent[:7]):
+            await connection.closed()
+        assert await metacontroller.request_status(SYNC) == 200
+        assert await (await connect(PROBE, trust)).request_status() == 200
+        assert await (await connect(SYNC, trust)).request_status() == 200
 
 
 async def test_accepted_connections_are_limited_too():
-    async with port(trusted=2) as connect:
-        lines = [await connect() for _ in range(3)]
-        assert [await line.ask(SYNC) for line in lines] == [200] * 3
-        await lines[0].closed()
-        assert await lines[1].ask(SYNC) == 200
+    async with listening_port(trusted=2) as connect:
+        connections = [await connect() for _ in range(3)]
+        assert [await connection.request_status(SYNC) for connection in connections] == [200] * 3
+        await connections[0].closed()
+        assert await connections[1].request_status(SYNC) == 200
 
 
-async def test_a_watch_is_not_pushed_out():
-    go = asyncio.Event()
+async def test_a_watch_is_not_displaced():
+    proceed = asyncio.Event()
 
     async def app(_scope, _receive, send):
         await send({"type": "http.response.start", "status": 200})
-        await go.wait()
+        await proceed.wait()
         await send({"type": "http.response.body", "body": b"event"})
 
-    async with port(app, untrusted=2) as connect:
+    async with listening_port(app, untrusted=2) as connect:
         watch = await connect(PROBE)
         await watch.reader.readline()
         silent = [await connect() for _ in range(2)]
         await silent[0].closed()
-        go.set()
+        proceed.set()
         await watch.reader.readuntil(b"event")

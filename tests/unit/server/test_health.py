@@ -1,3 +1,5 @@
+"""The routes for readiness and metrics. A peer is a server that the operator calls."""
+
 from __future__ import annotations
 
 import asyncio
@@ -6,7 +8,7 @@ from hooks.common.http import AsyncClient
 from hooks.fakes.loopback import Loopback
 from hooks.server import HealthChecks, PeerHealth, build_metrics_app
 from tests.support.time import LoopClock
-from tests.unit.server.world import World
+from tests.unit.server.harness import WebhookHarness
 
 
 async def test_failing_peers_are_listed_but_do_not_change_readiness():
@@ -15,14 +17,14 @@ async def test_failing_peers_are_listed_but_do_not_change_readiness():
     health = HealthChecks(
         unready=lambda: tuple(faults), notes=lambda: ("mode: bad",), peers={"cloud": cloud, "token": token}
     )
-    world = World(health=health)
+    harness = WebhookHarness(health=health)
     cloud.record_failure("503 from the gateway")
     await asyncio.sleep(40)
     cloud.record_failure("timed out")
     await asyncio.sleep(2)
-    answer = await world.client.get("/readyz")
-    assert answer.status_code == 200
-    assert answer.json() == {
+    response = await harness.client.get("/readyz")
+    assert response.status_code == 200
+    assert response.json() == {
         "ready": True,
         "reasons": [],
         "notes": ["mode: bad"],
@@ -32,8 +34,8 @@ async def test_failing_peers_are_listed_but_do_not_change_readiness():
         },
     }
     faults.append("client-id: missing")
-    answer = await world.client.get("/readyz")
-    assert (answer.status_code, answer.json()["reasons"]) == (503, ["client-id: missing"])
+    response = await harness.client.get("/readyz")
+    assert (response.status_code, response.json()["reasons"]) == (503, ["client-id: missing"])
 
 
 async def test_a_peer_that_responds_again_is_ok_from_then_on():
@@ -45,10 +47,10 @@ async def test_a_peer_that_responds_again_is_ok_from_then_on():
 
 
 async def test_metrics_are_served_with_the_hooks_and_on_a_separate_port():
-    world = World()
-    await world.post("sync")
-    alone = AsyncClient(transport=Loopback({"m": build_metrics_app(world.telemetry.metrics)}), base_url="http://m")
-    for client in (world.client, alone):
+    harness = WebhookHarness()
+    await harness.post("sync")
+    alone = AsyncClient(transport=Loopback({"m": build_metrics_app(harness.telemetry.metrics)}), base_url="http://m")
+    for client in (harness.client, alone):
         page = await client.get("/metrics")
         assert page.headers["content-type"].startswith("text/plain; version=")
         assert 'aruba_hook_duration_seconds_count{hook="sync",kind="VPC",outcome="ok"} 1.0' in page.text

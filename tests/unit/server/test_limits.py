@@ -1,3 +1,5 @@
+"""The limits on passes that run at the same time, their deadlines, and draining at shutdown."""
+
 from __future__ import annotations
 
 import asyncio
@@ -6,114 +8,114 @@ import pytest
 
 from hooks.common.http import ReadTimeout
 from hooks.server import ServerLimits
-from tests.unit.server.world import World, call, vpc
+from tests.unit.server.harness import WebhookHarness, hook_call, vpc
 
 
-def _hold(world):
+def _block_passes(harness):
     """Blocks every pass until the event is set."""
-    go = asyncio.Event()
-    world.engine.before = go.wait
-    return go
+    proceed = asyncio.Event()
+    harness.engine.before_reply = proceed.wait
+    return proceed
 
 
-async def _started(world, count):
+async def _assert_started(harness, count):
     """Waits until the calls have reached the engine."""
     await asyncio.sleep(0.1)
-    assert len(world.engine.calls) == count
+    assert len(harness.engine.calls) == count
 
 
 async def test_over_the_limit_sync_and_finalize_get_a_429_but_not_customize():
-    world = World(ServerLimits(in_flight=2))
-    go = _hold(world)
-    running = [asyncio.ensure_future(world.post("sync", call(vpc(f"u-{n}")))) for n in range(2)]
-    await _started(world, 2)
+    harness = WebhookHarness(ServerLimits(in_flight=2))
+    proceed = _block_passes(harness)
+    running = [asyncio.ensure_future(harness.post("sync", hook_call(vpc(f"u-{n}")))) for n in range(2)]
+    await _assert_started(harness, 2)
     for hook in ("sync", "finalize"):
-        answer = await world.post(hook, call(vpc("u-9")))
-        assert (answer.status_code, answer.headers["retry-after"]) == (429, "1")
-    assert (await world.post("customize")).status_code == 200
-    go.set()
-    assert [answer.status_code for answer in await asyncio.gather(*running)] == [200, 200]
-    assert (await world.post("sync", call(vpc("u-9")))).status_code == 200
+        response = await harness.post(hook, hook_call(vpc("u-9")))
+        assert (response.status_code, response.headers["retry-after"]) == (429, "1")
+    assert (await harness.post("customize")).status_code == 200
+    proceed.set()
+    assert [response.status_code for response in await asyncio.gather(*running)] == [200, 200]
+    assert (await harness.post("sync", hook_call(vpc("u-9")))).status_code == 200
 
 
 async def test_the_limit_applies_to_calls_that_arrive_together():
-    world = World(ServerLimits(in_flight=3))
-    go = _hold(world)
-    calls = [asyncio.ensure_future(world.post("sync", call(vpc(f"u-{n}")))) for n in range(10)]
-    await _started(world, 3)
+    harness = WebhookHarness(ServerLimits(in_flight=3))
+    proceed = _block_passes(harness)
+    calls = [asyncio.ensure_future(harness.post("sync", hook_call(vpc(f"u-{n}")))) for n in range(10)]
+    await _assert_started(harness, 3)
     await asyncio.sleep(1)
-    go.set()
-    assert sorted(answer.status_code for answer in await asyncio.gather(*calls)) == [200] * 3 + [429] * 7
+    proceed.set()
+    assert sorted(response.status_code for response in await asyncio.gather(*calls)) == [200] * 3 + [429] * 7
 
 
 async def test_a_delayed_reply_has_neither_a_place_nor_memory():
-    world = World(ServerLimits(in_flight=1, memory=6), reply_delay=lambda _call, _reply: asyncio.sleep(3))
+    harness = WebhookHarness(ServerLimits(in_flight=1, memory=6), reply_delay=lambda _call, _reply: asyncio.sleep(3))
     delayed = []
     for number in range(3):
-        delayed.append(asyncio.ensure_future(world.post("sync", call(vpc(f"u-{number}")))))
-        await _started(world, number + 1)
-    assert [answer.status_code for answer in await asyncio.gather(*delayed)] == [200] * 3
-    assert world.clock.monotonic() == pytest.approx(3.2, abs=0.1)
+        delayed.append(asyncio.ensure_future(harness.post("sync", hook_call(vpc(f"u-{number}")))))
+        await _assert_started(harness, number + 1)
+    assert [response.status_code for response in await asyncio.gather(*delayed)] == [200] * 3
+    assert harness.clock.monotonic() == pytest.approx(3.2, abs=0.1)
 
 
 async def test_a_pass_continues_after_its_caller_timed_out():
-    world = World()
+    harness = WebhookHarness()
     done = []
 
     async def slow():
         await asyncio.sleep(8)
         done.append(True)
 
-    world.engine.before = slow
+    harness.engine.before_reply = slow
     with pytest.raises(ReadTimeout):
-        await world.post("sync", timeout=2)
+        await harness.post("sync", timeout=2)
     assert not done
     await asyncio.sleep(7)
     assert done
-    assert world.log()[-1]["outcome"] == "ok"
+    assert harness.log()[-1]["outcome"] == "ok"
 
 
 async def test_a_pass_continues_after_its_connection_was_cut():
-    world = World()
+    harness = WebhookHarness()
     done = []
 
     async def slow():
         await asyncio.sleep(8)
         done.append(True)
 
-    world.engine.before = slow
-    caller = asyncio.ensure_future(world.post("sync"))
-    await _started(world, 1)
-    world.net.cut("hooks")
+    harness.engine.before_reply = slow
+    caller = asyncio.ensure_future(harness.post("sync"))
+    await _assert_started(harness, 1)
+    harness.net.cut("hooks")
     await asyncio.gather(caller, return_exceptions=True)
     await asyncio.sleep(10)
     assert done
 
 
 async def test_an_object_has_one_pass_at_a_time_even_after_a_timeout():
-    world = World()
-    go = _hold(world)
+    harness = WebhookHarness()
+    proceed = _block_passes(harness)
     with pytest.raises(ReadTimeout):
-        await world.post("sync", timeout=2)
-    answer = await world.post("finalize")
-    assert (answer.status_code, answer.headers["retry-after"]) == (429, "1")
-    assert [hook for hook, *_ in world.engine.calls] == ["sync"]
-    go.set()
-    assert (await world.post("finalize")).json()["finalized"] is True
+        await harness.post("sync", timeout=2)
+    response = await harness.post("finalize")
+    assert (response.status_code, response.headers["retry-after"]) == (429, "1")
+    assert [hook for hook, *_ in harness.engine.calls] == ["sync"]
+    proceed.set()
+    assert (await harness.post("finalize")).json()["finalized"] is True
 
 
 async def test_a_pass_that_exceeds_its_deadline_is_cancelled():
-    world = World(ServerLimits(budget=5))
-    go = _hold(world)
-    answer = await world.post("sync", timeout=60)
-    assert answer.status_code == 500
-    assert world.clock.monotonic() == pytest.approx(15, abs=0.5)
-    go.set()
-    assert (await world.post("sync")).status_code == 200
+    harness = WebhookHarness(ServerLimits(budget=5))
+    proceed = _block_passes(harness)
+    response = await harness.post("sync", timeout=60)
+    assert response.status_code == 500
+    assert harness.clock.monotonic() == pytest.approx(15, abs=0.5)
+    proceed.set()
+    assert (await harness.post("sync")).status_code == 200
 
 
 async def test_a_request_whose_body_never_arrives_is_rejected():
-    world = World(ServerLimits(budget=5))
+    harness = WebhookHarness(ServerLimits(budget=5))
     sent = []
 
     async def receive():
@@ -123,40 +125,40 @@ async def test_a_request_whose_body_never_arrives_is_rejected():
         sent.append(message)
 
     scope = {"type": "http", "method": "POST", "path": "/v2/vpcs/sync", "headers": [], "query_string": b"", "state": {}}
-    await world.app(scope, receive, send)
+    await harness.app(scope, receive, send)
     assert sent[0]["status"] == 400
-    assert world.clock.monotonic() == pytest.approx(5, abs=0.1)
+    assert harness.clock.monotonic() == pytest.approx(5, abs=0.1)
 
 
 async def test_while_draining_sync_gets_a_503_and_readiness_ends():
-    world = World()
-    assert (await world.client.get("/readyz")).status_code == 200
-    world.gate.stopping = world.gate.draining = True
+    harness = WebhookHarness()
+    assert (await harness.client.get("/readyz")).status_code == 200
+    harness.limiter.stopping = harness.limiter.draining = True
     for hook in ("sync", "finalize"):
-        refused = await world.post(hook)
+        refused = await harness.post(hook)
         assert (refused.status_code, refused.headers["connection"]) == (503, "close")
-    assert (await world.post("customize")).status_code == 200
-    answer = await world.client.get("/readyz")
-    assert (answer.status_code, answer.json()["reasons"]) == (503, ["draining"])
-    assert (await world.client.get("/healthz")).status_code == 200
+    assert (await harness.post("customize")).status_code == 200
+    response = await harness.client.get("/readyz")
+    assert (response.status_code, response.json()["reasons"]) == (503, ["draining"])
+    assert (await harness.client.get("/healthz")).status_code == 200
 
 
 async def test_draining_waits_for_running_passes():
-    world = World()
-    world.engine.before = lambda: asyncio.sleep(2)
-    running = asyncio.ensure_future(world.post("sync"))
-    await _started(world, 1)
-    await world.gate.drain(10)
-    assert world.clock.monotonic() == pytest.approx(2, abs=0.2)
+    harness = WebhookHarness()
+    harness.engine.before_reply = lambda: asyncio.sleep(2)
+    running = asyncio.ensure_future(harness.post("sync"))
+    await _assert_started(harness, 1)
+    await harness.limiter.drain(10)
+    assert harness.clock.monotonic() == pytest.approx(2, abs=0.2)
     assert (await running).status_code == 200
 
 
 async def test_draining_cancels_passes_that_take_too_long():
-    world = World()
-    _hold(world)
-    running = asyncio.ensure_future(world.post("sync"))
-    await _started(world, 1)
-    await world.gate.drain(3)
-    assert world.clock.monotonic() == pytest.approx(3, abs=0.2)
+    harness = WebhookHarness()
+    _block_passes(harness)
+    running = asyncio.ensure_future(harness.post("sync"))
+    await _assert_started(harness, 1)
+    await harness.limiter.drain(3)
+    assert harness.clock.monotonic() == pytest.approx(3, abs=0.2)
     assert (await running).status_code == 503
-    assert world.log()[-1]["outcome"] == "cut off"
+    assert harness.log()[-1]["outcome"] == "cut off"

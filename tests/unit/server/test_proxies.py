@@ -1,3 +1,5 @@
+"""Which proxy a request uses, and the messages when a proxy fails."""
+
 from __future__ import annotations
 
 import asyncio
@@ -54,10 +56,10 @@ def test_which_proxy_a_command_uses_for_kubernetes(url, no_proxy, variable):
 
 @pytest.mark.real_time
 async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_its_password(monkeypatch):
-    heard = []
+    requests = []
 
     async def refuse(reader, writer):
-        heard.append(await reader.readuntil(b"\r\n\r\n"))
+        requests.append(await reader.readuntil(b"\r\n\r\n"))
         writer.write(b"HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n")
         writer.close()
 
@@ -70,8 +72,8 @@ async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_i
                 await http.post("https://api.example/projects")
     cause = f"the proxy refused the connection: 403 Forbidden (through the proxy {address} of https_proxy)"
     assert describe_connection_error(caught.value) == cause
-    assert heard[0].startswith(b"CONNECT api.example:443 ")
-    assert b"Proxy-Authorization: Basic " in heard[0]
+    assert requests[0].startswith(b"CONNECT api.example:443 ")
+    assert b"Proxy-Authorization: Basic " in requests[0]
 
 
 @pytest.mark.parametrize("value", ["socks4://proxy:1080", "http://proxy:port", "http://", "proxy:99999"])
@@ -83,12 +85,12 @@ async def test_an_invalid_proxy_is_named(value):
 
 @pytest.mark.real_time
 async def test_a_proxy_that_does_not_use_socks_is_named(monkeypatch, failed_socks_handshake):
-    async def answer(reader, writer):
+    async def respond(reader, writer):
         await reader.read(1)
         writer.write(b"HTTP/1.1 400 Bad Request\r\n\r\n")
         writer.close()
 
-    async with await asyncio.start_server(answer, "127.0.0.1", 0) as server:
+    async with await asyncio.start_server(respond, "127.0.0.1", 0) as server:
         monkeypatch.setenv("https_proxy", f"socks5://127.0.0.1:{server.sockets[0].getsockname()[1]}")
         monkeypatch.setenv("no_proxy", "other")
         async with outbound_client(90) as http:

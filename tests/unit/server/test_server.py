@@ -1,3 +1,5 @@
+"""The HTTP server on real sockets: its ports, and how it stops."""
+
 from __future__ import annotations
 
 import asyncio
@@ -14,7 +16,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, ConnectError
 from hooks.server import CannotListen, Server, run_servers, stop_signal
 from hooks.server.lifecycle import listen
-from tests.unit.server.world import World, call, vpc
+from tests.unit.server.harness import WebhookHarness, hook_call, vpc
 
 pytestmark = pytest.mark.real_time
 
@@ -64,34 +66,34 @@ async def test_a_port_in_use_is_reported_and_an_unstarted_server_can_be_stopped(
 
 
 async def test_sockets_have_the_protocol_tcp():
-    made = listen("127.0.0.1", 0)
-    assert made.proto == socket.IPPROTO_TCP
-    assert made.getsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR)
-    made.close()
+    created = listen("127.0.0.1", 0)
+    assert created.proto == socket.IPPROTO_TCP
+    assert created.getsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR)
+    created.close()
 
 
 async def test_a_stopping_server_closes_connections_and_ends_its_passes():
     """Kept connections are served for a short time and then closed. After that no new call is accepted."""
-    world, clock = World(), SystemClock()
-    server, closed, go = Server(world.app), [], asyncio.Event()
-    world.engine.before = go.wait
+    harness, clock = WebhookHarness(), SystemClock()
+    server, closed, proceed = Server(harness.app), [], asyncio.Event()
+    harness.engine.before_reply = proceed.wait
 
     async def close(deadline):
         closed.append(deadline.remaining(clock.monotonic()))
 
     async with stop_signal() as stop, AsyncClient(base_url=server.url) as client:
-        serving = asyncio.ensure_future(run_servers([server], world.gate, clock, stop, [close]))
-        running = asyncio.ensure_future(client.post("/v2/vpcs/sync", json=call()))
+        serving = asyncio.ensure_future(run_servers([server], harness.limiter, clock, stop, [close]))
+        running = asyncio.ensure_future(client.post("/v2/vpcs/sync", json=hook_call()))
         await asyncio.wait({running}, timeout=0.2)
         os.kill(os.getpid(), signal.SIGTERM)
         await stop.wait()
         await asyncio.sleep(0)
         ready = await client.get("/readyz")
-        related = await client.post("/v2/vpcs/customize", json=call())
+        related = await client.post("/v2/vpcs/customize", json=hook_call())
         assert [ready.status_code, related.status_code] == [503, 200]
         assert [ready.headers.get("connection"), related.headers.get("connection")] == [None, "close"]
-        go.set()
-        served = await client.post("/v2/vpcs/sync", json=call(vpc("u-2")))
+        proceed.set()
+        served = await client.post("/v2/vpcs/sync", json=hook_call(vpc("u-2")))
         assert [served.status_code, served.headers.get("connection")] == [200, "close"]
         assert (await running).headers.get("connection") == "close"
         await asyncio.wait_for(serving, 4)

@@ -1,3 +1,5 @@
+"""The simulated network behaves like a real one: handlers outlive their callers, and a cut drops connections."""
+
 from __future__ import annotations
 
 import asyncio
@@ -11,7 +13,7 @@ from hooks.common.http import AsyncClient, ConnectError, ReadError, ReadTimeout
 from hooks.fakes.loopback import Loopback
 
 
-def make():
+def slow_app():
     done = []
 
     async def slow(request):
@@ -31,7 +33,7 @@ def make():
 
 
 async def test_a_handler_continues_after_its_caller_timed_out():
-    app, done = make()
+    app, done = slow_app()
     async with AsyncClient(transport=Loopback({"a": app}), timeout=10) as client:
         with pytest.raises(ReadTimeout):
             await client.get("http://a/slow")
@@ -41,18 +43,18 @@ async def test_a_handler_continues_after_its_caller_timed_out():
 
 
 async def test_a_body_is_streamed_line_by_line():
-    app, _ = make()
+    app, _ = slow_app()
     seen = []
     async with AsyncClient(transport=Loopback({"a": app}), timeout=10) as client:
-        async with client.stream("GET", "http://a/lines") as answer:
-            async for line in answer.aiter_lines():
+        async with client.stream("GET", "http://a/lines") as response:
+            async for line in response.aiter_lines():
                 seen.append((line, asyncio.get_running_loop().time()))
     assert [line for line, _ in seen] == ["0", "1", "2"]
     assert seen[0][1] < seen[2][1]
 
 
 async def test_a_cut_host_drops_running_calls_and_refuses_new_ones():
-    app, done = make()
+    app, done = slow_app()
     net = Loopback({"a": app})
     async with AsyncClient(transport=net, timeout=100) as client:
         call = asyncio.ensure_future(client.get("http://a/slow"))

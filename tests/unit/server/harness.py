@@ -24,45 +24,48 @@ def vpc(uid="u-1", **more):
     return {"apiVersion": API, "kind": "VPC", "metadata": metadata, "spec": {"tenant": "t-100"}, **more}
 
 
-def call(parent=None, **more):
+def hook_call(parent=None, **more):
+    """Returns the body of a call of Metacontroller."""
     return {"controller": {}, "parent": parent or vpc(), "children": {}, "related": {}, "finalizing": False, **more}
 
 
-class Engine:
-    """A fake engine that records its calls and returns prepared replies."""
+class FakeEngine:
+    """Records its `calls`, awaits `before_reply` if it is set, and returns the prepared replies or raises them."""
 
     def __init__(self):
         self.calls = []
-        self.answer = SyncReply(status={"phase": "Active"})
-        self.last = FinalizeReply(status={"phase": "Deleted"}, finalized=True)
+        self.sync_reply = SyncReply(status={"phase": "Active"})
+        self.finalize_reply = FinalizeReply(status={"phase": "Deleted"}, finalized=True)
         self.rules = CustomizeReply(relatedResources=[RelatedRule(apiVersion="v1", resource="namespaces", names=["a"])])
-        self.before = None
+        self.before_reply = None
 
-    async def sync(self, seen, deadline):
-        return await self._work("sync", seen, deadline, self.answer)
+    async def sync(self, call, deadline):
+        return await self._work("sync", call, deadline, self.sync_reply)
 
-    async def finalize(self, seen, deadline):
-        return await self._work("finalize", seen, deadline, self.last)
+    async def finalize(self, call, deadline):
+        return await self._work("finalize", call, deadline, self.finalize_reply)
 
-    def customize(self, seen):
-        self.calls.append(("customize", seen, None))
+    def customize(self, call):
+        self.calls.append(("customize", call, None))
         if isinstance(self.rules, Exception):
             raise self.rules
         return self.rules
 
-    async def _work(self, hook, seen, deadline, answer):
-        self.calls.append((hook, seen, deadline))
-        if self.before is not None:
-            await self.before()
-        if isinstance(answer, Exception):
-            raise answer
-        return answer
+    async def _work(self, hook, call, deadline, reply):
+        self.calls.append((hook, call, deadline))
+        if self.before_reply is not None:
+            await self.before_reply()
+        if isinstance(reply, Exception):
+            raise reply
+        return reply
 
 
-class World:
+class WebhookHarness:
+    """The webhook app with a `FakeEngine`, and a `client` that calls it as Metacontroller does."""
+
     def __init__(self, limits=None, health=None, authorise=None, **options):
-        self.engine, self.clock, self.lines = Engine(), LoopClock(), io.StringIO()
-        self.gate = InFlightLimiter(limits or ServerLimits())
+        self.engine, self.clock, self.lines = FakeEngine(), LoopClock(), io.StringIO()
+        self.limiter = InFlightLimiter(limits or ServerLimits())
         self.telemetry = Telemetry(create_logger(self.lines, "info", self.clock.now), Metrics("aruba"))
         controller = Controller(
             "vpcs", "VPC", API, self.engine.sync, self.engine.finalize, self.engine.customize, **options
@@ -70,7 +73,7 @@ class World:
         more = {"authorise": authorise} if authorise else {}
         self.app = build_webhook_app(
             {"vpcs": controller},
-            limiter=self.gate,
+            limiter=self.limiter,
             clock=self.clock,
             telemetry=self.telemetry,
             health=health or HealthChecks(),
@@ -80,11 +83,11 @@ class World:
         self.client = AsyncClient(transport=self.net, base_url="http://hooks", timeout=60)
 
     async def post(self, hook="sync", body=None, **more):
-        content = body if isinstance(body, bytes) else json.dumps(body or call()).encode()
+        content = body if isinstance(body, bytes) else json.dumps(body or hook_call()).encode()
         return await self.client.post(f"/v2/vpcs/{hook}", content=content, **more)
 
     def log(self):
         return [json.loads(line) for line in self.lines.getvalue().splitlines()]
 
-    def counted(self, name, **labels):
+    def metric(self, name, **labels):
         return self.telemetry.metrics.registry.get_sample_value(name, labels) or 0
