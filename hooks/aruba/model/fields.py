@@ -36,6 +36,7 @@ from hooks.aruba.model.marks import (
     Version,
     Within,
 )
+from hooks.common.kube_types import objects
 from hooks.common.kube_types.objects import Raw
 
 
@@ -214,4 +215,4 @@ def set_at(body: Raw, path: str, value: Any) -> None:
     body[last] = value
 
 
-Seen, Follows = ReadBy, DefaultFrom  # released names
+Seen, Follows, raw_at = ReadBy, DefaultFrom, objects.raw_at  # released names
