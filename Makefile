@@ -45,11 +45,14 @@ local: $(VENV)/$(if $(filter component both,$(OPERATOR)),.component,.local) ## r
 
 install: $(VENV)/.test ## create the virtual environment with everything that the tests need
 
-test: check ## run the checks and the quick tests: single modules, main paths and guards against data loss
-	$(PYTEST) -m "not sweep"
+# The tests of both operators run unless the caller names one.
+ONE_OPERATOR = $(if $(filter file,$(origin OPERATOR)),,--operator=$(OPERATOR))
 
-sweep: $(VENV)/.test ## run the remaining CI tests: the whole system, searches and fuzzing
-	$(PYTEST) -m sweep
+test: check ## run the checks and the quick tests: single modules, main paths and guards against data loss: [OPERATOR=aruba|component]
+	$(PYTEST) -m "not sweep" $(ONE_OPERATOR)
+
+sweep: $(VENV)/.test ## run the remaining CI tests: the whole system, searches and fuzzing: [OPERATOR=aruba|component]
+	$(PYTEST) -m sweep $(ONE_OPERATOR)
 
 # The Python of the images. Its environment has the pins of the tests, without the largest tools.
 IMAGE_PYTHON_VERSION = $(shell sed -n 's/^ARG BASE=.*python:\([0-9.]*\).*/\1/p' Containerfile)

@@ -7,12 +7,13 @@ import gc
 import inspect
 import warnings
 from collections.abc import Generator, Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
 from hypothesis import settings
 
-from tests.selection import LONGEST, WHOLE_SYSTEM, few, sample
+from tests.selection import LONGEST, OPERATOR_TESTS, WHOLE_SYSTEM, concerns_other_operator, few, sample
 from tests.support import skips
 from tests.support.system import DEFAULT_KINDS, PLURALS, SERVER_KINDS, System
 from tests.support.time import virtual_loop
@@ -20,7 +21,7 @@ from tests.support.time import virtual_loop
 # Every run uses the same inputs. There is no deadline, since test machines can be busy.
 settings.register_profile("system", deadline=None, derandomize=True, database=None)
 settings.load_profile("system")
-# The simulated world creates many objects with a short life; the default of 700 starts a collection with each request.
+# The simulated system creates many objects with a short life; the default of 700 starts a collection with each request.
 gc.set_threshold(50_000)
 
 
@@ -28,6 +29,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--kind", choices=("all", *PLURALS), help="run every test that takes a kind, for this kind or for all"
     )
+    parser.addoption("--operator", choices=OPERATOR_TESTS, help="leave out the tests of only the other operator")
     parser.addoption("--exhaustive", action="store_true", help="run all cases of the tests with the marker `sample`")
 
 
@@ -35,7 +37,7 @@ def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(skips)
     for line in (
         "real_time: needs real sockets or processes, so real time",
-        "every_kind(*preferred): tests the engine, so only `make all-kinds` runs it for more than three kinds",
+        "every_kind(*preferred): applies to every kind; three kinds stand for all, except in `make all-kinds`",
         "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
         "without_grants: adopts or refers across Namespaces with the default settings, so not for privileged kinds",
         "without_consent: creates twice, or under another name or Namespace, so not for a kind that overwrites",
@@ -50,6 +52,11 @@ def pytest_configure(config: pytest.Config) -> None:
         "promise(number): proves this row of a table in tests/promise",
     ):
         config.addinivalue_line("markers", line)
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    operator = config.getoption("operator")
+    return True if operator and concerns_other_operator(collection_path, operator) else None
 
 
 def _does_not_apply(item: pytest.Item) -> bool:
@@ -68,7 +75,7 @@ def _kind(item: pytest.Item) -> str | None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, Any, Any]:
-    """Makes only the needed cases of a test function."""
+    """Keeps only those cases of a parametrized test that the chosen stage and options need."""
     made = yield
     if not isinstance(made, list) or not all(isinstance(item, pytest.Function) for item in made):
         return made

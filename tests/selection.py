@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from hashlib import sha256
+from pathlib import Path
 from zlib import crc32
 
 from tests.support.system import SERVER_KINDS
@@ -16,6 +17,14 @@ WHOLE_SYSTEM = tuple(
     f"tests/{name}/" for name in "advice/follow behaviour component kinds process promise properties".split()
 )
 """The folders of which `make test` runs only the tests with the marker `quick`."""
+OPERATOR_TESTS = {
+    "aruba": (
+        "advice/follow/test_cloud.py behaviour fakes/aruba_cloud fakes/contract kinds manifests/chart process/vault "
+        "unit/aruba"
+    ).split(),
+    "component": "advice/follow/test_component.py component manifests/component unit/component".split(),
+}
+"""The paths below tests/ that concern only one operator. All other tests concern both."""
 LONGEST = "tests/properties/test_no_dead_ends.py"
 
 
@@ -27,6 +36,11 @@ def few(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> l
     others = sorted(offered, key=lambda kind: (kind not in SERVER_KINDS, crc32(f"{kind} {test}".encode())))
     ranked = [kind for kind in dict.fromkeys((*preferred, *CORE, *others)) if kind in offered]
     return ranked[: max(FEW, len(preferred))]
+
+
+def concerns_other_operator(path: Path, operator: str) -> bool:
+    others = (paths for name, paths in OPERATOR_TESTS.items() if name != operator)
+    return any(path.is_relative_to(Path(__file__).parent / other) for paths in others for other in paths)
 
 
 def sample(cases: Collection[str], count: int) -> set[str]:

@@ -1,4 +1,4 @@
-"""The stages of the tests: a new kind costs few cases."""
+"""Which tests and cases each stage runs. In particular, a new kind adds few cases to the CI."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from functools import cache
 
 import pytest
 
-from tests.selection import CORE, few
+from tests.selection import CORE, OPERATOR_TESTS, concerns_other_operator, few
 from tests.support.kinds import ALL
 from tests.support.pages import TOP
 from tests.support.system import SERVER_KINDS, System
@@ -33,6 +33,12 @@ def test_preferred_kinds_come_first_and_only_offered_ones_are_taken():
 @pytest.mark.parametrize("kind", ["Subnet"])
 async def test_a_system_starts_only_what_the_test_needs(kind):
     assert set(System().plurals) == {"Project", "VPC", "Subnet"}
+
+
+def test_one_operator_leaves_out_only_the_tests_of_the_other():
+    assert [path for paths in OPERATOR_TESTS.values() for path in paths if not (TOP / "tests" / path).exists()] == []
+    files = [TOP / "tests/unit" / name / "test_any.py" for name in ("aruba", "component", "cli")]
+    assert [concerns_other_operator(file, "aruba") for file in files] == [False, True, False]
 
 
 @cache
