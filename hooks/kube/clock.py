@@ -1,10 +1,9 @@
 """The API server's time, so that all replicas calculate the same age of an object's annotations (protocol §6)."""
 
-from datetime import UTC, datetime, timedelta
-from email.utils import parsedate_to_datetime
-from functools import lru_cache
+from datetime import datetime, timedelta
 
 from hooks.common.clock import Clock
+from hooks.common.http.retry_after import parse_http_date
 
 TOLERANCE = timedelta(seconds=1)
 """Smaller differences come from network and scheduling, and do not change the correction."""
@@ -28,19 +27,10 @@ class ServerClock:
 
     def adjust(self, date: str | None, sent_at: datetime) -> None:
         """Updates the correction from a response's `Date`; `sent_at` is the local time when the request was sent."""
-        server_time = _parse_date(date)
+        server_time = parse_http_date(date or "", assume_utc=True)
         if server_time is None:
             return
         # The server wrote the header between `sent_at` and now, and cut it to whole seconds.
         min_offset, max_offset = server_time - self._clock.now(), server_time + timedelta(seconds=1) - sent_at
         if not min_offset - TOLERANCE <= self._offset <= max_offset + TOLERANCE:
             self._offset = timedelta(seconds=round(((min_offset + max_offset) / 2).total_seconds()))
-
-
-@lru_cache(2)
-def _parse_date(date: str | None) -> datetime | None:
-    try:
-        at = parsedate_to_datetime(date) if date else None
-    except ValueError:
-        return None
-    return at.replace(tzinfo=UTC) if at is not None and at.tzinfo is None else at

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Self
 
 from hooks.aruba.kinds import discover
@@ -16,7 +16,7 @@ from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
 from hooks.cli.check.discovery import is_component
 from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, error, report_absent, unchecked
-from hooks.cli.plan.cloud import simulate_manifests
+from hooks.cli.plan.cloud import CloudPlan, simulate_manifests
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.rendered import RenderedObjects, is_cloud_object
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
@@ -123,6 +123,12 @@ async def check_cloud(
     blocked = {*stuck, *refused, *((key.kind, f"{key.namespace}/{key.name}") for key in invalid)}
     findings = [error(text, objects[name]) for name, text in refused.items()]
     findings += (found for name, outcome in stuck.items() for found in _report(outcome, objects[name], blocked))
+    return [*findings, *_check_followed_secrets(plan, valid, objects)]
+
+
+def _check_followed_secrets(
+    plan: CloudPlan, valid: Sequence[CheckedObject], objects: Mapping[tuple[str, str], CheckedObject]
+) -> Iterator[CheckFinding]:
     by_key = {
         plan.objects.key(obj.raw): obj for obj in valid if discover().get(obj.key.kind) and is_cloud_object(obj.raw)
     }
@@ -130,8 +136,7 @@ async def check_cloud(
         if ("Secret", f"{namespace}/{name}") not in objects:
             secret = Key("", "Secret", namespace, name)
             known = [obj.key for obj in objects.values()]
-            findings += (report_absent(secret, known, by_key[user]) for user in users if user in by_key)
-    return findings
+            yield from (report_absent(secret, known, by_key[user]) for user in users if user in by_key)
 
 
 def _report(outcome: FinalStatus, obj: CheckedObject, blocked: Collection[tuple[str, str]]) -> Iterator[CheckFinding]:

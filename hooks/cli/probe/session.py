@@ -175,12 +175,15 @@ class ProbeSession:
             await clock.sleep(POLL_INTERVAL)
             lagging = ["list-lag"] * (row is None) + ["read-lag"] * (live is None and bool(found.live.id))
             waited |= dict.fromkeys(lagging, clock.monotonic() - start)
+        self._record_lags(found, waited, states)
+        return found._replace(live=row)
+
+    def _record_lags(self, found: FoundResource, waited: dict[str, float], states: list[str]) -> None:
         for key, seconds in waited.items():
             self.findings.record(key, f"after {seconds:.0f} s" if seconds else "")
         if str(found.kind) == "CloudServer":
             early = states[0] == "Active" and "InCreation" in states
             self.findings.record("late-active", "Active, then InCreation" if early else "")
-        return found._replace(live=row)
 
     async def wait_ready(
         self, found: FoundResource, predicate: Callable[[Live], bool] = lambda _: True, polls: int = -1

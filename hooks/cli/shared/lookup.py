@@ -18,29 +18,30 @@ async def find_named_objects(
     selected: list[ObjectView] = []
     default_kind = COMPONENT.kind if is_component_plugin(args) else ""
     for kind, name in parse_object_names(reader.objects.catalog, args.names, default_kind):
-        if kind == COMPONENT.kind and namespace:
-            selected.append(parse_component(await find_component(reader.objects.cluster, [name], namespace)))
-            continue
-        if (
-            kind
-            and namespace
-            and name
-            and isinstance(found := await reader.get_view(ObjectKey(kind, namespace, name)), ObjectView)
-        ):
-            selected.append(found)
-            continue
-        listing = await list_installed(reader, namespace)
-        matches = [obj for obj in listing.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]
-        unsure = (
-            kind in listing.failures if kind else listing.failures and (not matches or (unique and listing.incomplete))
-        )
-        if unsure:
-            problem = f"{kind}: {listing.failures[kind].text}" if kind else listing.problems[0]
-            raise CommandError(f"cannot look up {name!r}: failed to list {problem}")
-        if unique:  # a Component with the name of a cloud object must not change what a script does
-            matches = sort_owners_first(obj for obj in matches if not obj.key.is_component) or matches
-        selected += find_by_name(matches or listing.by_key.values(), kind, name, namespace, unique=unique)
+        key = ObjectKey(kind, namespace, name)
+        found = await _get_by_key(reader, key) if kind and namespace else None
+        selected += [found] if found else _search(await list_installed(reader, namespace), key, unique)
     return list({obj.key: obj for obj in selected}.values())
+
+
+async def _get_by_key(reader: CachedReader, key: ObjectKey) -> ObjectView | None:
+    if key.kind == COMPONENT.kind:
+        return parse_component(await find_component(reader.objects.cluster, [key.name], key.namespace))
+    found = await reader.get_view(key) if key.name else None
+    return found if isinstance(found, ObjectView) else None
+
+
+def _search(listing: ObjectListing, key: ObjectKey, unique: bool) -> list[ObjectView]:
+    """Returns the listed objects with this name. The kind and the namespace of the key may be empty."""
+    kind, namespace, name = key[:3]
+    matches = [obj for obj in listing.by_key.values() if obj.key.name == name and kind in ("", obj.key.kind)]
+    may_have_missed = not matches or (unique and listing.incomplete)
+    if kind in listing.failures if kind else listing.failures and may_have_missed:
+        problem = f"{kind}: {listing.failures[kind].text}" if kind else listing.problems[0]
+        raise CommandError(f"cannot look up {name!r}: failed to list {problem}")
+    if unique:  # a Component with the name of a cloud object must not change what a script does
+        matches = sort_owners_first(obj for obj in matches if not obj.key.is_component) or matches
+    return find_by_name(matches or listing.by_key.values(), kind, name, namespace, unique=unique)
 
 
 async def list_installed(reader: CachedReader, namespace: str) -> ObjectListing:

@@ -1,12 +1,14 @@
 """Results of calls to the Kubernetes API. `kube` returns them and the engines read them (protocol §4.3)."""
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from hooks.common.kube_types.objects import Raw
 
 
 class Patched(NamedTuple):
     """The live object that a PATCH with uid and resourceVersion returned."""
 
-    raw: dict[str, Any]
+    raw: Raw
 
 
 class Stale(NamedTuple):
@@ -43,3 +45,10 @@ class KubeFailure(NamedTuple):
     def throttled(self) -> bool:
         """The server has too many requests. Nothing is wrong with the call, and nothing was changed."""
         return self.code == 429
+
+
+def failure_of(result: Raw | Stale | KubeFailure | None) -> KubeFailure | None:
+    """Returns the failure of a write, if any. `Stale` counts as a temporary failure."""
+    if isinstance(result, Stale):
+        return KubeFailure(result.text)
+    return result if isinstance(result, KubeFailure) else None

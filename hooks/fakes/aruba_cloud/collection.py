@@ -15,7 +15,7 @@ from hooks.fakes.aruba_cloud import bodies, lifecycle, listing
 from hooks.fakes.aruba_cloud.api import ApiRequest, Handler, can_see_project, endpoint, locate
 from hooks.fakes.aruba_cloud.errors import forbidden, invalid, not_found, not_settled, wrong_state
 from hooks.fakes.aruba_cloud.omissions import with_omissions
-from hooks.fakes.aruba_cloud.resource import TRANSITORY_STATES, Json, Resource
+from hooks.fakes.aruba_cloud.resource import TRANSITORY_STATES, Json, Kind, Resource
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import BodyReader, read_name, read_region, read_tags
 from hooks.fakes.aruba_cloud.world import World
@@ -132,8 +132,10 @@ class Collection:
 
     def find(self, request: ApiRequest) -> Resource:
         """Returns the resource in the path; raises 404 if it is deleted or not visible yet."""
-        resource = locate(self.world, request, self.kind)
-        if not self.world.is_readable(resource):
+        return self._find_readable(request, self.kind)
+
+    def _find_readable(self, request: ApiRequest, kind: Kind) -> Resource:
+        if not self.world.is_readable(resource := locate(self.world, request, kind)):
             raise not_found()
         return resource
 
@@ -186,12 +188,7 @@ class Collection:
         lifecycle.begin_transition(self.world, resource, "InCreation", operation, on_created)
 
     def _find_parent(self, request: ApiRequest) -> Resource | None:
-        if self.kind.parent is None:
-            return None
-        parent = locate(self.world, request, self.kind.parent)
-        if not self.world.is_readable(parent):
-            raise not_found()
-        return parent
+        return self._find_readable(request, self.kind.parent) if self.kind.parent else None
 
     def _listed_resources(self, request: ApiRequest) -> list[Resource]:
         parent = self._find_parent(request)

@@ -150,13 +150,10 @@ def _refuse_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
 def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -> Diff:
     kind, references = ctx.kind, ctx.references
     foreign = tuple(_foreign_items(kind, live, actual))
-    differing = [f for f in kind.fields if f.compared and differs(kind, f, desired[f.name], actual[f.name])]
-    differing = [f for f in differing if not f.source]  # a copy is valid whatever resource its source has now
     needed = (reference for reference in references.objects if not kind.by_name[reference.field].only_for_create)
     ids_known = all(reference.id for reference in needed) and not references.update_waits
     desired_digest = spec_digest(kind, desired) if ids_known else ""
-    differing += _unconfirmed_fields(ctx, desired, actual, desired_digest)
-    differing = [f for f in differing if f.name in kind.ends or not ctx.expiry_violations]
+    differing = _find_differing(ctx, desired, actual, desired_digest)
     moved, wrong_parents = tuple(_moved_references(ctx)), tuple(_wrong_parents(ctx, live))
     if not differing:
         return Diff(immutable=moved, unmanaged=foreign, wrong_parents=wrong_parents, digest=desired_digest)
@@ -177,6 +174,14 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
         waits=tuple(_attach_blockers(ctx, differing, actual)),
         digest=desired_digest,
     )
+
+
+def _find_differing(ctx: Context, desired: Values, actual: Values, desired_digest: str) -> list[FieldSpec]:
+    """Ignores the source of a copy, because a copy is valid whatever resource its source has now."""
+    compared = (f for f in ctx.kind.fields if f.compared and not f.source)
+    differing = [f for f in compared if differs(ctx.kind, f, desired[f.name], actual[f.name])]
+    differing += _unconfirmed_fields(ctx, desired, actual, desired_digest)
+    return [f for f in differing if f.name in ctx.kind.ends or not ctx.expiry_violations]
 
 
 def compared_values(ctx: Context, live: Live) -> tuple[Values, Values]:

@@ -6,7 +6,7 @@ from hooks.aruba.model.annotations import ALL_ANNOTATIONS, SCHEDULE_LABEL, go_fi
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.phases import GROUP
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.tool_keys import TOOL_KEYS
 from hooks.common.webhook_api.controller import finalizer_name
 
@@ -21,8 +21,8 @@ META_FIELDS = ("name", "namespace", "uid", "resourceVersion", "generation", "cre
 def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
     """Returns the object with its status, the metadata that a pass reads, and a few fields of its spec."""
     kind = next(kind for kind in catalog if kind.names.plural == plural)
-    meta, spec, status = raw["metadata"], raw.get("spec") or {}, raw.get("status") or {}
-    annotations, finalizers = meta.get("annotations") or {}, meta.get("finalizers") or ()
+    meta, spec, status = raw["metadata"], dict_at(raw, "spec"), dict_at(raw, "status")
+    annotations, finalizers = dict_at(meta, "annotations"), meta.get("finalizers") or ()
     operator_finalizers = (finalizer_name(plural, GROUP), go_finalizer(kind.names.singular))
     name_field = kind.collection.by_name.field if kind.collection.by_name else ""
     identifying = (name_field, *kind.replace.unique)
@@ -33,7 +33,7 @@ def summarize(catalog: Catalog, plural: str, raw: Raw) -> Raw:
         "metadata": {
             **{name: meta[name] for name in META_FIELDS if name in meta},
             "annotations": _select(annotations, _ANNOTATIONS),
-            "labels": _select(meta.get("labels") or {}, _LABELS),
+            "labels": _select(dict_at(meta, "labels"), _LABELS),
             "finalizers": [name for name in operator_finalizers if name in finalizers],
         },
         "spec": {name: _truncate(spec[name]) for name in fields if name in spec},

@@ -41,7 +41,7 @@ from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.names import TEST_AT
 from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
-from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage
+from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, Takeover
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
 from hooks.component.render.job import RenderJob
@@ -250,7 +250,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
     created = creation_time(component) or now
     parsed = _status_without_inventory(status)
     last, upcoming = last_operation(parsed), next_operation(parsed)
-    takeover, started = upcoming.takeover, (last and last.startedAt) or created
+    takeover = upcoming.takeover
     values_from = list(zip(spec.valuesFrom or (), secrets.values, strict=True))
     chart_version = (takeover and takeover.chartVersion) or ""
     return RenderJob(
@@ -278,17 +278,21 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         service=status.get("releaseService") or "",
         component_namespace=meta["namespace"],
         release=upcoming.release_revision,
-        takeover=None
-        if takeover is None
-        else (takeover.offset, {kept.replaces: (kept.namespace, kept.name, kept.key) for kept in takeover.values}),
-        last_operation=(expected_inputs(last, parsed), last.release_revision, started.timestamp(), _renewal(last))
-        if last
-        else None,
+        takeover=_describe_takeover(takeover) if takeover else None,
+        last_operation=_describe_operation(last, parsed, created) if last else None,
         renewal=_renewal(upcoming),
         test_hooks=wants_tests(component),
         chart_version=chart_version,
         chart_digest=_short_digest(status) if chart_version and spec.sourceRef.fluxOciRepository else "",
     )
+
+
+def _describe_takeover(takeover: Takeover) -> tuple[int, dict[str, tuple[str, str, str]]]:
+    return takeover.offset, {kept.replaces: (kept.namespace, kept.name, kept.key) for kept in takeover.values}
+
+
+def _describe_operation(last: Operation, status: ComponentStatus, created: datetime) -> tuple[str, int, float, int]:
+    return expected_inputs(last, status), last.release_revision, (last.startedAt or created).timestamp(), _renewal(last)
 
 
 def _short_digest(status: Raw) -> str:

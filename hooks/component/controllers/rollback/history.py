@@ -12,7 +12,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result
 from hooks.component.model.faults import Fault
-from hooks.component.model.status import OperationStage, Revision, State
+from hooks.component.model.status import Operation, OperationStage, Revision, State
 
 _MAX_TEXT_LENGTH = 200
 _MAX_CHANGES_LENGTH = 500
@@ -30,11 +30,8 @@ async def record_revision(
 
     A revision whose manifests cannot be stored still gets an entry, so that no rollback skips it.
     """
-    spec, operation, last = component.spec, outcome.operation, component.status.operation
-    if not (spec and spec.rollback and operation and operation.stage is OperationStage.DONE):
-        return outcome
-    was_done = last is not None and (last.revision, last.stage) == (operation.revision, operation.stage)
-    if was_done and outcome.state is not State.READY:
+    spec, operation = component.spec, outcome.operation
+    if not (spec and spec.rollback and operation and _is_due(operation, component.status.operation, outcome)):
         return outcome
     history, rendered = component.status.history, desired.rendered
     digests = [dependent.digest for dependent in desired.objects.values() if not dependent.unmanaged]
@@ -60,16 +57,20 @@ async def record_revision(
     entry = entry.model_copy(update=contents)
     if isinstance(stored, Fault | KubeFailure):
         entry = entry.model_copy(update={"message": one_line(stored.text, _MAX_TEXT_LENGTH)})
-        delay = outcome.requeue_after
+        outcome = outcome.with_sentences(after=f"This revision cannot be stored for a rollback: {entry.message}")
         if isinstance(stored, KubeFailure):
-            delay = min(delay or RETRY_DELAY, RETRY_DELAY)
-        text = f"This revision cannot be stored for a rollback: {entry.message}"
-        outcome = outcome.with_sentences(after=text)._replace(requeue_after=delay)
+            outcome = outcome._replace(requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY))
     else:
         entry = entry.model_copy(update={"secret": stored[0], "digest": stored[1]})
     # An entry with a Secret is kept until `trim_history` has deleted that Secret.
     remaining = (old for old in history if old.secret or old.revision != entry.revision)
     return outcome._replace(history=(*remaining, entry))
+
+
+def _is_due(operation: Operation, last: Operation | None, outcome: Outcome) -> bool:
+    """Says whether the operation has just finished, or is finished and Ready."""
+    was_done = last is not None and (last.revision, last.stage) == (operation.revision, operation.stage)
+    return operation.stage is OperationStage.DONE and (not was_done or outcome.state is State.READY)
 
 
 async def _compare_with_previous(

@@ -14,7 +14,7 @@ from hashlib import sha256
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, Stale, failure_of
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.names import SAP_OPERATOR_NAME
@@ -83,10 +83,7 @@ class HookStore:
 
     async def clear(self, component: Component, deadline: Deadline) -> KubeFailure | None:
         found = await self._get(component, deadline)
-        result = await self._client.delete(SECRET, found, deadline) if isinstance(found, dict) else found
-        if isinstance(result, Stale):
-            return KubeFailure(result.text)
-        return result if isinstance(result, KubeFailure) else None
+        return failure_of(await self._client.delete(SECRET, found, deadline) if isinstance(found, dict) else found)
 
     async def _get(self, component: Component, deadline: Deadline) -> Raw | KubeFailure | None:
         return await self._client.get(SECRET, component.namespace, hooks_secret_name(component.uid), deadline)

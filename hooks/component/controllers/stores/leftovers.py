@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, failure_of
 from hooks.component.controllers.stores import helm_hooks, revisions
 from hooks.component.controllers.stores.cascade import uid_in_lease_name
 from hooks.component.controllers.stores.leases import stored_for_selector
@@ -59,7 +59,6 @@ async def _delete_all(
     resource: ApiResource, objects: Iterable[Raw], client: ClusterClient, deadline: Deadline
 ) -> KubeFailure | None:
     for obj in objects:
-        result = await client.delete(resource, obj, deadline)
-        if isinstance(result, Stale | KubeFailure):
-            return KubeFailure(result.text) if isinstance(result, Stale) else result
+        if failure := failure_of(await client.delete(resource, obj, deadline)):
+            return failure
     return None

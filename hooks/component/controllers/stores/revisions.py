@@ -14,7 +14,7 @@ from itertools import count
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, Stale, failure_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.stored_revision import DATA_KEY, StoredManifests, unpack_manifests, verified_content
 from hooks.component.model.faults import Fault, refused
@@ -92,10 +92,9 @@ class HistoryStore:
         found = await self._client.get(SECRET, component.namespace, name, deadline)
         if not isinstance(found, dict):
             return found
-        result = await self._client.delete(SECRET, found, deadline) if found.get("type") == SECRET_TYPE else None
-        if isinstance(result, Stale):
-            return KubeFailure(result.text)
-        return result if isinstance(result, KubeFailure) else None
+        return failure_of(
+            await self._client.delete(SECRET, found, deadline) if found.get("type") == SECRET_TYPE else None
+        )
 
     async def clear(self, component: Component, deadline: Deadline) -> KubeFailure | None:
         """Deletes all Secrets. After `--cascade=orphan`, no garbage collector would."""

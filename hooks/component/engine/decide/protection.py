@@ -137,13 +137,19 @@ def _is_kept(
         return False
     if item.deletePolicy.keeps(deleting) or (policies.orphan and not says_delete):
         return True
-    adopted = reason is DeleteReason.PRUNE and policies.rolls_back and item.adopted  # it existed before the upgrade
-    if (adopted and item.key not in policies.renamed) or (
-        kind == NAMESPACE and not says_delete and _existed_before(item, live, policies)
-    ):
+    if _is_kept_as_preexisting(reason, item, live, policies, says_delete):
         return True
     is_implicit_recreate = reason is DeleteReason.RECREATE and not explicit
     return is_implicit_recreate and any(policy is not DeletePolicy.DELETE for policy in own_policies)
+
+
+def _is_kept_as_preexisting(
+    reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, says_delete: bool
+) -> bool:
+    """Says whether the object existed before the upgrade that is rolled back, or is a Namespace that existed before."""
+    if reason is DeleteReason.PRUNE and policies.rolls_back and item.adopted and item.key not in policies.renamed:
+        return True
+    return item.key[:2] == NAMESPACE and not says_delete and _existed_before(item, live, policies)
 
 
 def loses_data(live: Raw, kinds: Kinds, pvcs: OwnedPvcs = NO_PVCS) -> bool:

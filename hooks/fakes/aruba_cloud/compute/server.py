@@ -22,6 +22,7 @@ CASCADE_FLAG = "deleteBootVolumeOnCascade"
 
 class CloudServerRules(KindRules):
     kind = CLOUD_SERVER
+    properties = staticmethod(responses.cloud_server)
     regional = True
     shows_owner = False
     delete_has_body = True
@@ -89,9 +90,6 @@ class CloudServerRules(KindRules):
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """A server can always be deleted, because no other resource depends on it."""
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.cloud_server(world, resource)
 
 
 def _powers_off(world: World, user_data: str) -> bool:

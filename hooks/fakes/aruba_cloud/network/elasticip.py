@@ -14,6 +14,7 @@ ELASTIC_IP = Kind("ElasticIP", "elasticIps", "elasticIp", PROJECT, "Aruba.Networ
 
 class ElasticIpRules(defaults.NetworkRules):
     kind = ELASTIC_IP
+    properties = staticmethod(responses.elastic_ip)
     regional = True
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
@@ -26,6 +27,3 @@ class ElasticIpRules(defaults.NetworkRules):
         plan = read_billing_plan(properties, resource.properties["billingPlan"]["billingPeriod"])
         properties.check()
         resource.properties["billingPlan"] = plan
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.elastic_ip(world, resource)

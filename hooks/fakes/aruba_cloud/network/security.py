@@ -25,6 +25,7 @@ _PRESET_RULES: tuple[Json, ...] = (
 
 class SecurityGroupRules(defaults.RulesWithDefault):
     kind = SECURITY_GROUP
+    properties = staticmethod(responses.security_group)
     successor_parameter = "newDefaultSecurityGroup"
     blocking_kinds = ("SecurityRule",)
     unsafe_flags = ("default", "preset")
@@ -57,12 +58,10 @@ class SecurityGroupRules(defaults.RulesWithDefault):
         """Unremovable rules are deleted with their group."""
         return not child.hidden.get("unremovable")
 
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.security_group(world, resource)
-
 
 class SecurityRuleRules(defaults.NetworkRules):
     kind = SECURITY_RULE
+    properties = staticmethod(responses.security_rule)
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
         properties = request.properties
@@ -86,9 +85,6 @@ class SecurityRuleRules(defaults.NetworkRules):
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         if resource.hidden.get("unremovable"):
             raise unremovable()
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.security_rule(world, resource)
 
     def extra_fields(self, resource: Resource) -> Json:
         return {"data": {"private": {"unremovable": bool(resource.hidden.get("unremovable"))}}}

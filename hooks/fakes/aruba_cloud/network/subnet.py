@@ -14,6 +14,7 @@ SUBNET = Kind("Subnet", "subnets", "subnet", VPC, "Aruba.Network")
 
 class SubnetRules(defaults.RulesWithDefault):
     kind = SUBNET
+    properties = staticmethod(responses.subnet)
     successor_parameter = "newDefaultSubnet"
     unsafe_flags = ("default",)
 
@@ -47,9 +48,6 @@ class SubnetRules(defaults.RulesWithDefault):
         platform_managed = resource.properties["type"] == "Basic" and not world.quirks.basic_keeps_range
         if dhcp is not None and not platform_managed and not world.quirks.put_ignores_dhcp:
             resource.properties["dhcp"] = dhcp
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.subnet(world, resource)
 
 
 def _with_dhcp_defaults(dhcp: Json | None, network: IPv4Network, kind: str | None) -> Json:

@@ -14,6 +14,7 @@ _PRESET: Json = {"metadata": {"name": "default"}}
 
 class VpcRules(defaults.RulesWithDefault):
     kind = VPC
+    properties = staticmethod(responses.vpc)
     successor_parameter = "newDefaultVpc"
     regional = True
     blocking_kinds = ("Subnet", "SecurityGroup", "VPCPeering")
@@ -49,6 +50,3 @@ class VpcRules(defaults.RulesWithDefault):
 
     def may_delete_last(self, world: World) -> bool:
         return world.quirks.last_default_vpc_goes
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.vpc(world, resource)

@@ -9,9 +9,8 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hooks.fakes.aruba_cloud import listing
-from hooks.fakes.aruba_cloud.api import ApiRequest, can_see_project, endpoint, locate
+from hooks.fakes.aruba_cloud.api import ApiRequest, can_see_project, endpoint
 from hooks.fakes.aruba_cloud.collection import Collection
-from hooks.fakes.aruba_cloud.errors import not_found
 from hooks.fakes.aruba_cloud.project import responses
 from hooks.fakes.aruba_cloud.project.rules import PROJECT, ProjectRules
 from hooks.fakes.aruba_cloud.resource import Json, Resource
@@ -53,10 +52,7 @@ class ProjectCollection(Collection):
         return self._list_resources(request, projects)
 
     def handle_project_resources(self, request: ApiRequest) -> Response:
-        project = locate(self.world, request, PROJECT)
-        if not self.world.is_readable(project):
-            raise not_found()
-        return self._list_resources(request, [project])
+        return self._list_resources(request, [self._find_readable(request, PROJECT)])
 
     def _list_resources(self, request: ApiRequest, projects: list[Resource]) -> Response:
         world = self.world

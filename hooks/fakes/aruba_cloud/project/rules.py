@@ -15,6 +15,7 @@ DEFAULT_FOLDER = "5f0000000000000000000001"
 
 class ProjectRules(KindRules):
     kind = PROJECT
+    properties = staticmethod(responses.properties)
     delete_status = 204
     unsafe_flags = ("default",)
 
@@ -33,9 +34,6 @@ class ProjectRules(KindRules):
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         if world.store.count_in_project(resource):
             raise dependency("project can't be deleted due to the presence of resources")
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.properties(world, resource)
 
 
 def _read_properties(properties: BodyReader) -> Json:

@@ -21,6 +21,7 @@ MAX_RETENTION_DAYS = 3650
 
 class BackupRules(CopyRules):
     kind = BACKUP
+    properties = staticmethod(responses.backup)
     source = "sourceVolume"
     blocking_kinds = ("VolumeRestore",)
     periods = PERIODS | {"Hourly", "Monthly", "Yearly"}  # the words of Aruba's SDK, which live tests use
@@ -59,9 +60,6 @@ class BackupRules(CopyRules):
         if world.quirks.restore_locks_backup and not all(restore.settled for restore in restores):
             properties.add_error("Backup", "can't be deleted or modified because there is a running restore operation")
         super().apply_update(world, resource, metadata, properties)
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.backup(world, resource)
 
     def extra_fields(self, resource: Resource) -> Json:
         return responses.backup_data(resource)

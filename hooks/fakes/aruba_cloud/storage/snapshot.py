@@ -14,6 +14,7 @@ from hooks.fakes.aruba_cloud.world import World
 
 class SnapshotRules(CopyRules):
     kind = SNAPSHOT
+    properties = staticmethod(responses.snapshot)
     source = "volume"
 
     def validate_create(self, world: World, request: CreateRequest) -> Json:
@@ -25,6 +26,3 @@ class SnapshotRules(CopyRules):
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         if not resource.hidden["volume"].alive:
             raise orphan_snapshot()
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.snapshot(world, resource)

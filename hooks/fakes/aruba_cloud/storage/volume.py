@@ -39,6 +39,7 @@ MAX_SIZE_GB = 16384
 
 class VolumeRules(KindRules):
     kind = VOLUME
+    properties = staticmethod(responses.volume)
     regional = True
     deleted_flag = "includeDeleted"
     put_status = 202
@@ -93,9 +94,6 @@ class VolumeRules(KindRules):
                 lifecycle.delete(world, backup, when)
 
         return delete_backups if world.quirks.volume_takes_backups else None
-
-    def properties(self, world: World, resource: Resource) -> Json:
-        return responses.volume(world, resource)
 
 
 def _read_size(properties: BodyReader) -> int | None:
