@@ -1,7 +1,7 @@
-"""Runs the life of an object while responses lack members: create, rest, edit, replace, delete.
+"""Runs the lifecycle of an object while responses lack members: create, reconcile, edit, replace, delete.
 
-A step either succeeds, or stops with a message that names the member. The member then comes back, and the life must
-reach its end without a second resource, a lost edit or a leftover.
+A step either succeeds, or stops with a message that names the member. The member then comes back, and the lifecycle
+must reach its end without a second resource, a lost edit or a leftover.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from tests.support.system import System
 from tests.support.types import Object
 
 RESPONSES = ("create", "read", "list")
-PATIENCE = 200
+STEP_TIMEOUT = 200
 """Seconds after which a step counts as stopped. That is more than two create windows."""
 
 
@@ -37,12 +37,12 @@ def members_of(body: Any, prefix: str = "") -> Iterator[str]:
 
 
 def is_needed(kind: str, member: str) -> bool:
-    """Whether the member is in the table of needs, or contains one that is."""
+    """Whether the member is in the table `hooks.aruba.needs`, or contains one that is."""
     needs = needs_of(kinds.KINDS[kind])
     return any(f"{path}.".startswith(f"{member}.") for need in needs for path in (need.member, *need.alternatives))
 
 
-async def shown_members(system: System, kind: str) -> list[str]:
+async def response_members(system: System, kind: str) -> list[str]:
     """Returns the members that the simulated cloud shows for the existing resources of a kind."""
     paths = {call["path"] for call in await system.calls(method="POST")}
     found: set[str] = set()
@@ -64,11 +64,11 @@ async def prepare(system: System, kind: str) -> None:
     await system.until(system.all_active, within=900, every=1)
 
 
-class Life:
+class ObjectLifecycle:
     """One object of a kind in a prepared system. `stops` has the message of each step that has stopped."""
 
     def __init__(self, system: System, kind: str, number: int) -> None:
-        self.system, self.kind, self.name = system, kind, f"life-{number}"
+        self.system, self.kind, self.name = system, kind, f"item-{number}"
         self.stops: list[str] = []
         self._known = {resource.id for resource in system.simulator.world.store}
         self._since = 0
@@ -78,7 +78,7 @@ class Life:
         await self.system.set_quirks(omitted=omitted)
         await self.create(lose_response)
         if not lose_response:
-            await self._rest()
+            await self._reconcile_without_edit()
             await self._edit()
             await self._replace()
         await self.delete()
@@ -94,8 +94,7 @@ class Life:
             await self.system.inject_faults({"match": match, "times": 1, "then": {"drop": "after"}})
             item["metadata"]["annotations"] = {"arubacloud.com/delete-policy": "delete"}
         if target := kinds.KINDS[self.kind].overwrites:
-            consent = {"metadata": {"annotations": {"arubacloud.com/allow-restore": self.name}}}
-            await self.system.patch(target.to.kind, item["spec"][target.name]["name"], consent)
+            await self.system.annotate(target.to.kind, item["spec"][target.name]["name"], allow_restore=self.name)
         await self.system.apply(item)
         await self._wait(self._is_ready)
 
@@ -110,11 +109,9 @@ class Life:
         creates = [call for call in accepted if kinds.KINDS[self.kind].collection.has(call["path"])]
         assert len(creates) == self._expected, "created more than once"
 
-    async def _rest(self) -> None:
+    async def _reconcile_without_edit(self) -> None:
         since = (await self.system.calls())[-1]["n"]
-        await self.system.patch(
-            self.kind, self.name, {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "1"}}}
-        )
+        await self.system.annotate(self.kind, self.name, reconcile_at="1")
         await asyncio.sleep(2)
         await self._wait(self._is_ready)
         assert await self.system.writes(since) == [], "a write without an edit"
@@ -143,13 +140,12 @@ class Life:
 
     async def _wait(self, is_done: Callable[[], Awaitable[bool]]) -> None:
         try:
-            await self.system.until(is_done, within=PATIENCE, every=1)
+            await self.system.until(is_done, within=STEP_TIMEOUT, every=1)
         except AssertionError:
             self.stops.append((await self.system.status(self.kind, self.name)).get("message", ""))
             await self.system.set_quirks(omitted=[])
-            again = {"metadata": {"annotations": {"arubacloud.com/reconcile-at": f"stop-{len(self.stops)}"}}}
-            await self.system.patch(self.kind, self.name, again)
-            await self.system.until(is_done, within=PATIENCE, every=1)
+            await self.system.annotate(self.kind, self.name, reconcile_at=f"stop-{len(self.stops)}")
+            await self.system.until(is_done, within=STEP_TIMEOUT, every=1)
 
     async def _is_ready(self) -> bool:
         return is_settled(await self.system.get(self.kind, self.name) or {})

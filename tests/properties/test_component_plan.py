@@ -1,4 +1,4 @@
-"""Properties of the Component operator's `plan` with random manifests, inventories and live objects (inventory §1)."""
+"""`plan_waves` keeps the promise of docs/background/component-inventory.md for random manifests and live objects."""
 
 from __future__ import annotations
 
@@ -18,25 +18,17 @@ from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, Key, Phase
 from tests.support.time import EPOCH
-from tests.unit.component.engine.manifests import (
-    applied_object,
-    config_map,
-    crd,
-    inventory_entry,
-    manifest,
-    valid_dependents,
-    widget,
-)
+from tests.unit.component.engine.manifests import applied_object, config_map, crd, inventory_entry, manifest, valid_dependents, widget
 
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
 ORDERS = st.sampled_from(("0", "1", "2"))
-UNPURGED = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)
-PASSES = 20
+PHASES_WITHOUT_PURGE = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)
+MAX_PASSES = 20
 """More than any of the sets below needs, if each pass ends with the next writes or a stored inventory."""
 
 
 @st.composite
-def sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
+def dependent_sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
     """Returns a valid set of dependents with random policies and waves."""
     found = []
     for name in draw(st.sets(st.sampled_from("abc"))):
@@ -60,31 +52,35 @@ def sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
 @st.composite
 def situations(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
     """Returns an inventory from earlier manifests, and a view in which anybody may have changed the objects."""
-    before = {item.key: item for item in draw(sets())}
-    wanted = {item.key: item for item in draw(st.one_of(sets(), st.just(())))}
+    before = {item.key: item for item in draw(dependent_sets())}
+    wanted = {item.key: item for item in draw(st.one_of(dependent_sets(), st.just(())))}
     inventory, live = [], {}
     for key, dependent in (wanted | before).items():
         if key in before and draw(st.integers(0, 5)):
             seconds = draw(st.sampled_from((None, None, 0, 2, 10)))
             changes = {
-                "phase": draw(st.sampled_from(tuple(Phase) if dependent.purge_order is not None else UNPURGED)),
+                "phase": draw(
+                    st.sampled_from(tuple(Phase) if dependent.purge_order is not None else PHASES_WITHOUT_PURGE)
+                ),
                 "lastAppliedAt": draw(st.sampled_from((None, EPOCH))),
                 "since": None if seconds is None else EPOCH - timedelta(seconds=seconds),
             }
             inventory.append(inventory_entry(dependent).model_copy(update=changes))
-        whose = draw(st.sampled_from((None, None, OWNER, OWNER, OTHER, "nobody")))
-        if whose is not None:
-            found = applied_object(dependent, OWNER if whose == "nobody" else whose)
-            live[key] = _ready(dependent.body if whose == "nobody" else found)
+        owner = draw(st.sampled_from((None, None, OWNER, OWNER, OTHER, "nobody")))
+        if owner is not None:
+            found = applied_object(dependent, OWNER if owner == "nobody" else owner)
+            live[key] = _as_established(dependent.body if owner == "nobody" else found)
     return tuple(inventory), Snapshot(wanted, live, OWNER, not wanted and draw(st.booleans()), (), EPOCH)
 
 
 @settings(max_examples=400)
 @given(situations())
-def test_no_step_breaks_the_promise_and_all_comes_to_an_end(situation: tuple[tuple[Item, ...], Snapshot]) -> None:
+def test_planning_ends_and_writes_only_recorded_objects_and_deletes_only_owned_objects(
+    situation: tuple[tuple[Item, ...], Snapshot],
+) -> None:
     inventory, view = situation
-    for _ in range(PASSES):
-        planned = _pass(inventory, view)
+    for _ in range(MAX_PASSES):
+        planned = _run_pass(inventory, view)
         if planned.faults or (planned.done and planned.inventory == inventory):
             break
         inventory, view = planned.inventory, view._replace(now=view.now + SETTLE_TIME)
@@ -96,17 +92,17 @@ def test_no_step_breaks_the_promise_and_all_comes_to_an_end(situation: tuple[tup
         assert view.dependents.keys() - purged <= view.live.keys()
 
 
-def _pass(inventory: tuple[Item, ...], view: Snapshot) -> Plan:
+def _run_pass(inventory: tuple[Item, ...], view: Snapshot) -> Plan:
     """Plans and makes the steps in turn, as `advance` does, and changes `view.live`."""
     recorded = {item.key for item in inventory if item.since is None}
     while (planned := plan_waves(inventory, view)).steps:
-        _check(planned.steps, recorded, {item.key for item in inventory if item.lastAppliedAt}, view)
-        written_items = {step.item.key: _made(step, view.live) for step in planned.steps}
+        _check_steps(planned.steps, recorded, {item.key for item in inventory if item.lastAppliedAt}, view)
+        written_items = {step.item.key: _apply_step(step, view.live) for step in planned.steps}
         inventory = tuple(written_items.get(item.key, item) for item in planned.inventory)
     return planned
 
 
-def _check(steps: Sequence[Step], recorded: set[Key], applied: set[Key], view: Snapshot) -> None:
+def _check_steps(steps: Sequence[Step], recorded: set[Key], applied: set[Key], view: Snapshot) -> None:
     for step in steps:
         live = view.live.get(step.item.key)
         if step.action is WriteAction.RELEASE:
@@ -121,11 +117,11 @@ def _check(steps: Sequence[Step], recorded: set[Key], applied: set[Key], view: S
             assert ours or step.item.adoptionPolicy is not AdoptionPolicy.NEVER
 
 
-def _made(step: Step, live: dict[Key, Raw]) -> Item:
-    """Changes the live object as the API server does. A definition with our finalizer stays until its release."""
+def _apply_step(step: Step, live: dict[Key, Raw]) -> Item:
+    """Changes the live object as the API server does. A CRD with our finalizer is kept until its release."""
     key = step.item.key
     if step.dependent is not None and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-        live[key] = _ready(applied_object(step.dependent, OWNER))
+        live[key] = _as_established(applied_object(step.dependent, OWNER))
     elif step.action is WriteAction.DELETE and SAP_OPERATOR_NAME in (live[key]["metadata"].get("finalizers") or ()):
         live[key] = {**live[key], "metadata": {**live[key]["metadata"], "deletionTimestamp": "2026-07-01T08:00:00Z"}}
     elif step.action is WriteAction.RELEASE and not live[key]["metadata"].get("deletionTimestamp"):
@@ -135,7 +131,7 @@ def _made(step: Step, live: dict[Key, Raw]) -> Item:
     return step.item
 
 
-def _ready(found: Raw) -> Raw:
+def _as_established(found: Raw) -> Raw:
     if found["kind"] != "CustomResourceDefinition":
         return found
     conditions = [{"type": name, "status": "True"} for name in ("Established", "NamesAccepted")]

@@ -45,6 +45,5 @@ async def test_forged_calls_cause_no_5xx_in_the_component_operator(count: int) -
         await cluster.until_state("Ready")
         client = AsyncClient(transport=cluster.net, base_url=f"http://{HOOKS}", timeout=None)
         for path, body in mutated_calls(list(recorder.calls), count):
-            assert (await client.post(path, content=body)).status_code in (200, 400, 429), cluster.log.getvalue()[
-                -4000:
-            ]
+            response = await client.post(path, content=body)
+            assert response.status_code in (200, 400, 429), cluster.log.getvalue()[-4000:]

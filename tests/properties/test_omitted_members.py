@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.kinds.data import SHOP
-from tests.properties.omissions import RESPONSES, Life, is_needed, prepare, shown_members
+from tests.properties.omissions import RESPONSES, ObjectLifecycle, is_needed, prepare, response_members
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.checks import assert_no_leftovers
@@ -18,10 +18,10 @@ WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocat
 async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
     """Prepares the system, and returns the members of the subject and of everything that it refers to."""
     await prepare(system, kind)
-    life = Life(system, kind, 0)
-    await life.create()
-    members = {name: await shown_members(system, name) for name in system.plurals}
-    await life.delete()
+    lifecycle = ObjectLifecycle(system, kind, 0)
+    await lifecycle.create()
+    members = {name: await response_members(system, name) for name in system.plurals}
+    await lifecycle.delete()
     return members
 
 
@@ -36,9 +36,9 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
     async with running_system() as system:  # the objects that the subject refers to never see these members either
         await system.set_quirks(omitted=omitted)
         await prepare(system, kind)
-        life = Life(system, kind, 1)
-        await life.run(omitted)
-        assert life.stops == []
+        lifecycle = ObjectLifecycle(system, kind, 1)
+        await lifecycle.run(omitted)
+        assert lifecycle.stops == []
         if kind in ("VPCPeeringRoute", "VPNRoute"):  # a Project needs a name or a link to recognise a mirror or a part
             await system.set_quirks(omitted=[])
         if kind != "Project":
@@ -50,14 +50,16 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("responses", [*RESPONSES, "create-read-list"])
 @pytest.mark.parametrize("kind", WITH_RESPONSES)
-async def test_a_life_works_without_a_member_or_names_it(kind: str, responses: str, subtests: pytest.Subtests) -> None:
+async def test_a_lifecycle_works_without_a_member_or_names_it(
+    kind: str, responses: str, subtests: pytest.Subtests
+) -> None:
     async with running_system() as system:
         for number, member in enumerate((await members_by_kind(system, kind))[kind], 1):
-            life = Life(system, kind, number)
-            await life.run([{"kind": kind, "member": member, "responses": responses.split("-")}])
+            lifecycle = ObjectLifecycle(system, kind, number)
+            await lifecycle.run([{"kind": kind, "member": member, "responses": responses.split("-")}])
             with subtests.test(member):
-                assert not life.stops or is_needed(kind, member), life.stops
-                assert [message for message in life.stops if member not in message] == []
+                assert not lifecycle.stops or is_needed(kind, member), lifecycle.stops
+                assert [message for message in lifecycle.stops if member not in message] == []
 
 
 @pytest.mark.sample(1)
@@ -69,16 +71,16 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
     async with running_system() as system:
         members = (await members_by_kind(system, kind))[kind]
         for number, member in enumerate((path for path in members if path.count(".") <= 1), 1):
-            life = Life(system, kind, number)
-            await life.run([{"kind": kind, "member": member}], lose_response=True)
+            lifecycle = ObjectLifecycle(system, kind, number)
+            await lifecycle.run([{"kind": kind, "member": member}], lose_response=True)
             with subtests.test(member):
                 names = (member, member.replace("properties", "spec"))
-                assert [message for message in life.stops if not any(name in message for name in names)] == []
+                assert [message for message in lifecycle.stops if not any(name in message for name in names)] == []
 
 
 @pytest.mark.kinds("SecurityRule", "DBaaSGrant", "DBaaSRestore")
 @pytest.mark.parametrize(
-    ("of", "member", "user", "spec"),
+    ("needed_kind", "member", "kind", "spec"),
     [
         ("ElasticIP", "properties.address", "SecurityRule", {"target": {"type": "Ip", "elasticIPReference": SHOP}}),
         ("DBaaS", "properties.privateIpAddress", "DBaaSGrant", {"connectionSecret": {"name": "login"}}),
@@ -86,15 +88,16 @@ async def test_a_lost_response_and_a_missing_member_never_give_two_resources(
         ("DBaaSBackup", "properties.database.name", "DBaaSRestore", {}),
     ],
 )
-async def test_an_object_names_the_member_that_it_needs_of_another_kind(of, member, user, spec) -> None:
+async def test_an_object_names_the_member_that_it_needs_of_another_kind(needed_kind, member, kind, spec) -> None:
     async def is_named() -> bool:
-        return member in (await system.status(user, kinds.name(user))).get("message", "")
+        return member in (await system.status(kind, kinds.name(kind))).get("message", "")
 
     async with running_system() as system:
-        await system.set_quirks(omitted=[{"kind": of, "member": member}])
-        await prepare(system, user)
+        await system.set_quirks(omitted=[{"kind": needed_kind, "member": member}])
+        await prepare(system, kind)
         await system.apply(
-            *([] if await kinds.live_subject(system, of) else [kinds.subject(of)]), kinds.subject(user, **spec)
+            *([] if await kinds.live_subject(system, needed_kind) else [kinds.subject(needed_kind)]),
+            kinds.subject(kind, **spec),
         )
         await system.until(is_named)
 

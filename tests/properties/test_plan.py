@@ -1,7 +1,7 @@
 """The output of `plan` matches what then happens: the same calls in the same order per object, and the same results.
 
 Random sets of manifests are applied to random initial states: nothing exists, everything exists, or resources of others
-exist. The names of the tests have the seeds. Calls that the cloud rejects for a short time, such as a group in a VPC
+exist. Calls that the cloud rejects for a short time, such as a group in a VPC
 that is being changed, are repeated, so only accepted calls are compared.
 """
 
@@ -11,7 +11,7 @@ import asyncio
 import json
 from collections import defaultdict
 from copy import deepcopy
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 
@@ -52,17 +52,17 @@ EDITS: dict[str, list[Object]] = {
 }
 
 
-class Plan:
-    """A plan for the current state of a system."""
+class Plan(NamedTuple):
+    actions: list[PlannedAction]
+    final_statuses: list[FinalStatus]
+    ids: dict[tuple[str, str], str]
+    """The ID that the plan found or assigned, by kind and namespace/name."""
 
-    def __init__(self, planned: list[PlannedAction], ends: list[FinalStatus], ids: dict[tuple[str, str], str]) -> None:
-        self.planned = planned
-        self.ends = ends
-        self.ids = ids
-        """The ID that the plan found or assigned, by kind and namespace/name."""
+    def report(self) -> str:
+        return str(build_report(self.actions, self.final_statuses).data)
 
 
-async def plan(system: System, manifests: list[Object]) -> Plan:
+async def make_plan(system: System, manifests: list[Object]) -> Plan:
     catalog = discover()
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
@@ -71,28 +71,28 @@ async def plan(system: System, manifests: list[Object]) -> Plan:
     keys = [objects.apply(item, format_time(time.now())) for item in manifests]
     async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
         resources = ShadowCloud(catalog, cloud.for_tenant, time)
-        concerned = objects.with_referrers(keys)
-        planned, ends = await simulate(catalog, objects, resources, time, engine_settings(settings), concerned)
-    found = [(objects.get(item) or {}) for item in concerned]
-    ids = {(item["kind"], path(item)): (item.get("status") or {}).get("resourceID", "") for item in found}
+        affected = objects.with_referrers(keys)
+        planned, ends = await simulate(catalog, objects, resources, time, engine_settings(settings), affected)
+    found = [(objects.get(item) or {}) for item in affected]
+    ids = {(item["kind"], namespaced_name(item)): (item.get("status") or {}).get("resourceID", "") for item in found}
     return Plan(planned, ends, ids)
 
 
-def path(item: Object) -> str:
+def namespaced_name(item: Object) -> str:
     return f"{item['metadata']['namespace']}/{item['metadata']['name']}"
 
 
-def said(made: Plan, real: dict[tuple[str, str], str]) -> dict[str, list[str]]:
+def planned_calls(plan: Plan, real: dict[tuple[str, str], str]) -> dict[str, list[str]]:
     """Returns the planned calls by collection and resource, with the IDs that the resources then got."""
-    names = {one: real[where] for where, one in made.ids.items() if one.startswith("new-") and real.get(where)}
-    calls = [(item.call.method, item.call.path, item.call.body) for item in made.planned if item.call is not None]
-    return _grouped(calls, names)
+    names = {new: real[key] for key, new in plan.ids.items() if new.startswith("new-") and real.get(key)}
+    calls = [(item.call.method, item.call.path, item.call.body) for item in plan.actions if item.call is not None]
+    return _group_by_resource(calls, names)
 
 
-def _grouped(calls: list[tuple[str, str, Any]], names: dict[str, str]) -> dict[str, list[str]]:
+def _group_by_resource(calls: list[tuple[str, str, Any]], names: dict[str, str]) -> dict[str, list[str]]:
     found: dict[str, list[str]] = defaultdict(list)
     for method, where, body in calls:
-        text = json.dumps([method, where, _plain(body)], sort_keys=True)
+        text = json.dumps([method, where, _without_owner_tags(body)], sort_keys=True)
         for new in sorted(names, key=len, reverse=True):
             text = text.replace(new, names[new])
         name = ((body or {}).get("metadata") or {}).get("name", "")
@@ -101,7 +101,7 @@ def _grouped(calls: list[tuple[str, str, Any]], names: dict[str, str]) -> dict[s
     return dict(found)
 
 
-def _plain(body: Any) -> Any:
+def _without_owner_tags(body: Any) -> Any:
     """Removes the operator's tags: they depend on UIDs, which a plan cannot know."""
     body = deepcopy(body or {})
     tags = (body.get("metadata") or {}).get("tags")
@@ -110,28 +110,32 @@ def _plain(body: Any) -> Any:
     return body
 
 
-async def beginning(system: System, rng: Random, items: list[Object]) -> list[Object]:
+async def create_initial_state(system: System, rng: Random, items: list[Object]) -> list[Object]:
     """Creates a random initial state. Returns the manifests to apply then."""
-    way = rng.choice(["empty", "all", "all", "part", "left by somebody"])
-    if way == "left by somebody":
+    initial = rng.choice(["empty", "all", "all", "part", "orphaned"])
+    if initial == "orphaned":
         ids = await create_orphaned_resources(system, *deepcopy(items))
         return [with_resource_id(item, ids[kind_and_name(item)]) for item in items]
-    if way != "empty":
-        part = items if way == "all" else [item for item in items if item["kind"] in ("Project", "VPC", "BlockStorage")]
-        await system.apply(*map(noted_down, deepcopy(part)))
+    if initial != "empty":
+        part = (
+            items
+            if initial == "all"
+            else [item for item in items if item["kind"] in ("Project", "VPC", "BlockStorage")]
+        )
+        await system.apply(*map(with_last_applied, deepcopy(part)))
         await system.until(system.all_active)
         await asyncio.sleep(5)
     return items
 
 
-def noted_down(item: Object) -> Object:
+def with_last_applied(item: Object) -> Object:
     """Adds the annotation that `kubectl apply` writes."""
-    said = json.dumps({"metadata": {}, "spec": item["spec"]})
-    item["metadata"].setdefault("annotations", {})["kubectl.kubernetes.io/last-applied-configuration"] = said
+    applied = json.dumps({"metadata": {}, "spec": item["spec"]})
+    item["metadata"].setdefault("annotations", {})["kubectl.kubernetes.io/last-applied-configuration"] = applied
     return item
 
 
-def edited(rng: Random, items: list[Object]) -> list[Object]:
+def edit_randomly(rng: Random, items: list[Object]) -> list[Object]:
     """Returns some of the manifests in random order and with random changes. The project is always included."""
     chosen = [item for item in items if item["kind"] == "Project" or rng.random() < 0.8]
     for item in chosen:
@@ -149,20 +153,19 @@ async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> No
     async with running_system(seed=seed) as system:
         if rng.random() < 0.3:
             spread_over_namespaces(items, ["default", "team-b"])
-        manifests = edited(rng, await beginning(system, rng, items))
+        manifests = edit_randomly(rng, await create_initial_state(system, rng, items))
         for item in manifests:
             await system.ensure_namespace(item["metadata"]["namespace"])
-        since = int(next(iter((await system.calls())[-1:]), {"n": 0})["n"])
-        made = await plan(system, deepcopy(manifests))
+        since = max((call["n"] for call in await system.calls()), default=0)
+        plan = await make_plan(system, deepcopy(manifests))
         assert await system.writes(since) == []
         await _apply(system, manifests)
         await asyncio.sleep(400)
-        real = {(i["kind"], path(i)): i["status"].get("resourceID", "") for i in await system.objects()}
-        taken = [row for row in await system.writes(since) if row["status"] < 300]
-        happened = [(row["method"], row["path"], row["requestBody"]) for row in taken]
-        assert _grouped(happened, {}) == said(made, real), build_report(made.planned, made.ends).data
-        print(f"seed {seed}: {len(made.planned)} steps planned for {len(manifests)} manifests")  # noqa: T201 - shown with -s
-        for end in made.ends:
+        real = {(i["kind"], namespaced_name(i)): i["status"].get("resourceID", "") for i in await system.objects()}
+        accepted = [row for row in await system.writes(since) if row["status"] < 300]
+        actual = [(row["method"], row["path"], row["requestBody"]) for row in accepted]
+        assert _group_by_resource(actual, {}) == planned_calls(plan, real), plan.report()
+        for end in plan.final_statuses:
             status = await system.status(end.kind, end.path.split("/")[1], end.path.split("/")[0])
             assert status["phase"] == end.phase, (end, status)
 
@@ -174,52 +177,50 @@ async def test_a_plan_follows_short_references_and_hides_user_data() -> None:
         if item["kind"] == "SecurityRule":
             item["spec"]["target"] = {"type": "SecurityGroup", "securityGroupReference": {"name": "shop-web"}}
     async with running_system() as system:
-        made = await plan(system, items)
-    assert [end.phase for end in made.ends] == ["Active"] * len(items), made.ends
+        plan = await make_plan(system, items)
+    assert [end.phase for end in plan.final_statuses] == ["Active"] * len(items), plan.final_statuses
     assert "nginx" in str(items)
-    assert "nginx" not in str(build_report(made.planned, made.ends).data)
+    assert "nginx" not in plan.report()
 
 
 @pytest.mark.kinds("DBaaS", "KaaS")
-async def test_a_plan_of_clusters_and_database_servers() -> None:
+async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -> None:
     items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS", nodePools=[MAIN, JOBS])]
     async with running_system() as system:
-        first = await plan(system, deepcopy(items))
-        assert {end.phase for end in first.ends} == {"Active"}
-        assert "nodePools[jobs].flavorName" in str(build_report(first.planned, first.ends).data)
-        assert [doubt for item in items for doubt in unpublished(item["spec"])] == []
+        first = await make_plan(system, deepcopy(items))
+        assert {end.phase for end in first.final_statuses} == {"Active"}
+        assert "nodePools[jobs].flavorName" in first.report()
+        assert [field for item in items for field in unpublished(item["spec"])] == []
         await system.apply(*items)
         await system.until(system.all_active)
         cluster = (await system.status("KaaS", "shop"))["resourceID"]
         await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})
         items[-2]["spec"] |= {"sizeGB": 60, "autoscaling": {"enabled": True, "freeGB": 2, "stepGB": 9}}
         items[-1]["spec"] |= {"nodePools": [MAIN | {"nodes": 3}], "kubernetesVersion": "1.33.2"}
-        made, since = await plan(system, deepcopy(items)), await last_call_number(system)
+        plan, since = await make_plan(system, deepcopy(items)), await last_call_number(system)
         await _apply(system, items)
         await asyncio.sleep(60)
-        happened = [(row["method"], row["path"], row["requestBody"]) for row in await system.writes(since)]
-    assert (_grouped(happened, {}), len(happened)) == (said(made, {}), 2)
-    shown = str(build_report(made.planned, made.ends).data)
-    assert [name in shown for name in ("nodePools[main].nodes", "nodePools[jobs]", "nodePools[theirs]")] == [
-        True,
-        True,
-        False,
-    ]
+        actual = [(row["method"], row["path"], row["requestBody"]) for row in await system.writes(since)]
+    assert (_group_by_resource(actual, {}), len(actual)) == (planned_calls(plan, {}), 2)
+    assert "nodePools[main].nodes" in plan.report()
+    assert "nodePools[jobs]" in plan.report()
+    assert "nodePools[theirs]" not in plan.report()
 
 
 async def _apply(system: System, manifests: list[Object]) -> None:
     """Applies the manifests like `kubectl apply`: existing objects are changed."""
     for item in manifests:
         meta = item["metadata"]
-        if await system.get(item["kind"], meta["name"], meta["namespace"]) is None:
+        if (live := await system.get(item["kind"], meta["name"], meta["namespace"])) is None:
             await system.apply(item)
         else:
-            live = await system.get(item["kind"], meta["name"], meta["namespace"]) or {}
-            dropped = {name: None for name in _noted(live) if name not in item["spec"]}
+            dropped = {name: None for name in _last_applied_spec(live) if name not in item["spec"]}
             body = {"metadata": {"annotations": meta.get("annotations", {})}, "spec": {**dropped, **item["spec"]}}
             await system.patch(item["kind"], meta["name"], body, meta["namespace"])
 
 
-def _noted(live: Object) -> Object:
-    noted = (live["metadata"].get("annotations") or {}).get("kubectl.kubernetes.io/last-applied-configuration", "{}")
-    return dict(json.loads(noted).get("spec", {}))
+def _last_applied_spec(live: Object) -> Object:
+    annotation = (live["metadata"].get("annotations") or {}).get(
+        "kubectl.kubernetes.io/last-applied-configuration", "{}"
+    )
+    return dict(json.loads(annotation).get("spec", {}))

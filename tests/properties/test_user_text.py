@@ -1,4 +1,4 @@
-"""No text in an annotation or label of an object, a relative or their Namespace makes a pass fail."""
+"""No text in an annotation or label of an object, a related object or their Namespace makes a pass fail."""
 
 from __future__ import annotations
 
@@ -21,15 +21,27 @@ from tests.support.types import MERGE_PATCH_HEADERS
 
 CONSTANTS = [value for module in (annotations, tenancy) for value in vars(module).values() if isinstance(value, str)]
 KEYS = sorted({value for value in CONSTANTS if value.startswith("arubacloud.com/") and not value.endswith("-")})
-TIMES = ("0001-01-01T00:00:00+23:59", "9999-12-31T23:59:59-23:59", "none 0001-01-01T00:00:00Z")
-TEXTS = (*TIMES, "", " ", "0", "1ns", "9" * 25 + "h", "9" * 9000, "../..", "/projects/a?b#c", "{x}%s", "\x00\u202e\n٣h")
-LOCKS = {"ARUBA_REFERENCE_POLICY": "granted", "ARUBA_ADOPTION_SCOPE": "namespace"}
+EXTREME_TIMES = ("0001-01-01T00:00:00+23:59", "9999-12-31T23:59:59-23:59", "none 0001-01-01T00:00:00Z")
+TEXTS = (
+    *EXTREME_TIMES,
+    "",
+    " ",
+    "0",
+    "1ns",
+    "9" * 25 + "h",
+    "9" * 9000,
+    "../..",
+    "/projects/a?b#c",
+    "{x}%s",
+    "\x00\u202e\n٣h",
+)
+STRICT_POLICIES = {"ARUBA_REFERENCE_POLICY": "granted", "ARUBA_ADOPTION_SCOPE": "namespace"}
 
 
 @settings(max_examples=50, derandomize=True, deadline=None)
 @given(st.text() | st.text("0123456789.hmsnµ") | st.datetimes().map(str))
-@example(TIMES[0])
-@example(TIMES[1])
+@example(EXTREME_TIMES[0])
+@example(EXTREME_TIMES[1])
 @example("9" * 250_000)
 def test_every_time_and_duration_that_is_read_can_be_used(text: str) -> None:
     year = timedelta(seconds=MAX_DURATION)
@@ -50,7 +62,7 @@ async def test_an_invalid_record_counts_as_missing(key: str) -> None:
         assert await system.resources() == []
 
 
-async def scribble(system: System, rng: Random, keys: list[str]) -> None:
+async def write_random_texts(system: System, rng: Random, keys: list[str]) -> None:
     """Writes a text into these annotations of all objects and their Namespace, and into a label of each object."""
 
     def text(uid: str) -> str:
@@ -63,9 +75,8 @@ async def scribble(system: System, rng: Random, keys: list[str]) -> None:
         label = rng.choice([f"{annotations.OWNER_LABEL}vpc", annotations.user_label(rng.choice(uids))])
         written = {annotations.RECONCILE_AT: str(rng.random())} | {key: text(meta["uid"]) for key in keys}
         patch = {"annotations": written, "labels": {label: rng.choice(["", "true", *uids])}}
-        await system.kube.patch(
-            f"{system.path(item)}/{meta['name']}", json={"metadata": patch}, headers=MERGE_PATCH_HEADERS
-        )
+        url = f"{system.path(item)}/{meta['name']}"
+        await system.kube.patch(url, json={"metadata": patch}, headers=MERGE_PATCH_HEADERS)
     patch = {"annotations": {key: text("") for key in keys}}
     await system.kube.patch("/api/v1/namespaces/default", json={"metadata": patch}, headers=MERGE_PATCH_HEADERS)
     await asyncio.sleep(2)
@@ -77,15 +88,14 @@ async def test_no_text_raises_an_exception(seed: int) -> None:
     rng = seeded_random(seed)
     keys = seeded_random(seed // 6).sample(KEYS, len(KEYS))[seed % 6 :: 6]
     pausing = (annotations.SUSPEND, annotations.MODE, annotations.INSTALLATION)
-    async with running_system(environ=LOCKS if seed >= 6 else {}) as system:
+    async with running_system(environ=STRICT_POLICIES if seed >= 6 else {}) as system:
         await kinds.create_subject(system, "VPC")
         await asyncio.sleep(61)  # beyond the create window
         await system.apply(kinds.subject("Subnet"))
-        for turn in range(6):
-            if turn == 4:
+        for round_number in range(6):
+            if round_number == 4:
                 await system.delete("Project", "shop")
-            await scribble(system, rng, [key for key in keys if turn == 5 or key not in pausing])
-            assert all(
-                len(json.dumps(item.get("status"), ensure_ascii=False)) < 16_000 for item in await system.objects()
-            )
+            await write_random_texts(system, rng, [key for key in keys if round_number == 5 or key not in pausing])
+            for item in await system.objects():
+                assert len(json.dumps(item.get("status"), ensure_ascii=False)) < 16_000
         assert [line for line in system.log.getvalue().splitlines() if '"level": "ERROR"' in line] == []
