@@ -124,17 +124,17 @@ class State(NamedTuple):
     abandoned: Pass | None = None
     """A pass that continues although its caller has died; only without the rule against it."""
     late_write: tuple[Write, int] | None = None
-    """A write of a pass is_ours caller has died, and for how many seconds it can still take effect."""
+    """A write of a pass whose caller has died, and for how many seconds it can still take effect."""
     changed_by_others: bool = False
     """Somebody else has changed an object."""
     cache: tuple[Component, ...] = ()
     """Earlier versions that the caller may still know; only without the rule `reads_component_first`."""
-    fault: str = ""
+    violation: str = ""
 
-    def find_fault(self) -> str:
+    def find_violation(self) -> str:
         recorded = {record.name for record in self.component.inventory} if self.component else set()
         outside = [name for name, ours in self.objects if ours and name not in recorded]
-        return self.fault or (f"{outside[0]} is outside the stored inventory" if outside else "")
+        return self.violation or (f"{outside[0]} is outside the stored inventory" if outside else "")
 
 
 class Decision(NamedTuple):
@@ -294,7 +294,7 @@ def _continue(state: State, hook_pass: Pass, rules: Rules, role: str) -> Iterato
 
 
 def _with_response(hook_pass: Pass, record: Record, accepted: bool, objects: Objects) -> Pass:
-    """Returns the pass with the response to a write; after a refusal, it has read the object read_again."""
+    """Returns the pass with the response to a write; after a refusal, it has read the object again."""
     inventory = tuple(record if accepted and old.name == record.name else old for old in hook_pass.component.inventory)
     others = [seen for seen in hook_pass.seen if seen.name != record.name]
     read_again = [ReadObject(*found) for found in objects if found[0] == record.name]
@@ -311,8 +311,8 @@ def _handle(state: State, write: Write, rules: Rules) -> tuple[State, bool]:
     if ours is None or (rules.writes_are_conditional and (write.seen is None or write.seen.changed)):
         return state, False
     if write.action is WriteAction.DELETE:
-        fault = "" if ours else f"{write.name} is deleted, and belongs to somebody else"
-        return _change(state, write.name, None, rules)._replace(fault=fault), True
+        violation = "" if ours else f"{write.name} is deleted, and belongs to somebody else"
+        return _change(state, write.name, None, rules)._replace(violation=violation), True
     return _change(state, write.name, True, rules), True
 
 
@@ -394,7 +394,7 @@ class SearchResult(NamedTuple):
 
     earlier: dict[State, State | None]
     following: dict[State, list[State]]
-    fault: State | None
+    violation: State | None
 
     def find_unsettled(self) -> State | None:
         """Returns a state from which the operator alone cannot come to rest."""
@@ -410,13 +410,13 @@ class SearchResult(NamedTuple):
 
 
 def search(rules: Rules) -> SearchResult:
-    """Visits every state, up to the first one with a fault."""
+    """Visits every state, up to the first one with a violation."""
     found = SearchResult({State(): None}, {}, None)
     queue = deque(found.earlier)
     while queue:
         state = queue.popleft()
-        if state.find_fault():
-            return found._replace(fault=state)
+        if state.find_violation():
+            return found._replace(violation=state)
         found.following[state] = list(operator_steps(state, rules))
         for following in (*found.following[state], *disturbances(state, rules), *wait_for_dependers(state, rules)):
             if following not in found.earlier:

@@ -59,7 +59,7 @@ class Resource(NamedTuple):
     created: datetime
     creator: str
     is_indistinguishable: bool = False
-    """A person has made it in_window a request with an unknown result, so nothing tells it from the operator's."""
+    """A person has created it during a request with an unknown result, so nothing tells it from the operator's."""
 
 
 class KilledError(Exception):

@@ -11,6 +11,8 @@ from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 
 from hooks.aruba.needs import needs_of
+from hooks.common.parsing.documents import merge_values
+from hooks.fakes.aruba_cloud import token_path
 from tests.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import is_settled
@@ -45,16 +47,13 @@ def is_needed(kind: str, member: str) -> bool:
 async def response_members(system: System, kind: str) -> list[str]:
     """Returns the members that the simulated cloud shows for the existing resources of a kind."""
     paths = {call["path"] for call in await system.calls(method="POST")}
+    form = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
+    token = (await system.cloud.post(token_path(), data=form)).json()["access_token"]
     found: set[str] = set()
     for path in filter(kinds.KINDS[kind].collection.has, paths):
-        found.update(members_of((await _get(system, path)).get("values")))
+        listing = await system.cloud.get(path, headers={"Authorization": f"Bearer {token}"})
+        found.update(members_of(listing.json().get("values")))
     return sorted(found)
-
-
-async def _get(system: System, path: str) -> Object:
-    form = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
-    token = (await system.cloud.post("/auth/realms/any/protocol/openid-connect/token", data=form)).json()
-    return (await system.cloud.get(path, headers={"Authorization": f"Bearer {token['access_token']}"})).json()
 
 
 async def prepare(system: System, kind: str) -> None:
@@ -121,7 +120,7 @@ class ObjectLifecycle:
         edits.pop("autoscaling.enabled", None)  # the other edits need autoscaling
         spec: Object = {}
         for field, value in edits.items():
-            _merge(spec, nest_value(field, value))
+            spec = merge_values(spec, nest_value(field, value))
         await self.system.patch(self.kind, self.name, {"spec": spec})
         await self._wait(self._is_ready)
         resource_id = (await self.system.status(self.kind, self.name))["resourceID"]
@@ -152,11 +151,3 @@ class ObjectLifecycle:
 
     async def _is_gone(self) -> bool:
         return await self.system.get(self.kind, self.name) is None
-
-
-def _merge(into: Object, patch: Object) -> None:
-    for name, value in patch.items():
-        if isinstance(value, dict) and name in into:
-            _merge(into[name], value)
-        else:
-            into[name] = value

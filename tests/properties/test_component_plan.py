@@ -18,7 +18,15 @@ from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Item, Key, Phase
 from tests.support.time import EPOCH
-from tests.unit.component.engine.manifests import applied_object, config_map, crd, inventory_entry, manifest, valid_dependents, widget
+from tests.unit.component.engine.manifests import (
+    applied_object,
+    config_map,
+    crd,
+    inventory_entry,
+    manifest,
+    valid_dependents,
+    widget,
+)
 
 OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "other")
 ORDERS = st.sampled_from(("0", "1", "2"))

@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from datetime import timedelta
 
 import pytest
 
 from hooks.component.engine.decide import pruning, settling
 from hooks.component.engine.decide import waves as engine
-from hooks.component.engine.decide.steps import Plan, Snapshot
-from hooks.component.model.status import Item
 from tests.properties.exploration import format_path
 from tests.properties.inventory_protocol import DELETED, MAX_WRITE_DELAY, Rules, decide, find_settled, search
-
-SECOND = timedelta(seconds=1)
 
 
 @pytest.fixture(autouse=True)
@@ -29,7 +25,7 @@ def _fresh_decisions() -> Iterator[None]:
 
 def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles() -> None:
     found = search(Rules())
-    assert found.fault is None, format_path(found.earlier, found.fault)
+    assert found.violation is None, format_path(found.earlier, found.violation)
     assert len(found.earlier) > 50_000
     passes = (state.running for state in found.earlier if state.running)
     assert any(running.settled for running in passes if running.component.generation == DELETED)
@@ -37,39 +33,32 @@ def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles() ->
 
 
 @pytest.mark.parametrize("rule", Rules._fields)
-def test_without_a_rule_outside_the_plan_the_search_finds_a_fault(rule: str) -> None:
-    fault = search(Rules()._replace(**{rule: False})).fault
-    assert fault is not None
-    assert (
-        "belongs to somebody else" if rule == "writes_are_conditional" else "outside the stored inventory"
-    ) in fault.find_fault()
+def test_without_a_rule_outside_the_plan_the_search_finds_a_violation(rule: str) -> None:
+    violation = search(Rules()._replace(**{rule: False})).violation
+    assert violation is not None
+    expected = "belongs to somebody else" if rule == "writes_are_conditional" else "outside the stored inventory"
+    assert expected in violation.find_violation()
 
 
-def test_objects_must_be_recorded_before_they_are_created(monkeypatch: pytest.MonkeyPatch) -> None:
-    plan = engine.plan_waves
+def plan_without_storing(plan_waves):
+    def plan(inventory, view):
+        planned = plan_waves(inventory, view)
+        return plan_waves(planned.inventory, view) if planned.must_store else planned
 
-    def plan_without_storing(inventory: Sequence[Item], view: Snapshot) -> Plan:
-        planned = plan(inventory, view)
-        return plan(planned.inventory, view) if planned.must_store else planned
-
-    monkeypatch.setattr(engine, "plan_waves", plan_without_storing)
-    assert search(Rules()).fault is not None
+    return plan
 
 
-@pytest.mark.parametrize("seconds", [0, MAX_WRITE_DELAY])
-def test_records_must_outlive_the_last_write_of_an_abandoned_pass(
-    seconds: int, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    assert (MAX_WRITE_DELAY + 1) * SECOND == pruning.SETTLE_TIME
-    monkeypatch.setattr(pruning, "SETTLE_TIME", seconds * SECOND)
-    assert search(Rules()).fault is not None
+FAULTS = {
+    "an object is created before its record is stored": (engine, "plan_waves", plan_without_storing(engine.plan_waves)),
+    "a record is removed at once": (pruning, "SETTLE_TIME", timedelta()),
+    "a record does not outlive the last write": (pruning, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
+    "an object is settled before the last write": (settling, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
+    "an object with another UID is settled": (settling, "digest", lambda uids: str([uid[0] for uid in uids])),
+}
 
 
-def test_existing_objects_are_not_settled_before_the_last_write_is_over(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(settling, "SETTLE_TIME", MAX_WRITE_DELAY * SECOND)
-    assert search(Rules()).fault is not None
-
-
-def test_an_object_with_another_uid_is_not_settled(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(settling, "digest", lambda uids: str([uid[0] for uid in uids]))
-    assert search(Rules()).fault is not None
+@pytest.mark.parametrize("name", FAULTS)
+def test_with_a_fault_in_the_engine_the_search_finds_a_violation(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert timedelta(seconds=MAX_WRITE_DELAY + 1) == pruning.SETTLE_TIME
+    monkeypatch.setattr(*FAULTS[name])
+    assert search(Rules()).violation is not None

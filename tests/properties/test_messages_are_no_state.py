@@ -5,7 +5,7 @@ More seeds: `python -m tests.properties.campaign --operator data --nonsense --se
 
 import pytest
 
-from hooks.aruba.engine.read import remembered
+from hooks.aruba.engine.read.remembered import Remembered
 from tests.properties.driver.run import run_with_nonsense
 
 SEEDS = {"aruba": range(1, 9), "data": range(1, 9), "schedules": range(1, 2)}
@@ -18,17 +18,21 @@ def test_the_writes_do_not_depend_on_messages(variant, seed):
     assert run_with_nonsense(variant, seed).problems == []
 
 
-def test_a_decision_from_a_message_is_noticed(monkeypatch):
-    def read_from_prose(status):
-        return remembered.Remembered(may_have_run=False, awaits_source="deleted" in str(status.get("message")))
-
-    monkeypatch.setattr("hooks.aruba.engine.read.status.read_remembered", read_from_prose)
-    assert any("with nonsense" in text for seed in range(1, 40) for text in run_with_nonsense("data", seed).problems)
+def remember_from_message(status):
+    return Remembered(may_have_run=False, awaits_source="deleted" in str(status.get("message")))
 
 
-def test_a_decision_from_the_message_of_a_component_is_noticed(monkeypatch):
-    def has_failed(component, _now):
-        return any("Not finished" in condition.message for condition in component.status.conditions)
+def fails_by_message(component, _now):
+    return any("Not finished" in condition.message for condition in component.status.conditions)
 
-    monkeypatch.setattr("hooks.component.controllers.rollback.remediation.keeps_failing", has_failed)
-    assert any("with nonsense" in text for seed in (3, 7, 11) for text in run_with_nonsense("component", seed).problems)
+
+@pytest.mark.parametrize(
+    ("variant", "seed", "target", "function"),
+    [
+        ("data", 0, "hooks.aruba.engine.read.status.read_remembered", remember_from_message),
+        ("component", 0, "hooks.component.controllers.rollback.remediation.keeps_failing", fails_by_message),
+    ],
+)
+def test_a_decision_from_a_message_is_noticed(variant, seed, target, function, monkeypatch):
+    monkeypatch.setattr(target, function)
+    assert any("with nonsense" in text for text in run_with_nonsense(variant, seed).problems)

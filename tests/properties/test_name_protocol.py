@@ -17,8 +17,8 @@ SAME_SERVICE, TWO_SERVICES = Scenario(services=("one", "one"), depth=1), Scenari
     "scenario", [DATABASE, USER, SAME_SERVICE, SAME_SERVICE._replace(kind="DBaaSUser"), TWO_SERVICES], ids=str
 )
 async def test_nothing_of_a_person_is_touched_and_nothing_is_left(scenario: Scenario) -> None:
-    runs, fault = await search(scenario)
-    assert fault is None
+    runs, violation = await search(scenario)
+    assert violation is None
     assert runs > 50
 
 
@@ -32,9 +32,7 @@ def id_without(part: str):
 
     def live(shape, path, body):
         found = real_live(shape, path, body)
-        same = real_live(
-            shape, "" if part == "path" else path, body | ({} if part == "path" else {"creationDate": None})
-        )
+        same = real_live(shape, "", body) if part == "path" else real_live(shape, path, body | {"creationDate": None})
         return found._replace(body={**found.body, "metadata": found.body["metadata"] | {"id": same.id}})
 
     return live
@@ -53,7 +51,7 @@ RULES = {
 
 
 @pytest.mark.parametrize("rule", RULES)
-async def test_without_a_rule_the_search_finds_a_fault(rule: str, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_without_a_rule_the_search_finds_a_violation(rule: str, monkeypatch: pytest.MonkeyPatch) -> None:
     scenario, *patch = RULES[rule]
     monkeypatch.setattr(*patch)
     assert (await search(scenario))[1] is not None

@@ -15,7 +15,7 @@ from tests.properties.campaign.harness import ArubaHarness
 from tests.properties.driver.traffic import MOMENTS
 from tests.support.checks import condition, is_settled
 from tests.support.manifests import name_of
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.waiting import until
 
 MAX_RETRY_DELAY = 360.0
@@ -73,9 +73,10 @@ class User:
         await self._patch_field(server, field)
 
     async def _patch_field(self, item: Object, field: str) -> None:
-        url, headers = f"{self._system.path(item)}/{name_of(item)}", {"Content-Type": "application/merge-patch+json"}
-        change = {"spec": {field: item["spec"][field]}}
-        status = await self._send_with_retries(lambda: self._system.kube.patch(url, json=change, headers=headers))
+        url, change = f"{self._system.path(item)}/{name_of(item)}", {"spec": {field: item["spec"][field]}}
+        status = await self._send_with_retries(
+            lambda: self._system.kube.patch(url, json=change, headers=MERGE_PATCH_HEADERS)
+        )
         assert status in (200, 404), status
 
     async def all_active(self) -> bool:

@@ -12,17 +12,16 @@ from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.properties.component_campaign.chaos import OTHER_OWNER
 from tests.properties.component_campaign.inventory_observer import KEEP_ANNOTATIONS, owner_of
-from tests.properties.component_campaign.manifests import SHARED, draw_manifests, key_of
+from tests.properties.component_campaign.manifests import draw_manifests, key_of, path_of, without_shared
 from tests.properties.component_campaign.sources import DAMAGES, Source
 from tests.properties.component_campaign.user import User
 from tests.support.component.user import blueprint, component, secret
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 MOVING_PVC = Key("", "PersistentVolumeClaim", "default", "data")
 RIGHT_KEY = "k" * 32
 MAIN_ACTIONS = ("damage", "policy", "keep", "foreign objects", "move", "key", "api", "separator")
 """Each seed begins with one of these actions, and repeats it more often than the others."""
-MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
 class CarelessUser(User):
@@ -31,9 +30,8 @@ class CarelessUser(User):
     def __init__(self, *args: Any, main_action: str) -> None:
         super().__init__(*args)
         rng = self._rng
-        self._sources = {
-            name: Source(name, rng, chart=main_action == "api" or rng.random() < 0.3) for name in self._names
-        }
+        needs_chart = main_action == "api"
+        self._sources = {name: Source(name, rng, needs_chart or rng.random() < 0.3) for name in self._names}
         self._specs: dict[str, Object] = {name: {} for name in self._names}
         self._drawn: dict[str, list[Object]] = {}
         self._pvc_owner = self._names[0]
@@ -84,14 +82,9 @@ class CarelessUser(User):
 
     async def delete(self, seconds: float) -> None:
         """Deletes each Component right after an edit, some with `--cascade=orphan`."""
+        edits = (self._change_policy, self._keep_by_hand, self._add_foreign_objects, self._damage)
         for name in self._rng.sample(self._names, len(self._names)):
-            for action in (
-                self._change_policy,
-                self._keep_by_hand,
-                self._add_foreign_objects,
-                self._damage,
-                self._write_manifests,
-            ):
+            for action in (*edits, self._write_manifests):
                 if self._rng.random() < 0.35:
                     await action(name)
                     await self._pause(self._rng.choice((0.0, 0.0, 2.0)))
@@ -107,11 +100,7 @@ class CarelessUser(User):
         """Draws new manifests. Half of them leave the update policy to the spec."""
         manifests: list[Object] = []
         while len(manifests) < 2:
-            manifests = [
-                item
-                for item in draw_manifests(name, self._rng, namespace_share=0.6)
-                if item["metadata"]["name"] != SHARED
-            ]
+            manifests = without_shared(draw_manifests(name, self._rng, namespace_share=0.6))
         for manifest in manifests:
             self._sources[name].adapt(manifest)
             manifest["metadata"]["annotations"]["example.com/edit"] = str(self._rng.randint(1, 3))
@@ -125,10 +114,8 @@ class CarelessUser(User):
         """Writes the Component and its source. A new policy comes first, since it must count for the new source."""
         source = self._sources[name]
         manifests = [*self._drawn[name], *([self._pvc_manifests[name]] if name in self._pvc_manifests else [])]
-        self._clusters.intended[name] = [*manifests, *source.fixed]
-        self._wanted[name] = [
-            item for item in self._clusters.intended[name] if MOVED not in item["metadata"]["annotations"]
-        ]
+        intended = self._clusters.intended[name] = [*manifests, *source.fixed]
+        self._wanted[name] = [item for item in intended if MOVED not in item["metadata"]["annotations"]]
         spec = {"files": source.files(manifests, damage)}
         if await self._cluster.get(BLUEPRINT, name) is None:
             await self._kubectl.apply(blueprint(name) | {"spec": spec})
@@ -162,8 +149,8 @@ class CarelessUser(User):
             annotation = self._rng.choice(KEEP_ANNOTATIONS)
             self._log(f"{key} gets {'='.join(annotation)} by hand")
             change = {"metadata": {"annotations": dict([annotation])}}
-            path = f"{self._path(key)}?fieldManager=kubectl-annotate"
-            response = await self._cluster.client.patch(path, json=change, headers=MERGE)
+            path = f"{path_of(key)}?fieldManager=kubectl-annotate"
+            response = await self._cluster.client.patch(path, json=change, headers=MERGE_PATCH_HEADERS)
             assert response.status_code in (200, 404), response.text
             if self._rng.random() < 0.5:
                 await self._write_manifests(name)
@@ -174,14 +161,14 @@ class CarelessUser(User):
         await self._create(Key("", "ConfigMap", name, "guest"), metadata)
         widget = Key(f"{name}.example.com", "Widget", "default", "guest")
         await self._create(widget, {})
-        self._foreign_paths.append(self._path(widget))
+        self._foreign_paths.append(path_of(widget))
         if self._rng.random() < 0.5:
             await self._write_manifests(name)
 
     async def _create(self, key: Key, metadata: Object) -> None:
         meta = {"name": key.name, **metadata}
         body = {"apiVersion": f"{key.group}/v1".lstrip("/"), "kind": key.kind, "metadata": meta}
-        path = self._path(key).rpartition("/")[0]
+        path = path_of(key).rpartition("/")[0]
         if (await self._cluster.client.post(path, json=body)).is_success:  # its Namespace or CRD may not exist
             self._log(f"somebody creates {key} with {meta}")
 
@@ -201,9 +188,8 @@ class CarelessUser(User):
     async def _change_key(self, name: str) -> None:
         """Deletes, replaces or restores the key. A Component that starts with another key would need that key."""
         if all(item.get("status", {}).get("keyFingerprint") for item in self._observer.components.values()):
-            await self._set_key(
-                self._rng.choice([key for key in (RIGHT_KEY, "x" * 32, "y" * 32, None) if key != self._key])
-            )
+            other_keys = [key for key in (RIGHT_KEY, "x" * 32, "y" * 32, None) if key != self._key]
+            await self._set_key(self._rng.choice(other_keys))
             await self._write_manifests(name)
 
     async def _toggle_api_group(self, name: str) -> None:
@@ -223,10 +209,6 @@ class CarelessUser(User):
         label = self._observer.label("default", name)
         keys = sorted(key for key, live in self._observer.objects.items() if owner_of(live) == label and fits(key))
         return self._rng.choice(keys) if keys else None
-
-    def _path(self, key: Key) -> str:
-        root = f"/apis/{key.group}/v1" if key.group else "/api/v1"
-        return f"{root}{f'/namespaces/{key.namespace}' if key.namespace else ''}/{key.kind.lower()}s/{key.name}"
 
 
 def _pvc_manifest(moved: bool = False) -> Object:

@@ -25,12 +25,13 @@ from hooks.fakes.loopback import App
 from tests.properties.component_campaign.clusters import REMOTE, Clusters
 from tests.properties.component_campaign.faults import MAX_WRITE_DELAY, UNAVAILABLE, RestartableOperator
 from tests.properties.component_campaign.inventory_observer import InventoryObserver
-from tests.properties.component_campaign.order_observer import ObservedReplicas, OrderObserver
+from tests.properties.component_campaign.manifests import path_of
 from tests.properties.component_campaign.sources import OPTIONAL_API
-from tests.properties.driver.replicas import DelayedDelivery
+from tests.properties.driver.replicas import DelayedDelivery, Replicas
 from tests.properties.driver.result import Log
 from tests.support.component.running import KUBE_FOR_HOOKS, ComponentSystem
 from tests.support.rbac import WRITE
+from tests.support.types import MERGE_PATCH_HEADERS
 
 OTHER_OWNER = "somebody-else"
 """Value of the owner label on objects that a person has given to another owner."""
@@ -42,21 +43,28 @@ _OPERATOR_PATHS = re.compile(
 """Requests for the operator's own data. All other requests are about the objects of a Component."""
 
 
+class ObservedReplicas(Replicas):
+    """Tells the observers when each pass begins."""
+
+    def __init__(self, cluster: ComponentSystem, rng: Random, clusters: Clusters) -> None:
+        super().__init__(cluster, rng)
+        self._observers = (clusters.order, *clusters.deletion_observers)
+
+    async def _serve(self, scope: Any, receive: Any, send: Any) -> None:
+        for observer in self._observers:
+            observer.pass_begins()
+        await super()._serve(scope, receive, send)
+
+
 class ComponentChaos(RestartableOperator):
     """Also checks the cluster, the user and the order of each request of the operator."""
 
     def __init__(
-        self,
-        cluster: ComponentSystem,
-        clusters: Clusters,
-        order: OrderObserver,
-        delivery: DelayedDelivery,
-        rng: Random,
-        log: Log,
+        self, cluster: ComponentSystem, clusters: Clusters, delivery: DelayedDelivery, rng: Random, log: Log
     ) -> None:
-        replicas = ObservedReplicas(cluster, rng, order, clusters.deletion_observers)
+        replicas = ObservedReplicas(cluster, rng, clusters)
         super().__init__(cluster, replicas, delivery, rng, log)
-        self._clusters, self._order, self._observer = clusters, order, clusters.local
+        self._clusters, self._order, self._observer = clusters, clusters.order, clusters.local
         self._requests_until_kill: int | None = None
         """Requests until the hooks die in the middle of one."""
         self._kills_next_creator = False
@@ -168,11 +176,8 @@ class ComponentChaos(RestartableOperator):
             "hangs": lambda *_: asyncio.sleep(30),
             "refuses the token": JSONResponse({"kind": "Status", "message": "Unauthorized"}, 401),
         }
-        what, app = (
-            self._rng.choice(list(outages.items()))
-            if net.hosts.get(REMOTE) is self._remote
-            else ("is back", self._remote)
-        )
+        is_up = net.hosts.get(REMOTE) is self._remote
+        what, app = self._rng.choice(list(outages.items())) if is_up else ("is back", self._remote)
         self._log(f"the remote cluster {what}")
         net.cut(REMOTE)
         if app:
@@ -191,13 +196,8 @@ class ComponentChaos(RestartableOperator):
 
     def _creates(self, observer: InventoryObserver, scope: Any) -> bool:
         """Says whether a request creates an object of a Component."""
-        *_, last = scope["path"].split("/")
-        is_operator_path = _OPERATOR_PATHS.search(scope["path"])
-        return (
-            scope["method"] in ("POST", "PATCH")
-            and not is_operator_path
-            and all(key.name != last for key in observer.objects)
-        )
+        is_new = all(key.name != scope["path"].rpartition("/")[2] for key in observer.objects)
+        return scope["method"] in ("POST", "PATCH") and not _OPERATOR_PATHS.search(scope["path"]) and is_new
 
     async def _kill_hooks_in_a_call(self) -> None:
         self._requests_until_kill = self._rng.randint(1, 12)
@@ -232,10 +232,8 @@ class ComponentChaos(RestartableOperator):
 
     async def _write(self, method: str, key: Key, body: Any = None) -> None:
         """Sends a request as a person."""
-        root = "/apis/apps/v1" if key.group else "/api/v1"
-        path = f"{root}/namespaces/{key.namespace}/{key.kind.lower()}s/{key.name}"
-        headers = {"Content-Type": "application/merge-patch+json"}
-        response = await self._cluster.client.request(method, path, json=body, headers=headers if body else None)
+        headers = MERGE_PATCH_HEADERS if body else None
+        response = await self._cluster.client.request(method, path_of(key), json=body, headers=headers)
         assert response.status_code in (200, 202, 404), response.text
 
 

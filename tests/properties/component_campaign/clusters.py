@@ -6,6 +6,7 @@ from hooks.common.clock import Random, seeded_random
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.properties.component_campaign.deletion_observer import DeletionObserver
 from tests.properties.component_campaign.inventory_observer import InventoryObserver
+from tests.properties.component_campaign.order_observer import OrderObserver
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import secret
 from tests.support.rbac import WRITE, binding, role, rule, username
@@ -31,11 +32,12 @@ class Clusters:
         self.local = InventoryObserver(cluster.api._store, cluster.api._store)
         self.remote = InventoryObserver(cluster.api._store, self.remote_api._store)
         self.intended: dict[str, list[Object]] = {}
-        """The manifests that the user means with the next write of each Blueprint."""
+        """The manifests that the user intends with the next write of each Blueprint."""
         self.deletion_observers = [
             DeletionObserver(cluster.api._store, api._store, observer, self.intended)
             for api, observer in ((cluster.api, self.local), (self.remote_api, self.remote))
         ]
+        self.order = OrderObserver(cluster)
         self._admin = cluster.user()
         self._tokens = 0
 

@@ -118,9 +118,8 @@ class DeletionObserver:
                 continue
             if before["metadata"]["uid"] != content["metadata"]["uid"]:
                 continue
-            if self._reason_to_keep_container(name, key, before) and (
-                reason := self._reason_to_keep_container(name, key, content)
-            ):
+            reason = self._reason_to_keep_container(name, key, content)
+            if reason and self._reason_to_keep_container(name, key, before):
                 problems.append(f"{name} deleted {key} and with it {inner}, which {reason}")
 
     def _reason_to_keep(self, name: str, key: Key, live: Object) -> str:
@@ -132,9 +131,7 @@ class DeletionObserver:
         requests = self._since_start(name)
         if all(request.orphans for request in requests):
             return "--cascade=orphan keeps"
-        versions = [
-            version for request in requests for version in (request.manifests, request.earlier) if version is not None
-        ]
+        versions = [found for item in requests for found in (item.manifests, item.earlier) if found is not None]
         reasons = [_objection(key, version.get(key), request) for version in versions for request in requests]
         return reasons[-1] if all(reasons) else ""
 
@@ -174,11 +171,8 @@ def _objection(key: Key, manifest: Object | None, request: Request) -> str:
         return "its manifest keeps"
     if is_purged(manifest) or annotations.get(UPDATE_POLICY) == "recreate":
         return "" if key.kind == "Job" else orphan
-    if (
-        UPDATE_POLICY not in annotations
-        and request.spec.get("updatePolicy") == "Recreate"
-        and key.kind not in WITH_DATA
-    ):
+    is_recreated = UPDATE_POLICY not in annotations and request.spec.get("updatePolicy") == "Recreate"
+    if is_recreated and key.kind not in WITH_DATA:
         return orphan
     return "is still wanted"
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from typing import Any
+from unittest.mock import AsyncMock
 
 from starlette.responses import JSONResponse
 
@@ -70,7 +71,7 @@ class RequestFaults(RestartableOperator):
         self._log(f"fault at {scope['method']} {scope['path']}: {fault}")
         if fault in ("lost reply", "refusal"):
             if fault == "lost reply":
-                await app(scope, receive, _discard)
+                await app(scope, receive, AsyncMock())  # the reply goes nowhere
             await UNAVAILABLE(scope, receive, send)
             return
         if fault == "replica":
@@ -85,7 +86,3 @@ class RequestFaults(RestartableOperator):
         old, self._controller = self._controller, asyncio.ensure_future(self._cluster.new_metacontroller().run())
         old.cancel()
         await asyncio.gather(old, return_exceptions=True)
-
-
-async def _discard(_message: Any) -> None:
-    """Takes the place of the connection on which a reply is lost."""

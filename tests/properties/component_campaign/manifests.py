@@ -22,7 +22,7 @@ def draw_manifests(owner: str, rng: Random, namespace_share: float = 0.4) -> lis
     """Returns a set with random contents, waves and policies. `namespace_share` is the share with a Namespace."""
     found = [_object("v1", "ConfigMap", f"{owner}-{index}", rng, data=_data(rng)) for index in range(3)]
     found.append(_object("v1", "Secret", owner, rng, stringData=_data(rng)))
-    found.append(_object("apps/v1", "Deployment", owner, rng, spec=_deployment_spec(owner)))
+    found.append(_object("apps/v1", "Deployment", owner, rng, spec=deployment_spec(owner)))
     found.append(_object("v1", "ConfigMap", SHARED, rng, data={"of": owner}))
     always = rng.choice(found[:3])  # an empty source is refused
     found = [item for item in found if item is always or rng.random() < 0.55]
@@ -53,6 +53,15 @@ def key_of(manifest: Object) -> Key:
     cluster_scoped = manifest["kind"] in ("Namespace", "CustomResourceDefinition")
     meta = {"namespace": "" if cluster_scoped else "default"} | manifest["metadata"]
     return Key.of({**manifest, "metadata": meta})
+
+
+def path_of(key: Key) -> str:
+    root = f"/apis/{key.group}/v1" if key.group else "/api/v1"
+    return f"{root}{f'/namespaces/{key.namespace}' if key.namespace else ''}/{key.kind.lower()}s/{key.name}"
+
+
+def without_shared(manifests: list[Object]) -> list[Object]:
+    return [manifest for manifest in manifests if manifest["metadata"]["name"] != SHARED]
 
 
 def is_purged(manifest: Object) -> bool:
@@ -104,7 +113,7 @@ def _data(rng: Random) -> dict[str, str]:
     return {"value": str(rng.randint(1, 3))}
 
 
-def _deployment_spec(name: str) -> Object:
+def deployment_spec(name: str) -> Object:
     labels = {"app": name}
     pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "main"}]}}
     return {"selector": {"matchLabels": labels}, "template": pod}

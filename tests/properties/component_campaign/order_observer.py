@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 from contextvars import ContextVar
-from typing import Any
 
-from hooks.common.clock import Random
 from hooks.component.model.resources import COMPONENT
 from hooks.fakes.kubernetes.registry.store import StoreEvent
-from tests.properties.component_campaign.deletion_observer import DeletionObserver
-from tests.properties.driver.replicas import Replicas
 from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
@@ -27,6 +23,9 @@ class OrderObserver:
         self._unneeded: set[str] = set()
         """Components that nothing needed at some time of their deletion."""
         cluster.api._store.observers.append(self._observe)
+
+    def pass_begins(self) -> None:
+        _PASS_START.set(len(self.history) - 1)
 
     def check_write(self, name: str, request: str) -> None:
         """Is called in a pass that writes a dependent."""
@@ -57,23 +56,6 @@ class OrderObserver:
             )
             if _is_deleting(live) and all(in_deleted_cycle):
                 self._unneeded.add(candidate)
-
-
-class ObservedReplicas(Replicas):
-    """Tells `OrderObserver` and `DeletionObserver` when each pass begins."""
-
-    def __init__(
-        self, cluster: ComponentSystem, rng: Random, order: OrderObserver, deletion_observers: list[DeletionObserver]
-    ) -> None:
-        super().__init__(cluster, rng)
-        self._order = order
-        self._deletion_observers = deletion_observers
-
-    async def _serve(self, scope: Any, receive: Any, send: Any) -> None:
-        _PASS_START.set(len(self._order.history) - 1)
-        for observer in self._deletion_observers:
-            observer.pass_begins()
-        await super()._serve(scope, receive, send)
 
 
 def _dependers(name: str, components: Components) -> set[str]:

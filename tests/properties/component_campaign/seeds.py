@@ -26,11 +26,10 @@ async def run_seed(seed: int) -> Result:
     result, rng = Result(seed), seeded_random(seed)
     async with component_system(result) as (cluster, delivery):
         clusters = Clusters(cluster, rng, has_careless_user=seed % 2 == 0, has_upgrades=seed % 4 == 3)
-        order = OrderObserver(cluster)
         result.log(f"Components: {clusters.access}")
         await clusters.grant()
         await clusters.renew_kubeconfig()
-        chaos = ComponentChaos(cluster, clusters, order, delivery, rng, result.log)
+        chaos = ComponentChaos(cluster, clusters, delivery, rng, result.log)
         if clusters.has_careless_user:  # own random numbers, so that a change of the operator changes few actions
             action = MAIN_ACTIONS[seed // 2 % len(MAIN_ACTIONS)]
             user = CarelessUser(cluster, clusters, seeded_random(seed + 10**9), result.log, chaos, main_action=action)
@@ -38,10 +37,10 @@ async def run_seed(seed: int) -> Result:
             user = (UpgradingUser if clusters.has_upgrades else User)(cluster, clusters, rng, result.log, chaos)
         try:
             await user.begin()
-            await _edit_and_delete(cluster, chaos, user, order, result, rng)
+            await _edit_and_delete(cluster, chaos, user, clusters.order, result, rng)
         finally:
             await chaos.stop()
-            result.problems += order.problems + clusters.local.problems + clusters.remote.problems
+            result.problems += clusters.order.problems + clusters.local.problems + clusters.remote.problems
         for observer in (clusters.local, clusters.remote):
             revisions = {key for key, item in observer.objects.items() if item.get("type") == SECRET_TYPE}
             result.problems += [f"left behind: {key}" for key in sorted(observer.owned_keys() | revisions)]

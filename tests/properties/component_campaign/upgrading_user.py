@@ -6,7 +6,13 @@ from hooks.component.model.names import CONFIRM, ROLLBACK
 from hooks.component.model.remedies import CANCEL_ROLLBACK
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
 from tests.properties.component_campaign.deletion_observer import generation_in_use
-from tests.properties.component_campaign.manifests import SHARED, as_file, draw_manifests, key_of
+from tests.properties.component_campaign.manifests import (
+    as_file,
+    deployment_spec,
+    draw_manifests,
+    key_of,
+    without_shared,
+)
 from tests.properties.component_campaign.user import User
 from tests.properties.driver.result import SETTLE_TIMEOUT
 from tests.support.component.app import advised_commands, advised_confirmation
@@ -62,13 +68,10 @@ class UpgradingUser(User):
             await self._kubectl.patch("Component", name, {"metadata": {"annotations": {CONFIRM: value}}})
 
     def _draw_manifests(self, name: str, final: bool) -> list[Object]:
-        manifests = [item for item in draw_manifests(name, self._rng) if item["metadata"]["name"] != SHARED]
+        manifests = without_shared(draw_manifests(name, self._rng))
         manifests[0]["metadata"]["annotations"]["example.com/edit"] = str(len(self._versions[name]))
         if not final and self._rng.random() < 0.7:
-            labels, annotations = {"app": "broken"}, {READY_AFTER: "never"}
-            pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "main"}]}}
-            meta = {"name": f"{name}-broken", "annotations": annotations}
-            spec = {"selector": {"matchLabels": labels}, "template": pod}
+            meta, spec = {"name": f"{name}-broken", "annotations": {READY_AFTER: "never"}}, deployment_spec("broken")
             manifests.append({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": spec})
         return manifests
 
@@ -85,11 +88,9 @@ class UpgradingUser(User):
         statuses = {name: await self._cluster.status(name) for name in self._wanted}
         for name, status in statuses.items():
             await self._confirm(name, status)
+        latest = {name: f"generation:{len(self._versions[name])}" for name in statuses}
         applied = {name: status.get("lastAppliedRevision") for name, status in statuses.items()}
-        return (
-            all(revision == f"generation:{len(self._versions[name])}" for name, revision in applied.items())
-            and not self.differences()
-        )
+        return applied == latest and not self.differences()
 
     async def _request_rollback(self, name: str) -> None:
         entry = self._rng.choice((await self._cluster.status(name))["history"])

@@ -7,7 +7,13 @@ from hooks.component.model.resources import COMPONENT
 from tests.properties.component_campaign.chaos import ComponentChaos
 from tests.properties.component_campaign.clusters import Clusters
 from tests.properties.component_campaign.inventory_observer import owner_of
-from tests.properties.component_campaign.manifests import SHARED, as_file, draw_manifests, is_purged, key_of
+from tests.properties.component_campaign.manifests import (
+    as_file,
+    draw_manifests,
+    is_purged,
+    key_of,
+    without_shared,
+)
 from tests.properties.driver.result import Log
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import component
@@ -93,7 +99,7 @@ class User:
         """Draws new manifests and dependencies. With `final`, they let all Components become Ready."""
         manifests = draw_manifests(name, self._rng)
         if final and name != self._names[0]:
-            manifests = [manifest for manifest in manifests if manifest["metadata"]["name"] != SHARED]
+            manifests = without_shared(manifests)
         self._log(f"{name} asks for {', '.join(sorted(str(key_of(manifest)) for manifest in manifests))}")
         self._clusters.intended[name] = manifests
         await self._cluster.blueprint(name, all=as_file(manifests))

@@ -17,7 +17,7 @@ from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.repository import PREFIX, Change, identity
 from tests.properties.driver.result import Result
 from tests.support.system import CLOUD, DIRECT_CLOUD
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 FAULTS = {"restart": 6, "lost_call": 4, "error_response": 1, "second_replica": 1, "kube_outage": 1, "lists_fail": 1}
 """The faults of `Chaos` that this campaign uses, with their weights."""
@@ -25,7 +25,6 @@ FAULTS = {"restart": 6, "lost_call": 4, "error_response": 1, "second_replica": 1
 USERS_API = "behind.kube.test"
 """A second host name of the Kubernetes API. An outage must not stretch the user's commit."""
 USER_ANNOTATIONS = ("moved-from", "resource-name", "resource-id", "delete-policy", "deletion-protection")
-MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
 class DataCluster:
@@ -73,7 +72,7 @@ class DataCluster:
             annotations = _merge_patch(*(item["metadata"].get("annotations", {}) for item in change))
             self.log(f"edit {_describe(after)} {spec | _user_annotations(annotations)}")
             patch = {"metadata": {"annotations": annotations}, "spec": spec}
-            response = await self.system.kube.patch(self.url(after), json=patch, headers=MERGE)
+            response = await self.system.kube.patch(self.url(after), json=patch, headers=MERGE_PATCH_HEADERS)
         assert response.is_success or (before and response.status_code == 404), response.text
 
     async def restore(self, item: Object) -> bool:
@@ -95,12 +94,14 @@ class DataCluster:
 
     async def _annotate(self, url: str, annotations: dict[str, str | None]) -> None:
         patch = {"metadata": {"annotations": {PREFIX + name: value for name, value in annotations.items()}}}
-        response = await self.system.kube.patch(url, json=patch, headers=MERGE)
+        response = await self.system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
         assert response.status_code in (200, 404), response.text
 
     async def remove_finalizers(self, item: Object) -> None:
         self.log(f"remove the finalizers of {_describe(item)}")
-        await self.system.kube.patch(self.url(item), json={"metadata": {"finalizers": None}}, headers=MERGE)
+        await self.system.kube.patch(
+            self.url(item), json={"metadata": {"finalizers": None}}, headers=MERGE_PATCH_HEADERS
+        )
 
     async def delete_namespace(self, name: str) -> None:
         self.log(f"delete the Namespace {name}")

@@ -74,11 +74,12 @@ class CloudObserver:
     def call_count(self) -> int:
         return len(self._world.calls.since(0))
 
-    def check_no_writes(self, since: int) -> None:
+    def check_no_writes(self, since: int, action: str = "a hand-over", only: str = "") -> None:
+        """Checks that the cloud has got no write after the first `since` calls, or none with the method `only`."""
         self.check()
         for call in self._world.calls.since(since):
-            if call["method"] != "GET" and call["path"].startswith("/projects"):
-                raise ViolationError(f"a hand-over wrote to the cloud: {call['method']} {call['path']}")
+            if call["method"] != "GET" and only in call["method"] and call["path"].startswith("/projects"):
+                raise ViolationError(f"{action} sent {call['method']} {call['path']}")
 
     def _watch(self, entry: Entry, resource: Resource) -> None:
         self._resources[entry.role] = resource

@@ -7,11 +7,10 @@ from copy import deepcopy
 from typing import NamedTuple
 
 from tests.properties.data_campaign import renames
-from tests.properties.data_campaign.cluster import MERGE
 from tests.properties.data_campaign.harness import DataHarness
 from tests.properties.data_campaign.repository import Repository, identity
 from tests.support.checks import condition
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 SAVED_METADATA = ("name", "namespace", "annotations", "labels")
 INSTALLATION_TIME = 60.0
@@ -100,7 +99,7 @@ async def _create_saved(harness: DataHarness, backup: Backup, with_status: bool)
         if await harness.cluster.restore(_as_new(saved)) and with_status:
             await asyncio.sleep(status_delay)
             url = f"{harness.cluster.url(saved)}/status"
-            response = await kube.patch(url, json={"status": saved["status"]}, headers=MERGE)
+            response = await kube.patch(url, json={"status": saved["status"]}, headers=MERGE_PATCH_HEADERS)
             assert response.is_success, response.text
         await asyncio.sleep(pause)
 

@@ -62,9 +62,11 @@ TAKES_EFFECT = ("ok", "empty body", "lost", "lost and lagging", "slow delete")
 """The results with which the cloud carries out a write."""
 
 
-class Clock:
-    def __init__(self, state: State) -> None:
-        self._state = state
+class Port:
+    """What the fakes of one pass share: the state, its clock, the results of calls, and the types of calls made."""
+
+    def __init__(self, state: State, results: CallResults, used: set[str]) -> None:
+        self._state, self._results, self._used = state, results, used
 
     def now(self) -> datetime:
         return EPOCH + timedelta(seconds=self._state.now)
@@ -72,49 +74,39 @@ class Clock:
     def monotonic(self) -> float:
         return self._state.now
 
+    def _result(self, call_type: str) -> str:
+        self._used.add(call_type)
+        return getattr(self._results, call_type)
 
-class FakeCloud(CloudWithoutLimits):
-    """Reads always show the current state, except for lagging resources. `used` collects the types of calls."""
 
-    def __init__(self, state: State, results: CallResults, used: set[str]) -> None:
-        self._state = state
-        self._results = results
-        self._used = used
-        self._clock = Clock(state)
+class FakeCloud(Port, CloudWithoutLimits):
+    """Reads always show the current state, except for lagging resources."""
 
-    async def list_resources(
-        self, tenant: str, path: str, since: datetime, deadline: Deadline, *, proof: bool
-    ) -> Listing | Failure:
-        self._used.add("read")
-        failure = FAILURES.get(self._results.read)
-        if failure is not None:
+    async def list_resources(self, tenant: str, path: str, *_: object, proof: bool) -> Listing | Failure:
+        if failure := FAILURES.get(self._result("read")):
             return failure
         is_hidden = path != "/projects" and self._visibility() is not ProjectVisibility.PROJECT_EXISTS
         rows = () if is_hidden else tuple(live_of(row) for row in self._resources_at(path))
-        return Listing(rows, self._results.read != "incomplete", self._clock.now())
+        return Listing(rows, self._results.read != "incomplete", self.now())
 
     async def get_resource(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline, *, proof: bool
+        self, tenant: str, path: str, resource_id: str, *_: object, proof: bool
     ) -> Reading | Failure:
-        self._used.add("read")
-        failure = FAILURES.get(self._results.read)
-        if failure is not None:
+        if failure := FAILURES.get(self._result("read")):
             return failure
         rows = self._resources_at(path) if self._visibility() is ProjectVisibility.PROJECT_EXISTS else []
         found = next((live_of(row) for row in rows if row["id"] == resource_id.lower()), None)
-        return Reading(found, self._clock.now())
+        return Reading(found, self.now())
 
-    async def project_visibility(
-        self, tenant: str, path: str, resource_id: str, since: datetime, deadline: Deadline
-    ) -> ProjectVisibility | Failure:
+    async def project_visibility(self, *_: object) -> ProjectVisibility | Failure:
         return FAILURES.get(self._results.read) or self._visibility()
 
     async def write(self, tenant: str, call: Call, deadline: Deadline, leave_by: float | None = None) -> Live | Failure:
         call_type, write = self._handler(call)
-        self._used.add(call_type)
+        result = self._result(call_type)
         if self._visibility() is not ProjectVisibility.PROJECT_EXISTS:
             return FAILURES["not found"]
-        result = "not ready" if _is_refused(self._state, call_type, call) else getattr(self._results, call_type)
+        result = "not ready" if _is_refused(self._state, call_type, call) else result
         row = write(call, result) if result in TAKES_EFFECT else None
         if result in FAILURES:
             return FAILURES[result]
@@ -140,13 +132,10 @@ class FakeCloud(CloudWithoutLimits):
 
     def _resources_at(self, path: str) -> list[Object]:
         if path.endswith("/resources"):
-            return [
-                row for row in self._state.resources if row["path"].startswith(path.removesuffix("/resources") + "/")
-            ]
+            return [row for row in self._state.resources if row["path"].startswith(path.removesuffix("resources"))]
         return [row for row in self._state.resources if row["path"] == path and self._state.is_visible(row)]
 
     def _create(self, call: Call, result: str) -> Object:
-        assert call.body is not None
         state, metadata = self._state, call.body["metadata"]
         visible_at = state.now + (READ_LAG if result == "lost and lagging" else 0.0)
         properties = _response_properties(state.kind, call.body["properties"])
@@ -191,10 +180,8 @@ def _is_refused(state: State, call_type: str, call: Call) -> bool:
     if call_type == "delete":
         inside = any(row["path"].startswith(f"{call.path}/") for row in state.resources)
         return inside or any(_referenced_id(row, "volume") == last_segment(call.path) for row in state.resources)
-    in_use = [
-        row["id"] for row in state.resources if row["properties"].get("linkedResources") and row["id"].startswith("of-")
-    ]
-    return any(f'/{item}"' in json.dumps(call.body) for item in in_use)
+    in_use = (row["id"] for row in state.resources if row["properties"].get("linkedResources"))
+    return any(f'/{item}"' in json.dumps(call.body) for item in in_use if item.startswith("of-"))
 
 
 def _referenced_id(row: Object, name: str) -> str:
@@ -209,8 +196,8 @@ def _response_properties(kind: str, sent: Object) -> Object:
     kept = {name: sent[name] for name in ("dataCenter", "vpc", "keyPair", "bootVolume")}
     links = [*sent["securityGroups"], *([sent["elasticIp"]] if "elasticIp" in sent else []), sent["bootVolume"]]
     interfaces = [{"subnet": subnet["uri"]} for subnet in sent["subnets"]]
-    shown = {"flavor": {"name": sent["flavorName"]}, "networkInterfaces": interfaces, "linkedResources": links}
-    return deepcopy({**kept, **shown})
+    derived = {"flavor": {"name": sent["flavorName"]}, "networkInterfaces": interfaces, "linkedResources": links}
+    return deepcopy({**kept, **derived})
 
 
 def _change_links(properties: Object, body: Object) -> None:
@@ -224,8 +211,5 @@ def _change_links(properties: Object, body: Object) -> None:
             elif name.endswith(("Attach", "ToAssociate")):
                 properties["linkedResources"].append(dict(item))
             else:
-                properties["linkedResources"] = [
-                    link
-                    for link in properties["linkedResources"]
-                    if last_segment(link["uri"]) != last_segment(item["uri"])
-                ]
+                links, removed = properties["linkedResources"], last_segment(item["uri"])
+                properties["linkedResources"] = [link for link in links if last_segment(link["uri"]) != removed]

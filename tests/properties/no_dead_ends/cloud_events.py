@@ -5,9 +5,11 @@ Every event changes the state in place, and returns whether it was possible.
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from copy import deepcopy
 
-from tests.properties.no_dead_ends.state import CATALOG, FOREIGN_TAG, OWN_TAG, STABLE_STATES, State, row_of
+from tests.properties.no_dead_ends.state import FOREIGN_TAG, OWN_TAG, State, row_of, stable_state
+from tests.support.types import Object
 
 
 def advance_time(state: State, seconds: float) -> bool:
@@ -23,66 +25,51 @@ def wait_for_next_pass(state: State) -> bool:
 
 def finish_operations(state: State) -> bool:
     """Completes everything that is in progress in the cloud."""
-    running = [
-        row
-        for row in state.resources
-        if row["state"] in ("InCreation", "Updating", "Deleting") or row.get("slow delete")
-    ]
+    in_progress = ("InCreation", "Updating", "Deleting")
+    running = [row for row in state.resources if row["state"] in in_progress or row.get("slow delete")]
     for row in running:
         if row["state"] == "Deleting" or row.get("slow delete"):
             state.resources.remove(row)
         else:
-            row["state"] = STABLE_STATES.get(row["kind"], "Active")
+            row["state"] = stable_state(row["kind"])
     return bool(running)
 
 
+def _set_field(state: State, field: str, value: object, applies: Callable[[Object], bool]) -> bool:
+    """Changes a field of the subject's resource, if the change applies to that resource and is not there yet."""
+    row = state.current_resource()
+    if row is None or row.get(field) == value or not applies(row):
+        return False
+    row[field] = value
+    return True
+
+
 def set_cloud_state(cloud_state: str, state: State) -> bool:
-    row = state.current_resource()
-    if row is None or row["kind"] == "Project" or row["state"] == cloud_state:
-        return False
-    row["state"] = cloud_state
-    return True
+    return _set_field(state, "state", cloud_state, lambda row: row["kind"] != "Project")
 
 
-def remove_resource(state: State) -> bool:
-    row = state.current_resource()
-    if row is None:
-        return False
-    state.resources.remove(row)
-    return True
-
-
-def replace_owner_tag(state: State) -> bool:
-    row = state.current_resource()
-    if row is None or OWN_TAG not in row["tags"]:
-        return False
-    row["tags"] = [FOREIGN_TAG]
-    return True
-
-
-def edit_tags(state: State) -> bool:
-    row = state.current_resource()
-    if row is None or "by-hand" in row["tags"]:
-        return False
-    row["tags"] = ["by-hand", *(tag for tag in row["tags"] if tag.startswith("k8s-"))]
-    return True
+def move_to_other_project(state: State) -> bool:
+    return _set_field(state, "other_project", "elsewhere", lambda row: row["kind"] != "Project")
 
 
 def change_region(state: State) -> bool:
     """Changes a value that no call can change."""
-    row = state.current_resource()
-    if row is None or row["kind"] not in ("VPC", "BlockStorage", "CloudServer") or row["region"] != "ITBG-Bergamo":
-        return False
-    row["region"] = "ITBG-Other"
-    return True
+    return _set_field(state, "region", "ITBG-Other", lambda row: row["kind"] in ("VPC", "BlockStorage", "CloudServer"))
 
 
-def move_to_other_project(state: State) -> bool:
-    row = state.current_resource()
-    if row is None or row["kind"] == "Project" or row.get("other_project"):
-        return False
-    row["other_project"] = "elsewhere"
-    return True
+def replace_owner_tag(state: State) -> bool:
+    return _set_field(state, "tags", [FOREIGN_TAG], lambda row: OWN_TAG in row["tags"])
+
+
+def edit_tags(state: State) -> bool:
+    owner_tags = [tag for tag in (state.current_resource() or {}).get("tags", ()) if tag.startswith("k8s-")]
+    return _set_field(state, "tags", ["by-hand", *owner_tags], lambda row: "by-hand" not in row["tags"])
+
+
+def remove_resource(state: State) -> bool:
+    if row := state.current_resource():
+        state.resources.remove(row)
+    return row is not None
 
 
 def duplicate_resource(state: State) -> bool:
@@ -107,7 +94,7 @@ def add_unmanaged_content(state: State) -> bool:
     else:
         return False
     state.resources.append(
-        {**row_of("Other", path, state.new_id(), "left-here", [], properties, visible_at=state.now), "inside": True}
+        row_of("Other", path, state.new_id(), "left-here", [], properties, state.now) | {"inside": True}
     )
     return True
 
@@ -121,12 +108,3 @@ def attach_to_other_server(state: State) -> bool:
         uri = "/projects/of-prj-a/providers/Aruba.Compute/cloudServers/another"
         row["properties"] = {"linkedResources": [{"uri": uri}]}
     return True
-
-
-def collection_path(state: State) -> str:
-    ids = {"project": "of-prj-a", "vpc": "of-net-a"}
-    return CATALOG[state.kind].collection.at(ids)
-
-
-def resource_name(state: State) -> str:
-    return str(state.annotations.get("arubacloud.com/resource-name") or "unit-a")

@@ -8,10 +8,18 @@ from __future__ import annotations
 import json
 from functools import cache
 
-from hooks.aruba.model.annotations import RESOURCE_ID
-from tests.properties.no_dead_ends.cloud_events import collection_path, finish_operations, resource_name
+from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
+from tests.properties.no_dead_ends.cloud_events import finish_operations
 from tests.properties.no_dead_ends.ports import run_pass
-from tests.properties.no_dead_ends.state import FOREIGN_TAG, NAMESPACE, OWN_TAG, State, finalizer, new_state
+from tests.properties.no_dead_ends.state import (
+    FOREIGN_TAG,
+    NAMESPACE,
+    OWN_TAG,
+    State,
+    collection_path,
+    finalizer,
+    new_state,
+)
 from tests.properties.no_dead_ends.user_events import schedule_pass, toggle_annotation
 from tests.support.types import Object
 
@@ -38,7 +46,8 @@ def add_foreign(state: State, tags: tuple[str, ...] = ()) -> bool:
         return False
     row: Object = json.loads(_active_resource_json(state.kind))
     own = [tag for tag in row["tags"] if tag != OWN_TAG]
-    row |= {"id": state.new_id(), "path": collection_path(state), "name": resource_name(state), "tags": [*own, *tags]}
+    name = state.annotations.get(RESOURCE_NAME) or "unit-a"
+    row |= {"id": state.new_id(), "path": collection_path(state.kind), "name": name, "tags": [*own, *tags]}
     state.resources.append({**row, "visible_at": state.now, "foreign": True})
     return True
 

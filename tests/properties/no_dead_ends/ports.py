@@ -15,32 +15,29 @@ from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 from tests.properties.exploration import run_without_loop
-from tests.properties.no_dead_ends.cloud import CallResults, Clock, FakeCloud
+from tests.properties.no_dead_ends.cloud import CallResults, FakeCloud, Port
 from tests.properties.no_dead_ends.state import CATALOG, State, finalizer, timestamp
 from tests.support.types import Object
 
 NO_FAULTS = CallResults()
 
 
-class FakeKubernetes(KubePort):
+class FakeKubernetes(Port, KubePort):
     """The Kubernetes API. A write to the subject creates a new version of it."""
 
-    def __init__(self, state: State, results: CallResults, used: set[str]) -> None:
-        self._state = state
-        self._results = results
-        self._used = used
+    def _failure(self, call_type: str) -> Stale | KubeFailure | None:
+        if (result := self._result(call_type)) == "ok":
+            return None
+        return Stale("another version") if result == "stale" else KubeFailure("no", permanent=result == "forbidden")
 
-    async def patch_metadata(
-        self, target: FencedObject, annotations: Changes, labels: Changes, deadline: Deadline
-    ) -> Patched | Stale | KubeFailure:
-        self._used.add("kube_patch")
-        subject = self._state.subject
-        if self._results.kube_patch != "ok":
-            return _failure(self._results.kube_patch)
-        if target.name in self._state.others:
-            other = self._state.others[target.name]["metadata"]
+    async def patch_metadata(self, target: FencedObject, annotations: Changes, labels: Changes, *_: object) -> object:
+        subject, name = self._state.subject, target.name
+        if failure := self._failure("kube_patch"):
+            return failure
+        if name in self._state.others:
+            other = self._state.others[name]["metadata"]
             other["annotations"] = {**(other.get("annotations") or {}), **annotations}
-            return Patched(_copy(self._state.others[target.name]))
+            return Patched(_copy(self._state.others[name]))
         if subject is None or subject["metadata"]["resourceVersion"] != target.resource_version:
             return Stale("another version")
         for part, changes in (("annotations", annotations), ("labels", labels)):
@@ -49,55 +46,40 @@ class FakeKubernetes(KubePort):
         self._state.bump_version()
         return Patched(_copy(subject))
 
-    async def get_object(
-        self, plural: str, namespace: str, name: str, deadline: Deadline
-    ) -> Object | KubeFailure | None:
-        self._used.add("kube_get")
-        if self._results.kube_get != "ok":
-            return _failure(self._results.kube_get)
+    async def get_object(self, plural: str, namespace: str, name: str, *_: object) -> Object | KubeFailure | None:
+        if failure := self._failure("kube_get"):
+            return failure
         subject = self._state.subject
         if subject is not None and subject["metadata"]["name"] == name:
             return _copy(subject)
         return self._state.others.get(name)
 
     async def list_objects(self, plural: str, selector: str, deadline: Deadline) -> list[Object] | KubeFailure:
-        self._used.add("kube_related")
-        if self._results.kube_related != "ok":
-            return _failure(self._results.kube_related)
+        if failure := self._failure("kube_related"):
+            return failure
         kinds = [kind.names.kind for kind in CATALOG if kind.names.plural == plural]
-        found = [o for o in self._state.others.values() if o["kind"] in kinds]
-        return [_copy(o) for o in found if _matches_selector(o, selector)]
+        found = [item for item in self._state.others.values() if item["kind"] in kinds]
+        return [_copy(item) for item in found if _matches_selector(item, selector)]
 
-    async def delete(
-        self, plural: str, namespace: str, name: str, uid: str, deadline: Deadline
-    ) -> Stale | KubeFailure | None:
+    async def delete(self, plural: str, namespace: str, name: str, *_: object) -> None:
         item = self._state.others.get(name)
         if item is not None:
             item["protection_ignored"] = _ignores_protection(self._state, item["metadata"])
             item["metadata"].setdefault("deletionTimestamp", timestamp(self._state.now))
-        return None
 
-    async def set_finalizers(
-        self, target: FencedObject, finalizers: list[str], deadline: Deadline
-    ) -> Patched | Stale | KubeFailure:
+    async def set_finalizers(self, *_: object, **__: object) -> None:
         raise AssertionError("no object of the search comes from the Go operator")
 
     async def get_namespace(self, name: str, deadline: Deadline, version: str = "") -> Object | KubeFailure | None:
-        self._used.add("kube_related")
-        return (
-            _failure(self._results.kube_related) if self._results.kube_related != "ok" else {"metadata": {"name": name}}
-        )
+        return self._failure("kube_related") or {"metadata": {"name": name}}
 
     async def cluster_id(self, deadline: Deadline) -> str:
         return "cluster"
 
     async def is_crd_deleting(self, plural: str, deadline: Deadline) -> bool | KubeFailure:
-        self._used.add("kube_related")
-        return _failure(self._results.kube_related) if self._results.kube_related != "ok" else False
+        return self._failure("kube_related") or False
 
-    def record_event(
-        self, raw: Object, kind: str, warning: bool, reason: str, message: str, occasion: str = ""
-    ) -> None:
+    def record_event(self, *_: object, **__: object) -> None:
         """Ignores events, which do not matter for the search."""
 
 
@@ -114,7 +96,7 @@ def _matches_selector(item: Object, selector: str) -> bool:
 def _ignores_protection(state: State, meta: Object) -> bool:
     """Whether deleting a dependent violates its protection. An orphaning or an earlier start is allowed."""
     annotations = meta.get("annotations") or {}
-    begun = state.ready().get("reason") == "ChildrenExist"
+    begun = state.reason == "ChildrenExist"
     orphan = annotations.get(DELETE_POLICY) == "orphan" and state.annotations.get(DELETE_POLICY) == "orphan"
     return annotations.get(PROTECTION) == "true" and not begun and not orphan
 
@@ -122,10 +104,6 @@ def _ignores_protection(state: State, meta: Object) -> bool:
 def _copy(item: Object) -> Object:
     """Returns a copy. Later writes do not change it, since they replace values and never modify them."""
     return {**item, "metadata": dict(item["metadata"])}
-
-
-def _failure(result: str) -> Stale | KubeFailure:
-    return Stale("another version") if result == "stale" else KubeFailure("no", permanent=result == "forbidden")
 
 
 def run_pass(state: State, results: CallResults = NO_FAULTS) -> set[str]:
@@ -138,7 +116,7 @@ def run_pass(state: State, results: CallResults = NO_FAULTS) -> set[str]:
         subject["metadata"]["finalizers"] = [finalizer(state.kind)]
         state.bump_version()
     call = SyncCall(parent=Parent.model_validate(subject), related=_related(state), finalizing=state.deleting)
-    ports = Ports(FakeCloud(state, results, used), FakeKubernetes(state, results, used), Clock(state))
+    ports = Ports(FakeCloud(state, results, used), FakeKubernetes(state, results, used), Port(state, results, used))
     deadline = Deadline(state.now + 28.0)
     reply = run_without_loop(reconcile(CATALOG[state.kind], CATALOG, call, ports, EngineSettings(), deadline))
     state.next_pass = state.now + 1.0
@@ -151,7 +129,6 @@ def run_pass(state: State, results: CallResults = NO_FAULTS) -> set[str]:
 
 def _apply_reply(state: State, reply: Reply) -> None:
     subject = state.subject
-    assert subject is not None
     if isinstance(reply, RetryLater):
         state.next_pass = state.now + reply.retry_after
         return
@@ -167,9 +144,8 @@ def _apply_reply(state: State, reply: Reply) -> None:
 
 def _related(state: State) -> Related:
     """Returns what `customize` selects: objects in the spec, and during a deletion those that use the subject."""
-    assert state.subject is not None
     found: Related = {}
-    spec = json.dumps(state.subject["spec"])
+    spec = json.dumps(state.spec)
     for name, item in state.others.items():
         meta = item["metadata"]
         by_label = any(key.startswith((OWNER_LABEL, USER_LABEL)) for key in meta.get("labels") or {})

@@ -27,7 +27,7 @@ from hooks.aruba.model.live import last_segment
 from tests.properties.no_dead_ends.cloud_events import finish_operations
 from tests.properties.no_dead_ends.events import DISTURBED_REFERENCES
 from tests.properties.no_dead_ends.ports import run_pass
-from tests.properties.no_dead_ends.state import REFERENCED_OBJECTS, SPECS, STABLE_STATES, State, ref, referenced_object
+from tests.properties.no_dead_ends.state import REFERENCED_OBJECTS, SPECS, State, ref, referenced_object, stable_state
 from tests.properties.no_dead_ends.user_events import IMMUTABLE_FIELDS, delete_object, remove_dependent, schedule_pass
 from tests.support.types import Object
 
@@ -40,10 +40,10 @@ def _remove_obstacles(state: State) -> None:
     finish_operations(state)
     for row in state.resources:
         if row["state"] == "Rebalancing":
-            row["state"] = STABLE_STATES.get(row["kind"], "Active")
+            row["state"] = stable_state(row["kind"])
         if row["id"].startswith("of-") and row["properties"].get("linkedResources"):
             row["properties"] = {}
-    spec = json.dumps(state.subject and state.subject["spec"])
+    spec = json.dumps(state.subject and state.spec)
     for name in REFERENCED_OBJECTS:
         item = state.others.get(name)
         deleting = item is not None and "deletionTimestamp" in item["metadata"] and not state.own_resources()
@@ -68,32 +68,28 @@ def _choose_named_resource(state: State) -> None:
 
 
 def _correct_spec(state: State) -> None:
-    assert state.subject is not None
     if f"check the annotation {RESOURCE_ID}" in state.message:
         _remove_resource_id(state)
         return
     if "NameFits" in state.message:
         state.annotations.pop(RESOURCE_NAME, None)
     if "overlaps" in state.message:
-        state.subject["spec"]["cidr"] = "10.20.2.0/24"
-    state.subject["spec"]["tenant"] = "t-100"
+        state.spec["cidr"] = "10.20.2.0/24"
+    state.spec["tenant"] = "t-100"
     for field in (IMMUTABLE_FIELDS.get(state.kind, "tags"), "tags"):
-        state.subject["spec"][field] = SPECS[state.kind][field]
+        state.spec[field] = SPECS[state.kind][field]
     state.bump_generation()
 
 
 def _write_other_spec(state: State) -> None:
     """Writes another spec than the refused spec. A server gets a spec that needs no change in the cloud."""
-    assert state.subject is not None
     row = state.current_resource()
     if state.kind == "CloudServer" and row is not None:
         links = [last_segment(link["uri"]).removeprefix("of-") for link in row["properties"]["linkedResources"]]
-        state.subject["spec"]["dataVolumeReferences"] = [
-            ref(link) for link in links if link in ("data-a", "data-b")
-        ] or None
-        state.subject["spec"]["elasticIPReference"] = ref("eip-a") if "eip-a" in links else None
+        state.spec["dataVolumeReferences"] = [ref(link) for link in links if link.startswith("data-")] or None
+        state.spec["elasticIPReference"] = ref("eip-a") if "eip-a" in links else None
     else:
-        state.subject["spec"]["tags"] = ["white", str(state.subject["metadata"]["generation"]) + "-th"]
+        state.spec["tags"] = ["white", str(state.subject["metadata"]["generation"]) + "-th"]
     state.bump_generation()
 
 
@@ -102,7 +98,7 @@ def _restore_old_value(state: State) -> None:
     row = state.current_resource()
     if row is None or state.subject is None:
         return
-    spec = state.subject["spec"]
+    spec = state.spec
     row["region"] = spec.get("region", row["region"])
     if "sizeGb" in row["properties"]:
         spec["sizeGB"] = row["properties"]["sizeGb"]
@@ -115,13 +111,12 @@ def _repair_resource(state: State) -> None:
     """Does what the provider's support would do."""
     known = state.current_resource()
     for row in (*state.own_resources(), *((known,) if known else ())):
-        row["state"] = STABLE_STATES.get(row["kind"], "Active")
+        row["state"] = stable_state(row["kind"])
 
 
 def _delete_unmanaged_content(state: State) -> None:
     """Deletes only the resources that the message names."""
-    message = state.message
-    state.resources = [row for row in state.resources if not (row.get("inside") and row["id"] in message)]
+    state.resources = [row for row in state.resources if not (row.get("inside") and row["id"] in state.message)]
 
 
 def _delete_named_dependent(state: State) -> None:
@@ -164,10 +159,9 @@ def _lift_protection(state: State) -> None:
 
 def _remove_deleting_volumes(state: State) -> None:
     """Removes a volume from the spec that is being deleted: its deletion waits as long as the spec names it."""
-    assert state.subject is not None
-    volumes = state.subject["spec"].get("dataVolumeReferences") or ()
+    volumes = state.spec.get("dataVolumeReferences") or ()
     staying = [volume for volume in volumes if "deletionTimestamp" not in state.others[volume["name"]]["metadata"]]
-    state.subject["spec"]["dataVolumeReferences"] = staying or None
+    state.spec["dataVolumeReferences"] = staying or None
     state.bump_generation()
 
 
@@ -239,7 +233,7 @@ def _has_immutable_difference(state: State) -> bool:
         "zone": row["properties"].get("dataCenter"),
         "flavorName": (row["properties"].get("flavor") or {}).get("name"),
     }[field]
-    return bool(state.subject["spec"][field] != in_cloud)
+    return bool(state.spec[field] != in_cloud)
 
 
 STALLED_FOR_GOOD: dict[str, Callable[[State], bool]] = {
@@ -260,7 +254,7 @@ def recover_to_active(state: State, visit: Visit) -> str:
     """Runs passes until the object is Active and Ready. Returns a problem, or an empty text."""
 
     def is_reached() -> bool:
-        is_final = STALLED_FOR_GOOD.get(str(state.ready().get("reason")))
+        is_final = STALLED_FOR_GOOD.get(state.reason)
         return is_active(state) or (state.is_stalled() and is_final is not None and is_final(state))
 
     return _run_until(state, visit, is_reached, "Active")
@@ -299,8 +293,8 @@ def _run_until(state: State, visit: Visit, is_reached: Callable[[], bool], goal:
             return ""
         fixed += _follow_advice(state, fixed)
         run_pass(state)
-        if reason != str(state.ready().get("reason")):
-            reason, since = str(state.ready().get("reason")), state.now
+        if reason != state.reason:
+            reason, since = state.reason, state.now
         if reason in TEMPORARY_REASONS and state.now - since > MAX_TEMPORARY_SECONDS:
             return f"still {_describe(state)}, although nothing has been in its way for {state.now - since:.0f} s"
         state.skip_to_next_pass()
@@ -315,7 +309,7 @@ def _follow_advice(state: State, applied: list[str]) -> list[str]:
     suspended = state.suspended()
     if generation not in (state.ready().get("observedGeneration"), suspended.get("observedGeneration")):
         return []
-    if state.is_stalled() or suspended or state.ready().get("reason") in ASKS_FOR_ACTION:
+    if state.is_stalled() or suspended or state.reason in ASKS_FOR_ACTION:
         for words, fix in FIXES.items():
             if words in state.message and applied.count(words) < 3:
                 fix(state)
@@ -331,12 +325,11 @@ def is_active(state: State) -> bool:
     is_ready = (state.status.get("phase"), ready.get("status")) == ("Active", "True")
     if not is_ready or ready.get("observedGeneration") != state.subject["metadata"]["generation"] or row is None:
         return False
-    return row["state"] == STABLE_STATES.get(state.kind, "Active") and _matches_spec(state, row)
+    return row["state"] == stable_state(state.kind) and _matches_spec(state, row)
 
 
 def _matches_spec(state: State, row: Object) -> bool:
-    assert state.subject is not None
-    spec = state.subject["spec"]
+    spec = state.spec
     if state.kind == "CloudServer":
         return _has_attachments(state, spec, row)
     tags = {tag for tag in row["tags"] if not tag.startswith("k8s-")}
@@ -353,5 +346,4 @@ def _has_attachments(state: State, spec: Object, row: Object) -> bool:
 
 
 def _describe(state: State) -> str:
-    status, ready = state.status, state.ready()
-    return f"{status.get('phase')}/{ready.get('reason')} ({status.get('message')})"
+    return f"{state.status.get('phase')}/{state.reason} ({state.message})"

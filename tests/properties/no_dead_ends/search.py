@@ -54,7 +54,7 @@ def state_key(state: State) -> str:
 
     rows = [row | {"visible_at": state.is_visible(row)} for row in state.resources if not row["id"].startswith("of-")]
     related = [row["properties"] for row in state.resources if row["id"].startswith("of-")]
-    whole = [_subject_key(state), [_related_key(o) for o in state.others.values()], rows, related]
+    whole = [_subject_key(state), [_related_key(item) for item in state.others.values()], rows, related]
     return _ID.sub(numbered, _TIME.sub(age, json.dumps(whole, sort_keys=True)))
 
 
@@ -66,12 +66,12 @@ def _subject_key(state: State) -> Any:
         status.pop(name, None)
     generation = meta["generation"]
     conditions = [
-        [c["type"], c["status"], c["reason"], c["observedGeneration"] == generation]
-        for c in status.pop("conditions", ())
+        [item["type"], item["status"], item["reason"], item["observedGeneration"] == generation]
+        for item in status.pop("conditions", ())
     ]
     status["observedGeneration"] = status.get("observedGeneration") == generation
     kept = [meta["annotations"], sorted(meta["labels"]), bool(meta["finalizers"]), meta.get("deletionTimestamp")]
-    return [state.subject["spec"], kept, status, conditions]
+    return [state.spec, kept, status, conditions]
 
 
 def _related_key(item: Object) -> Any:
@@ -157,7 +157,7 @@ class Search:
     def _check(self, state: State, key: str) -> None:
         """Notes the phase and the reason, and checks what must be true in every state."""
         if state.status:
-            self.pairs.add((str(state.status.get("phase")), str(state.ready().get("reason"))))
+            self.pairs.add((str(state.status.get("phase")), state.reason))
         own = [row["id"] for row in state.own_resources() if not row.get("duplicate") and row["state"] != "Deleting"]
         if len(own) > 1:
             self._record(f"two resources for one object: {own}", key)

@@ -6,19 +6,18 @@ from collections.abc import Iterator
 from functools import partial
 
 from tests.properties.no_dead_ends import cloud_events, name_conflicts, recovery, user_events
-from tests.properties.no_dead_ends.events import CHILD_ANNOTATIONS
+from tests.properties.no_dead_ends.events import CHILD_ANNOTATIONS, PAUSES
 from tests.properties.no_dead_ends.ports import NO_FAULTS, run_pass
-from tests.properties.no_dead_ends.state import SPECS, STABLE_STATES, State, new_state
+from tests.properties.no_dead_ends.state import SPECS, State, new_state, stable_state
 
 StartState = tuple[str, State]
 """A label for traces, and the state."""
-ADOPT_BY_NAME = ("adoption-policy", "if-unowned")
 BLOCKING_ANNOTATIONS = (("suspend", "true"), ("mode", "observe"), ("deletion-protection", "true"))
 POLICIES = (("drift-policy", "report"), ("on-external-delete", "recreate"), ("on-external-delete", "report"))
 
 
 def start_states(kind: str) -> Iterator[StartState]:
-    yield "fresh", new_state(kind)
+    yield "new", new_state(kind)
     active = new_state(kind)
     yield from _states_before_passes(active, "created", 12)
     yield from _slow_creation(kind)
@@ -31,7 +30,7 @@ def start_states(kind: str) -> Iterator[StartState]:
         yield f"active, {policy}: {value}", annotated
     copied = active.copy()
     if cloud_events.duplicate_resource(copied) and cloud_events.remove_resource(copied):
-        copied.now += 601.0
+        copied.now += PAUSES["the timeout"]
         yield "only a copy of the resource is left", copied
     yield from _slow_deletion(active.copy())
     yield from _adoptions(kind)
@@ -81,7 +80,7 @@ def _refused_change(state: State) -> Iterator[StartState]:
         run_pass(state)
         yield "a change refused, then Failed", state.copy()
         run_pass(state, NO_FAULTS._replace(read="unavailable"))
-        cloud_events.set_cloud_state(STABLE_STATES.get(state.kind, "Active"), state)
+        cloud_events.set_cloud_state(stable_state(state.kind), state)
         yield "a change refused, then Failed, then repaired during an outage", state
 
 
@@ -93,7 +92,7 @@ def _failed_deletion(state: State) -> Iterator[StartState]:
     if cloud_events.set_cloud_state("Failed", state):
         run_pass(state)
         yield "the deletion failed", state.copy()
-        state.now += 601.0
+        state.now += PAUSES["the timeout"]
         run_pass(state)
         yield "the deletion failed and was sent again", state
 
@@ -106,15 +105,13 @@ def _slow_deletion(state: State) -> Iterator[StartState]:
             for moment in ("at once", "a minute later", "after the timeout"):
                 run_pass(late)
                 yield f"deleted with {add_obstacle.__name__}, {moment}", late.copy()
-                late.now += 61.0 if moment == "at once" else 601.0
+                late.now += PAUSES["a minute"] if moment == "at once" else PAUSES["the timeout"]
 
 
 def _adoptions(kind: str) -> Iterator[StartState]:
     """Yields adopted objects, by ID and by name, until they are deleted."""
-    for label, adopt in (
-        ("by ID", name_conflicts.adopt_foreign_by_id),
-        ("by name", partial(user_events.toggle_annotation, *ADOPT_BY_NAME)),
-    ):
+    adopt_by_name = partial(user_events.toggle_annotation, "adoption-policy", "if-unowned")
+    for label, adopt in (("by ID", name_conflicts.adopt_foreign_by_id), ("by name", adopt_by_name)):
         state = new_state(kind)
         name_conflicts.add_foreign(state)
         adopt(state)
@@ -131,18 +128,16 @@ def _adoptions(kind: str) -> Iterator[StartState]:
 def _blocked_by_annotations(active: State) -> Iterator[StartState]:
     """Yields states in which an annotation on the object or its child blocks the creation or the deletion."""
     for name, value in BLOCKING_ANNOTATIONS:
-        for label, state in (("fresh", new_state(active.kind)), ("active", active.copy())):
+        for label, state in (("new", new_state(active.kind)), ("active", active.copy())):
             user_events.toggle_annotation(name, value, state)
             run_pass(state)
             yield f"{label}, {name}: {value}", state.copy()
             user_events.delete_object(state)
             run_pass(state)
             yield f"{label}, {name}: {value}, deleted", state
-    for keep_child in (
-        *(partial(user_events.toggle_child_annotation, *annotation) for annotation in CHILD_ANNOTATIONS),
-        user_events.mark_child_adopted,
-    ):
+    annotate_child = [partial(user_events.toggle_child_annotation, *annotation) for annotation in CHILD_ANNOTATIONS]
+    for keep_child in (*annotate_child, user_events.mark_child_adopted):
         state = active.copy()
         if user_events.add_dependent(state) and keep_child(state) and user_events.delete_object(state):
             run_pass(state)
-            yield "deleted, and its child is to stay", state
+            yield "deleted, and its child must be kept", state

@@ -26,8 +26,11 @@ NAMESPACE = "team"
 UID = "0b6f6d0e-2f0a-4a58-9f27-3e3f1b1f0001"
 OWN_TAG = owner_tag(UID)
 FOREIGN_TAG = owner_tag("somebody-else")
-STABLE_STATES = {"BlockStorage": "NotUsed", "ElasticIP": "NotUsed"}
-"""The cloud state of a resource that is not changing, for the kinds where it is not `Active`."""
+
+
+def stable_state(kind: str) -> str:
+    """Returns the cloud state of a resource that is not changing."""
+    return "NotUsed" if kind in ("BlockStorage", "ElasticIP") else "Active"
 
 
 def ref(name: str) -> Object:
@@ -95,6 +98,14 @@ class State:
         return ((self.subject or {}).get("status")) or {}
 
     @property
+    def spec(self) -> Object:
+        return self.subject["spec"]
+
+    @property
+    def reason(self) -> str:
+        return str(self.ready().get("reason"))
+
+    @property
     def message(self) -> str:
         return str(self.status.get("message"))
 
@@ -104,30 +115,28 @@ class State:
 
     @property
     def annotations(self) -> Object:
-        assert self.subject is not None
         return self.subject["metadata"]["annotations"]
 
+    def _condition(self, name: str) -> Object:
+        return condition({"status": self.status}, name)
+
     def ready(self) -> Object:
-        """Returns the condition Ready."""
-        return condition({"status": self.status}, "Ready")
+        return self._condition("Ready")
 
     def is_stalled(self) -> bool:
-        return any(c["type"] == "Stalled" and c["status"] == "True" for c in self.status.get("conditions", ()))
+        return self._condition("Stalled").get("status") == "True"
 
     def suspended(self) -> Object:
         """Returns the condition Suspended if it is True."""
-        found = (c for c in self.status.get("conditions", ()) if c["type"] == "Suspended" and c["status"] == "True")
-        return next(found, {})
+        return found if (found := self._condition("Suspended")).get("status") == "True" else {}
 
     def bump_version(self) -> None:
         """Gives the subject a new version and schedules a pass, since Metacontroller watches it."""
-        assert self.subject is not None
         self.version += 1
         self.subject["metadata"]["resourceVersion"] = str(self.version)
         self.next_pass = self.now
 
     def bump_generation(self) -> None:
-        assert self.subject is not None
         self.subject["metadata"]["generation"] += 1
         self.bump_version()
 
@@ -170,31 +179,23 @@ def new_state(kind: str) -> State:
 
 
 def referenced_object(state: State, name: str) -> Object:
-    """Returns an Active object that a subject refers to, with its resource in the cloud."""
+    """Returns an Active object that a subject refers to, and adds its resource to the cloud if that is missing."""
     kind, spec = REFERENCED_OBJECTS[name]
-    declared = CATALOG[kind]
-    ids = {f.id_field: f"of-{f.to.kind.lower()}" for f in declared.references if f.to is not None}
-    status = {"phase": "Active", "resourceID": f"of-{name}", **ids}
-    if "projectID" in status:
-        status["projectID"] = "of-prj-a"
-    if "vpcID" in status:
-        status["vpcID"] = "of-net-a"
-    _add_resource(state, kind, name, status)
+    ids = {ref.id_field: f"of-{ref.to.kind.lower()}" for ref in CATALOG[kind].references if ref.to is not None}
+    ids |= {field: value for field, value in (("projectID", "of-prj-a"), ("vpcID", "of-net-a")) if field in ids}
+    if not any(row["id"] == f"of-{name}" for row in state.resources):
+        state.resources.append(row_of(kind, collection_path(kind), f"of-{name}", name, ["k8s-relative"], {}, 0.0))
     return {
         "apiVersion": "arubacloud.com/v1alpha1",
         "kind": kind,
         "metadata": {"name": name, "namespace": NAMESPACE, "uid": f"uid-{name}", "finalizers": [finalizer(kind)]},
         "spec": deepcopy(spec),
-        "status": status,
+        "status": {"phase": "Active", "resourceID": f"of-{name}", **ids},
     }
 
 
-def _add_resource(state: State, kind: str, name: str, status: Object) -> None:
-    """Adds the cloud resource of a referenced object, unless it exists."""
-    ids = {"project": status.get("projectID", ""), "vpc": status.get("vpcID", "")}
-    path = CATALOG[kind].collection.at({p: ids[p] for p in CATALOG[kind].collection.placeholders})
-    if not any(row["id"] == status["resourceID"] for row in state.resources):
-        state.resources.append(row_of(kind, path, status["resourceID"], name, ["k8s-relative"], {}, visible_at=0.0))
+def collection_path(kind: str) -> str:
+    return CATALOG[kind].collection.at({"project": "of-prj-a", "vpc": "of-net-a"})
 
 
 def row_of(
@@ -208,7 +209,7 @@ def row_of(
         "name": name,
         "tags": tags,
         "region": "ITBG-Bergamo",
-        "state": STABLE_STATES.get(kind, "Active"),
+        "state": stable_state(kind),
         "properties": properties,
         "visible_at": visible_at,
     }

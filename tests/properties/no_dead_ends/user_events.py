@@ -34,8 +34,7 @@ SERVER_FIELDS = {"Subnet": "subnetReferences", "BlockStorage": "bootVolumeRefere
 
 def toggle_field(field: str, first: Any, second: Any, state: State) -> bool:
     """Switches a field between two values."""
-    assert state.subject is not None
-    spec = state.subject["spec"]
+    spec = state.spec
     spec[field] = first if spec.get(field) == second else second
     state.bump_generation()
     return True
@@ -83,7 +82,6 @@ def toggle_annotation(name: str, value: str, state: State) -> bool:
 
 def replace_object(state: State) -> bool:
     """Replaces the object with the user's manifest, like `kubectl replace`. Not possible if the status is lost too."""
-    assert state.subject is not None
     meta = state.subject["metadata"]
     if state.deleting or not meta["annotations"] or not _status_records_request(state):
         return False

@@ -9,7 +9,7 @@ from base64 import b64encode
 from tests.properties.component_campaign.transitions.harness import TransitionHarness
 from tests.properties.component_campaign.transitions.source import NAMESPACE
 from tests.support.component.user import secret
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 _HELM = {"meta.helm.sh/release-name": "app", "meta.helm.sh/release-namespace": NAMESPACE}
 _FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}
@@ -66,7 +66,7 @@ async def scale_up(harness: TransitionHarness, name: str) -> None:
     response = await harness.cluster.client.patch(
         f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets/{name}?fieldManager=autoscaler",
         json={"spec": {"replicas": 4}},
-        headers={"Content-Type": "application/merge-patch+json"},
+        headers=MERGE_PATCH_HEADERS,
     )
     assert response.is_success, response.text
 

@@ -11,7 +11,6 @@ from hooks.common.clock import seeded_random
 from tests.properties.campaign.plan import Plan
 from tests.properties.component_campaign.faults import RequestFaults
 from tests.properties.component_campaign.system import COMPONENTS
-from tests.properties.data_campaign.cluster import MERGE
 from tests.properties.data_campaign.components.expectations import ComponentRemoval
 from tests.properties.data_campaign.components.sources import FIRST, KEEP_ANNOTATIONS, SECOND, Sources, core_object
 from tests.properties.data_campaign.harness import DELETION_START_SECONDS, DataHarness
@@ -23,7 +22,7 @@ from tests.support.checks import condition, is_settled
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import blueprint, component, operator_annotations
 from tests.support.system import GROUP
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 CLOUD_DELETE_SECONDS = 12.0
 """Seconds in which the deletion of an object would reach the cloud."""
@@ -168,7 +167,7 @@ class ComponentsHarness(DataHarness):
             {"metadata": {"annotations": annotations}},
             self.cluster.url(manifest) + "?fieldManager=kubectl-annotate",
         )
-        response = await self.cluster.system.kube.patch(url, json=patch, headers=MERGE)
+        response = await self.cluster.system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
         assert response.is_success, response.text
 
     async def annotate_component(self, name: str, **annotations: str | None) -> None:
@@ -176,7 +175,9 @@ class ComponentsHarness(DataHarness):
         self.arm_faults()
         values = dict(zip(operator_annotations(annotations), annotations.values(), strict=True))
         url = f"/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/{name}"
-        response = await self.cluster.system.kube.patch(url, json={"metadata": {"annotations": values}}, headers=MERGE)
+        response = await self.cluster.system.kube.patch(
+            url, json={"metadata": {"annotations": values}}, headers=MERGE_PATCH_HEADERS
+        )
         assert response.is_success, response.text
 
     # what the user sees
@@ -259,12 +260,6 @@ class ComponentsHarness(DataHarness):
             if by_hand := self.git.placement(entry).by_hand:
                 instructions = self.git.instructions(entry).items()
                 _check_annotations(self.live(entry), {name: value for name, value in instructions if name in by_hand})
-
-    def check_no_calls(self, since: int, action: str, methods: tuple[str, ...] = ("DELETE",)) -> None:
-        self.observer.check()
-        for call in self.cloud.world.calls.since(since):
-            if call["method"] in methods and call["path"].startswith("/projects"):
-                raise ViolationError(f"{action} sent {call['method']} {call['path']}")
 
 
 def _check_annotations(live: Object, wanted: dict[str, str]) -> None:

@@ -150,7 +150,7 @@ async def _deletion(harness: ComponentsHarness, names: list[str]) -> AsyncIterat
     if finished:
         await _finish(harness, ComponentRemoval.of_components(git, finished), removal)
     else:
-        harness.check_no_calls(since, "a deletion that has stopped")
+        harness.observer.check_no_writes(since, "a deletion that has stopped", only="DELETE")
     for name in finished:
         del git.specs[name], harness.versions[name]
 
@@ -175,7 +175,7 @@ def _set_expectations(harness: ComponentsHarness, removal: ComponentRemoval, obs
 async def _check_nothing_deleted(harness: ComponentsHarness, entries: list[Entry], since: int) -> None:
     await harness.wait_and_check(CLOUD_DELETE_SECONDS)
     _check_objects_exist(harness, entries)
-    harness.check_no_calls(since, "a pruning that has stopped")
+    harness.observer.check_no_writes(since, "a pruning that has stopped", only="DELETE")
 
 
 def _check_intact(harness: ComponentsHarness, name: str, reason: str = STOPPED_REASON) -> None:

@@ -88,7 +88,7 @@ def _expect_deleted_objects(harness: ComponentsHarness, name: str, target: Versi
 
 async def _finish(harness: ComponentsHarness, name: str, target: Version, since: int) -> None:
     async def find_problem() -> str | None:
-        harness.check_no_calls(since, "a rollback")
+        harness.observer.check_no_writes(since, "a rollback", only="DELETE")
         if harness.reason(name) != "RolledBack" or harness.applied_version(name) != target.number:
             return f"the rollback does not finish: {harness.describe_component(name)}"
         return None
