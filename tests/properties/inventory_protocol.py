@@ -251,12 +251,8 @@ def disturbances(state: State, rules: Rules) -> Iterator[State]:
 
 def wait_for_dependers(state: State, rules: Rules) -> Iterator[State]:
     """Yields the state after a pass of a deletion that must wait for other Components, and only marks the records."""
-    if (
-        (hook_pass := state.running) is not None
-        and hook_pass.component.generation == DELETED
-        and not hook_pass.writes
-        and state.component
-    ):
+    hook_pass = state.running
+    if hook_pass and hook_pass.component.generation == DELETED and not hook_pass.writes and state.component:
         marked = tuple(_record(mark_unneeded(_item(record), EPOCH)) for record in hook_pass.component.inventory)
         replied = _add_age(Component(DELETED, marked), hook_pass.elapsed)._replace(existing=state.component.existing)
         yield _store(state, replied, rules)._replace(running=None)
@@ -282,15 +278,10 @@ def _continue(state: State, hook_pass: Pass, rules: Rules, role: str) -> Iterato
     elif decision.gone:
         yield state._replace(running=None, component=None, cache=())
     else:
-        replied = _add_age(
-            state.component._replace(inventory=decision.inventory),
-            hook_pass.elapsed if rules.ages_count_from_read else 0,
-        )
-        existing = state.component.existing
-        replied = replied._replace(
-            existing=_note_existing(existing, hook_pass.seen) if replied.generation else existing
-        )
-        yield _store(state, replied, rules)._replace(running=None)
+        age, existing = hook_pass.elapsed if rules.ages_count_from_read else 0, state.component.existing
+        replied = _add_age(state.component._replace(inventory=decision.inventory), age)
+        existing = _note_existing(existing, hook_pass.seen) if replied.generation != DELETED else existing
+        yield _store(state, replied._replace(existing=existing), rules)._replace(running=None)
 
 
 def _with_response(hook_pass: Pass, record: Record, accepted: bool, objects: Objects) -> Pass:
@@ -298,9 +289,8 @@ def _with_response(hook_pass: Pass, record: Record, accepted: bool, objects: Obj
     inventory = tuple(record if accepted and old.name == record.name else old for old in hook_pass.component.inventory)
     others = [seen for seen in hook_pass.seen if seen.name != record.name]
     read_again = [ReadObject(*found) for found in objects if found[0] == record.name]
-    return hook_pass._replace(
-        component=hook_pass.component._replace(inventory=inventory), seen=tuple(sorted(others + read_again))
-    )
+    component = hook_pass.component._replace(inventory=inventory)
+    return hook_pass._replace(component=component, seen=tuple(sorted(others + read_again)))
 
 
 def _handle(state: State, write: Write, rules: Rules) -> tuple[State, bool]:
@@ -352,10 +342,8 @@ def _change(state: State, name: str, ours: bool | None, rules: Rules) -> State:
 
 
 def _store(state: State, component: Component, rules: Rules) -> State:
-    assert state.component is not None
-    return state._replace(
-        component=component, cache=() if rules.reads_component_first else (*state.cache, state.component)[-2:]
-    )
+    cache = () if rules.reads_component_first else (*state.cache, state.component)[-2:]
+    return state._replace(component=component, cache=cache)
 
 
 def _tick(state: State, rules: Rules) -> State:
@@ -431,7 +419,6 @@ def _is_settled(state: State) -> bool:
         return False
     if state.component is None:
         return True
-    decision = decide(
-        state.component._replace(existing=Existing()), tuple(ReadObject(*found) for found in state.objects)
-    )
+    seen = tuple(ReadObject(*found) for found in state.objects)
+    decision = decide(state.component._replace(existing=Existing()), seen)
     return decision.settled and decision.inventory == state.component.inventory

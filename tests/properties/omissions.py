@@ -16,6 +16,7 @@ from hooks.fakes.aruba_cloud import token_path
 from tests.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import is_settled
+from tests.support.console import TOKEN_FORM
 from tests.support.databases import set_password, valid_password
 from tests.support.edits import as_cloud_value, cloud_value, nest_value, spare_objects
 from tests.support.system import System
@@ -47,8 +48,7 @@ def is_needed(kind: str, member: str) -> bool:
 async def response_members(system: System, kind: str) -> list[str]:
     """Returns the members that the simulated cloud shows for the existing resources of a kind."""
     paths = {call["path"] for call in await system.calls(method="POST")}
-    form = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
-    token = (await system.cloud.post(token_path(), data=form)).json()["access_token"]
+    token = (await system.cloud.post(token_path(), data=TOKEN_FORM)).json()["access_token"]
     found: set[str] = set()
     for path in filter(kinds.KINDS[kind].collection.has, paths):
         listing = await system.cloud.get(path, headers={"Authorization": f"Bearer {token}"})

@@ -95,10 +95,8 @@ async def test_an_object_names_the_member_that_it_needs_of_another_kind(needed_k
     async with running_system() as system:
         await system.set_quirks(omitted=[{"kind": needed_kind, "member": member}])
         await prepare(system, kind)
-        await system.apply(
-            *([] if await kinds.live_subject(system, needed_kind) else [kinds.subject(needed_kind)]),
-            kinds.subject(kind, **spec),
-        )
+        missing = [] if await kinds.live_subject(system, needed_kind) else [kinds.subject(needed_kind)]
+        await system.apply(*missing, kinds.subject(kind, **spec))
         await system.until(is_named)
 
 

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 import asyncio
 import re
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from starlette.responses import JSONResponse
@@ -131,9 +133,8 @@ class Chaos:
         return self._rng.choice(("POST", "GET", "DELETE", None))
 
     async def _slow_post(self) -> None:
-        await self._fault(
-            {"delay": round(self._rng.uniform(2.0, MAX_POST_DELAY), 2)}, 1, "POST", f"{self._path_pattern()}$"
-        )
+        delay = round(self._rng.uniform(2.0, MAX_POST_DELAY), 2)
+        await self._fault({"delay": delay}, method="POST", path=f"{self._path_pattern()}$")
 
     async def _lost_call(self) -> None:
         drop = self._rng.choice(("before", "after"))
@@ -149,7 +150,7 @@ class Chaos:
         status = self._rng.choice((400, 401, 403, 409, 422, 500, 502, 504))
         own = self._rng.random() < 0.7 and self._lag <= LAG_AFTER_REFUSAL
         text: Object = {"body": {"title": "No", "status": status}} if own else {"text": HTML}
-        await self._fault({"status": status, "work": True} | text, 1, "POST", f"{self._path_pattern()}$")
+        await self._fault({"status": status, "work": True} | text, method="POST", path=f"{self._path_pattern()}$")
 
     async def _throttled(self) -> None:
         headers = {"Retry-After": str(self._rng.randint(1, 6))}
@@ -189,14 +190,15 @@ class Chaos:
         """Only lists fail; single resources can still be read."""
         await self._fault({"status": 503}, self._rng.randint(2, 12), "GET", f"/{self._path_pattern() or COLLECTIONS}$")
 
+    def _is_own(self, kinds: Collection[str], row: Object) -> bool:
+        return row["kind"] in kinds and row["id"] not in self.foreign
+
+    async def _choose_resource(self, fits: Callable[[Object], object]) -> Object | None:
+        rows = [row for row in await self._system.resources() if fits(row)]
+        return self._rng.choice(rows) if rows else None
+
     async def _copied_in_console(self) -> None:
-        rows = [
-            row
-            for row in await self._system.resources()
-            if row["kind"] in COPIED_KINDS and row["id"] not in self.foreign
-        ]
-        if rows:
-            row = self._rng.choice(rows)
+        if row := await self._choose_resource(partial(self._is_own, COPIED_KINDS)):
             copy = {"kind": row["kind"], "projectId": row["projectId"], "name": f"{row['name'][:40]}-copy"}
             created = await self._system.admin("POST", "resources", {**copy, "tags": row["tags"]})
             self._log(f"{row['kind']} {row['id']} copied in the console as {created['id']}")
@@ -212,19 +214,15 @@ class Chaos:
         """
         records = (item["metadata"].get("annotations", {}).get(CREATED_ID, "") for item in await self._system.objects())
         known = {record.partition(" ")[0] for record in records}
-        rows = [row for row in await self._system.resources() if row["id"] in known - self.foreign]
-        rows = [row for row in rows if row["kind"] not in ("KeyPair", "CloudServer")]
-        if rows:
-            row = self._rng.choice(rows)
+        known, fixed_tags = known - self.foreign, ("KeyPair", "CloudServer")
+        if row := await self._choose_resource(lambda row: row["id"] in known and row["kind"] not in fixed_tags):
             self._log(f"the tags of {row['kind']} {row['id']} removed in the console")
             self.untagged.add(row["id"])
             await self._system.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": []}})
 
     async def _moved_in_console(self) -> None:
         """Moves a resource to another project, and back after up to 40 s."""
-        rows = [row for row in await self._system.resources() if row["kind"] != "Project" and row["projectId"]]
-        if rows:
-            row = self._rng.choice(rows)
+        if row := await self._choose_resource(lambda row: row["kind"] != "Project" and row["projectId"]):
             self._log(f"{row['kind']} {row['id']} moved to another project in the console")
             await self._show_in_project(row["id"], "a" * 24)
             await asyncio.sleep(self._rng.uniform(1.0, 40.0))
@@ -261,9 +259,6 @@ class Chaos:
 
     async def _removed_in_console(self) -> None:
         """Removes only resources that no other object needs. Others would take parts of other objects with them."""
-        live = await self._system.resources()
-        rows = [row for row in live if row["kind"] in self._removable_kinds and row["id"] not in self.foreign]
-        if rows:
-            row = self._rng.choice(rows)
+        if row := await self._choose_resource(partial(self._is_own, self._removable_kinds)):
             self._log(f"{row['kind']} {row['id']} removed in the console")
             await self._system.admin("DELETE", f"resources/{row['id']}")

@@ -18,14 +18,14 @@ from hooks.common.clock import seeded_random
 from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.properties.campaign import managed
 from tests.properties.campaign.chaos import Chaos
-from tests.properties.campaign.harness import ArubaHarness, run_plan
+from tests.properties.campaign.harness import ArubaHarness, describe_duplicates, run_plan
 from tests.properties.campaign.plan import Plan, draw_extras, draw_faults
 from tests.properties.campaign.user import User
 from tests.properties.driver.result import Result, run_concurrently
 from tests.properties.driver.traffic import MOMENTS
 from tests.support import kinds
 from tests.support.adoption import kind_and_name, properties_of
-from tests.support.checks import condition, find_duplicates
+from tests.support.checks import condition
 from tests.support.databases import allow_any_adoption, set_password, valid_password
 from tests.support.manifests import name_of
 from tests.support.second_cluster import apply_backup
@@ -84,8 +84,7 @@ class RecordedRemovalChaos(Chaos):
         """Removes only what an object has recorded. The operator cannot know that any other resource has existed."""
         known = [item for item in await self._system.objects() if item["kind"] in self._removable_kinds]
         ids = {item.get("status", {}).get("resourceID"): item for item in known}
-        if rows := [row for row in await self._system.resources() if row["id"] in ids]:
-            row = self._rng.choice(rows)
+        if row := await self._choose_resource(lambda row: row["id"] in ids):
             if ON_EXTERNAL_DELETE in ids[row["id"]]["metadata"].get("annotations", ()):
                 self.may_be_recreated |= {(row["kind"], row["id"])}
             self._log(f"{row['kind']} {row['id']} removed in the console")
@@ -181,11 +180,8 @@ async def _scenario(harness: ArubaHarness) -> None:
 def _manifests(subjects: list[str], with_consent: bool) -> list[Object]:
     """Returns the subjects and what they need. Without the consent, the targets allow only another restore."""
     ordered = sorted(subjects, key=RESTORES.__contains__)  # the manifest with the consent replaces the one without
-    items = list(
-        {
-            kind_and_name(item): item for kind in ordered for item in (*kinds.prerequisites(kind), _subject(kind))
-        }.values()
-    )
+    needed = (item for kind in ordered for item in (*kinds.prerequisites(kind), _subject(kind)))
+    items = list({kind_and_name(item): item for item in needed}.values())
     for item in items:
         if ALLOW_RESTORE in item["metadata"].get("annotations", ()) and not with_consent:
             item["metadata"]["annotations"][ALLOW_RESTORE] = "another"
@@ -237,9 +233,7 @@ async def _mirrors_taken(system: System) -> list[str]:
 async def _apply_from_backups(harness: ArubaHarness, manifests: list[Object]) -> None:
     """Applies the objects again, in a second cluster or as a copy. That may not create anything."""
     system, extras, saved = harness.system, harness.plan.extras, deepcopy(await harness.system.objects())
-    restore = next(
-        (item for item in saved if item["kind"] in RESTORES and "resourceID" in item.get("status", ())), None
-    )
+    restore = next((obj for obj in saved if obj["kind"] in RESTORES and "resourceID" in obj.get("status", ())), None)
     if "second_cluster" in extras:
         await harness.check_restored_cluster()
     if "restored" in extras or (restore and harness.rng.random() < 0.3):
@@ -279,8 +273,4 @@ async def _created_twice(system: System, user: ConsentingUser, others: set[str])
     for kind in RESTORES:
         if len(sent := await restore_requests(system, kind)) > 1:
             problems.append(f"a {kind} was sent {len(sent)} times: {[call['status'] for call in sent]}")
-    cron = {row["id"]: system.simulator.world.store.find(row["id"]).properties.get("cron") for row in ever}
-    duplicates = [
-        (a, b) for a, b in find_duplicates(ever) if cron[a["id"]] == cron[b["id"]]
-    ]  # an edited job replaces its predecessor
-    return problems + [f"duplicates {a['kind']} {a['id']} {b['id']}" for a, b in duplicates]
+    return problems + describe_duplicates(system, ever, differing_in="cron")

@@ -13,8 +13,10 @@ from tests.properties.campaign.plan import Plan, draw_lasting_quirks
 from tests.properties.driver.replicas import DelayedDelivery, Replicas
 from tests.properties.driver.result import SETTLE_TIMEOUT, Result, run_concurrently
 from tests.properties.driver.traffic import MOMENTS, Traffic
+from tests.support.checks import find_duplicates
 from tests.support.second_cluster import restore_database, second_cluster
 from tests.support.system import CLOUD, System, running_system
+from tests.support.types import Object
 
 if TYPE_CHECKING:
     from tests.properties.campaign.chaos import Chaos
@@ -114,6 +116,17 @@ class ArubaHarness:
             for item in await second.objects():
                 await second.delete(item["kind"], item["metadata"]["name"], item["metadata"]["namespace"])
             await asyncio.sleep(60)
+
+
+def cloud_property(system: System, row: Object, name: str) -> Any:
+    return system.simulator.world.store.find(row["id"]).properties.get(name)
+
+
+def describe_duplicates(system: System, rows: list[Object], differing_in: str = "") -> list[str]:
+    """A replacement exists beside its predecessor for a moment, but differs from it in the property `differing_in`."""
+    values = {row["id"]: cloud_property(system, row, differing_in) for row in rows}
+    pairs = ((a, b) for a, b in find_duplicates(rows) if values[a["id"]] == values[b["id"]])
+    return [f"duplicates {a['kind']} {a['id']} {b['id']}" for a, b in pairs]
 
 
 @asynccontextmanager

@@ -19,13 +19,13 @@ from hooks.common.clock import seeded_random
 from hooks.common.http import HTTPError
 from tests.kinds.data.kaas import JOBS, MAIN
 from tests.properties.campaign.chaos import Chaos
-from tests.properties.campaign.harness import ArubaHarness, run_plan
+from tests.properties.campaign.harness import ArubaHarness, describe_duplicates, run_plan
 from tests.properties.campaign.plan import FAULTS as ALL_FAULTS
 from tests.properties.campaign.plan import Plan, draw_extras, draw_faults
 from tests.properties.campaign.user import User
 from tests.properties.driver.result import Result
 from tests.support import kinds
-from tests.support.checks import condition, find_duplicates, is_settled
+from tests.support.checks import condition, is_settled
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
     allow_any_adoption,
@@ -191,18 +191,16 @@ async def _database_scenario(harness: ArubaHarness) -> None:
     person = ConsoleUser(harness)
     await harness.create_under_faults(lambda seconds: person.act(seconds, harness.plan.extras))
     await harness.expect(lambda: _all_match_cloud(system, owner, person), "not all Active with the last password")
-    harness.problems += (
-        await person.find_losses() + await _created_twice(system) + await find_leaked_secrets(system, person)
-    )
+    harness.problems += await person.find_losses() + await _created_twice(system)
+    harness.problems += await find_leaked_secrets(system, person)
     if harness.problems:
         return
     # A database that the object has found after a lost response would be deleted with its service.
     await system.kube.delete(f"{system.path(contested)}/{CONTESTED}")
     await harness.expect(lambda: _is_contested_object_gone(system, owner), "not all gone")
     await harness.delete_under_faults()
-    await harness.expect(
-        lambda: _is_gone_or_asks_for_consent(system, owner, "replace" in harness.plan.extras), "not all gone"
-    )
+    replaced = "replace" in harness.plan.extras
+    await harness.expect(lambda: _is_gone_or_asks_for_consent(system, owner, replaced), "not all gone")
     harness.problems += await person.find_losses()
     if await system.get("DBaaS", "shop"):
         await system.patch("DBaaS", "shop", {"metadata": {"annotations": {DELETE_POLICY: "delete"}}})
@@ -216,10 +214,9 @@ async def _all_match_cloud(system: System, owner: User, person: ConsoleUser) -> 
         await person.rotate()
         await asyncio.sleep(60)
     rows = {(row["kind"], row["name"]) for row in await system.resources()}
-    all_exist = all((item["kind"], name_of(item)) in rows for item in owner.wanted)
-    return (
-        all_exist and await password_in_cloud(system) == await _connection_value(system, "password") == person.password
-    )
+    if not all((item["kind"], name_of(item)) in rows for item in owner.wanted):
+        return False
+    return await password_in_cloud(system) == await _connection_value(system, "password") == person.password
 
 
 async def _connection_value(system: System, key: str) -> str:
@@ -249,7 +246,7 @@ async def _created_twice(system: System) -> list[str]:
         (row["kind"], row["name"]) for row in ever if row["kind"] in (*DBAAS_CHILD_KINDS[:2], "DBaaS", "KaaS")
     )
     repeated = [f"{kind} {name} was created {number} times" for (kind, name), number in times.items() if number > 1]
-    return repeated + [f"duplicates {a['kind']} {a['id']} {b['id']}" for a, b in find_duplicates(ever)]
+    return repeated + describe_duplicates(system, ever)
 
 
 async def find_leaked_secrets(system: System, person: ConsoleUser) -> list[str]:

@@ -61,9 +61,8 @@ class NightlyScheduleHarness:
         faults: list[str] = []
         for day in self.days:
             if day in self.days[-NIGHTS_WITHOUT_FAULTS:] or self.rng.random() < 0.6:  # otherwise the faults continue
-                faults = self.rng.sample(
-                    FAULTS, self.rng.choice((0, 1, 1, 2)) * (day < self.days[-NIGHTS_WITHOUT_FAULTS])
-                )
+                count = self.rng.choice((0, 1, 1, 2))
+                faults = self.rng.sample(FAULTS, count if day < self.days[-NIGHTS_WITHOUT_FAULTS] else 0)
             await self._run_night(day, faults)
         await self._check_retention(3 * RESYNC, is_done=lambda: not self._surplus())
         await self._check_end()
@@ -83,9 +82,7 @@ class NightlyScheduleHarness:
         await self._check_retention(self.rng.choice((20, 20, 20, 150)) if faults else 20)
         if not faults:
             name = f"nightly-{due:%Y%m%d-%H%M}"
-            await self._check_retention(
-                3 * RESYNC, is_done=lambda: name in self.complete
-            )  # the backoff of earlier faults
+            await self._check_retention(3 * RESYNC, lambda: name in self.complete)  # the backoff of earlier faults
             if name not in self.complete:
                 self.result.problems.append(f"no copy for {due}\n{await system.describe()}")
         if day == DST_CHANGES[0]:  # the same local time comes again
@@ -108,9 +105,8 @@ class NightlyScheduleHarness:
             loses = scope["method"] != "GET" and self.rng.random() < 0.4
             await (lose_response if loses else pass_through)(app, scope, receive, send)
 
-        self.kube.fault = (
-            drop_connection if "kube_down" in faults else lose_replies if "lost_replies" in faults else None
-        )
+        mild_fault = lose_replies if "lost_replies" in faults else None
+        self.kube.fault = drop_connection if "kube_down" in faults else mild_fault
         self.replicas.kill(at_once=True) if "operator_down" in faults else self.replicas.ensure_running()
         system.net.hosts[CLOUD] = system.simulator.app
         if "cloud_down" in faults:

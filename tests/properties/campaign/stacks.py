@@ -7,11 +7,11 @@ from itertools import product
 from hooks.aruba.model.annotations import owner_tag
 from tests.properties.campaign import groups, managed, resize
 from tests.properties.campaign.chaos import Chaos
-from tests.properties.campaign.harness import ArubaHarness, run_plan
+from tests.properties.campaign.harness import ArubaHarness, cloud_property, describe_duplicates, run_plan
 from tests.properties.campaign.plan import Plan, draw_plan
 from tests.properties.campaign.user import SWAPPED_FIELDS, USED_BY_SERVER, User
 from tests.properties.driver.result import Result, run_concurrently
-from tests.support.checks import find_duplicates, owner_tags
+from tests.support.checks import owner_tags
 from tests.support.edits import spare_objects
 from tests.support.stacks import stack_of
 from tests.support.system import System
@@ -110,21 +110,16 @@ async def _protect_after_deletion(system: System, chaos: Chaos, user: User) -> l
 
 
 async def _duplicates_and_untagged(system: System, chaos: Chaos, copies: set[str]) -> list[str]:
-    """Reads the cloud's history. An edited rule exists beside its predecessor for a moment, with another port."""
     created = [row for row in await system.resources(everything=True) if row["id"] not in copies]
-    duplicates = ((a, b) for a, b in find_duplicates(created) if _port(system, a) == _port(system, b))
-    problems = [f"duplicates {a['kind']} {a['id']} {b['id']}" for a, b in duplicates]
+    problems = describe_duplicates(system, created, differing_in="port")
     untagged = (row for row in created if not owner_tags(row) and row["id"] not in chaos.untagged)
     return problems + [f"untagged {row['kind']} {row['id']}" for row in untagged]
 
 
-def _port(system: System, row: Object) -> str | None:
-    return system.simulator.world.store.find(row["id"]).properties.get("port")
-
-
 async def _wrong_ports(system: System, user: User, copies: set[str]) -> list[str]:
     wanted = sorted(item["spec"]["port"] for item in user.wanted if item["kind"] == "SecurityRule")
-    found = sorted(_port(system, row) for row in await system.resources("SecurityRule") if row["id"] not in copies)
+    rules = [row for row in await system.resources("SecurityRule") if row["id"] not in copies]
+    found = sorted(cloud_property(system, row, "port") for row in rules)
     return [] if found == wanted else [f"the rules have the ports {found} instead of {wanted}"]
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from itertools import count
 from typing import Any
@@ -74,10 +74,7 @@ class User:
 
     async def _patch_field(self, item: Object, field: str) -> None:
         url, change = f"{self._system.path(item)}/{name_of(item)}", {"spec": {field: item["spec"][field]}}
-        status = await self._send_with_retries(
-            lambda: self._system.kube.patch(url, json=change, headers=MERGE_PATCH_HEADERS)
-        )
-        assert status in (200, 404), status
+        await self._send("PATCH", url, (200, 404), json=change, headers=MERGE_PATCH_HEADERS)
 
     async def all_active(self) -> bool:
         """Checks that all wanted objects exist and are Active. Missing ones are applied again."""
@@ -88,9 +85,7 @@ class User:
             live = found.get((item["kind"], name_of(item)))
             if live is None:
                 await self._create(item)
-            all_active = (
-                all_active and live is not None and is_settled(live) and "deletionTimestamp" not in live["metadata"]
-            )
+            all_active &= live is not None and is_settled(live) and "deletionTimestamp" not in live["metadata"]
         return all_active
 
     async def all_gone(self) -> bool:
@@ -167,16 +162,13 @@ class User:
 
     async def _create(self, item: Object) -> None:
         self._log(f"apply {item['kind']} {name_of(item)}")
-        status = await self._send_with_retries(lambda: self._system.kube.post(self._system.path(item), json=item))
-        assert status in (201, 409), status
+        await self._send("POST", self._system.path(item), (201, 409), json=item)
 
     async def _delete(self, item: Object) -> None:
         """Waits until a finalizer removed by a replace is back: the operator would miss the deletion."""
         await self._system.until(self._all_have_finalizers, every=0.5)
         self._log(f"delete {item['kind']} {name_of(item)}")
-        url = f"{self._system.path(item)}/{name_of(item)}"
-        status = await self._send_with_retries(lambda: self._system.kube.delete(url))
-        assert status in (200, 202, 404), status
+        await self._send("DELETE", f"{self._system.path(item)}/{name_of(item)}", (200, 202, 404))
 
     async def _all_have_finalizers(self) -> bool:
         return all(item["metadata"].get("finalizers") for item in await self._system.objects())
@@ -191,11 +183,11 @@ class User:
         except HTTPError as error:
             self._log(f"not replaced: {error}")
 
-    async def _send_with_retries(self, send: Callable[[], Any]) -> int:
-        """Repeats a request while the Kubernetes API is down, and returns its status."""
+    async def _send(self, method: str, url: str, expected: tuple[int, ...], **options: Any) -> None:
+        """Repeats a request while the Kubernetes API is down, and checks its status."""
 
         async def try_once() -> int | None:
             with suppress(HTTPError):
-                return (await send()).status_code
+                return (await self._system.kube.request(method, url, **options)).status_code
 
-        return await until(try_once, every=1.0)
+        assert await until(try_once, every=1.0) in expected

@@ -92,16 +92,17 @@ class DataCluster:
             self.log(f"annotate the Namespace {name} {annotations}")
             await self._annotate(f"/api/v1/namespaces/{name}", annotations)
 
+    async def patch(self, url: str, patch: Object, may_be_missing: bool = False) -> None:
+        response = await self.system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
+        assert response.is_success or (may_be_missing and response.status_code == 404), response.text
+
     async def _annotate(self, url: str, annotations: dict[str, str | None]) -> None:
         patch = {"metadata": {"annotations": {PREFIX + name: value for name, value in annotations.items()}}}
-        response = await self.system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
-        assert response.status_code in (200, 404), response.text
+        await self.patch(url, patch, may_be_missing=True)
 
     async def remove_finalizers(self, item: Object) -> None:
         self.log(f"remove the finalizers of {_describe(item)}")
-        await self.system.kube.patch(
-            self.url(item), json={"metadata": {"finalizers": None}}, headers=MERGE_PATCH_HEADERS
-        )
+        await self.patch(self.url(item), {"metadata": {"finalizers": None}}, may_be_missing=True)
 
     async def delete_namespace(self, name: str) -> None:
         self.log(f"delete the Namespace {name}")

@@ -93,8 +93,7 @@ class Removal:
         return self.git.policy(entry, "delete-policy") == "orphan"
 
     def _is_kept(self, entry: Entry) -> bool:
-        adopted = entry.adopted and entry.annotations.get("delete-policy") != "delete"
-        return adopted or self._is_orphaned(entry) or not entry.has_manifest
+        return entry.is_kept_as_adopted or self._is_orphaned(entry) or not entry.has_manifest
 
     def _is_confirmed(self, entry: Entry) -> bool:
         return entry in self.deleted and entry.annotations.get("allow-delete") == entry.name
@@ -133,8 +132,7 @@ class Removal:
             return True
         if self._is_kept(owner):
             return False
-        if any(
-            part.other_namespace or (self._is_kept(part) and not self._is_deleted_with_owner(part)) for part in tree
-        ):
+        kept = (part for part in tree if self._is_kept(part) and not self._is_deleted_with_owner(part))
+        if any(kept) or any(part.other_namespace for part in tree):
             return True
         return any(self._remains(user) for part in tree for user in self.git.users(part) if user not in tree)

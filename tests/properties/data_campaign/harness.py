@@ -83,6 +83,10 @@ class DataHarness:
     def sometimes(self, share: float) -> bool:
         return self.rng.random() < share
 
+    def choose_entry(self, entries: list[Entry], preferred: tuple[str, ...]) -> Entry:
+        """Entries of the preferred kinds are four times as likely as the others."""
+        return self.rng.choices(entries, [4 if entry.kind in preferred else 1 for entry in entries])[0]
+
     async def start_cluster(self) -> None:
         """Starts a cluster that has only the Namespace. Closing `cluster_stack` ends it without any deletion."""
         seed, kinds = self.rng.getrandbits(40), self.kinds()

@@ -41,9 +41,8 @@ async def move_namespace(harness: DataHarness, deletes_namespace: float = 0.4) -
     git.namespace = f"team-{next(harness.numbers)}"
     await harness.create_namespace()
     await harness.cluster.annotate_namespace(git.namespace, {"allow-adoption-in": "*"})
-    sets_moved_to = (
-        any(git.policy(entry, "deletion-protection") for entry in git) or harness.sometimes(0.4) or harness.prunes_last
-    )
+    is_protected = any(git.policy(entry, "deletion-protection") for entry in git)
+    sets_moved_to = is_protected or harness.sometimes(0.4) or harness.prunes_last
     for entry, old in zip(git.managed(), before, strict=False):  # the manifests of schedules come last
         _pin_cloud_name(entry)
         entry.former_name = None
@@ -146,9 +145,7 @@ async def replace(harness: DataHarness) -> None:
         await harness.cluster.send(Change(old, None))
 
     async def find_problem() -> str | None:
-        return await harness.find_difference() or (
-            f"not deleted: the old resource of {entry}" if old_resource.alive else None
-        )
+        return await harness.find_difference() or (old_resource.alive and f"not deleted: the old resource of {entry}")
 
     await harness.until(find_problem)
 
@@ -250,7 +247,7 @@ def _deleted_with_object(harness: DataHarness) -> list[Entry]:
         entry
         for entry in git.managed()
         if not any(git.policy(candidate, "delete-policy") == "orphan" for candidate in (entry, *git.owners(entry)))
-        and (not entry.adopted or entry.annotations.get("delete-policy") == "delete")
+        and not entry.is_kept_as_adopted
     ]
 
 

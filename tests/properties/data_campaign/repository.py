@@ -47,6 +47,10 @@ class Entry:
     other_namespace: str | None = None
     """Set for the object of another team, which the user cannot delete."""
 
+    @property
+    def is_kept_as_adopted(self) -> bool:
+        return self.adopted and self.annotations.get("delete-policy") != "delete"
+
     def __str__(self) -> str:
         return f"{self.kind} {self.name}"
 

@@ -10,7 +10,7 @@ from tests.properties.data_campaign import renames
 from tests.properties.data_campaign.harness import DataHarness
 from tests.properties.data_campaign.repository import Repository, identity
 from tests.support.checks import condition
-from tests.support.types import MERGE_PATCH_HEADERS, Object
+from tests.support.types import Object
 
 SAVED_METADATA = ("name", "namespace", "annotations", "labels")
 INSTALLATION_TIME = 60.0
@@ -81,9 +81,8 @@ async def create_objects(harness: DataHarness, backup: Backup, source: str, poli
 
 
 async def forbid_adoption(harness: DataHarness) -> None:
-    await harness.cluster.annotate_namespace(
-        harness.git.namespace, {"adoption-policy": None, "allow-adoption-in": None}
-    )
+    removed = {"adoption-policy": None, "allow-adoption-in": None}
+    await harness.cluster.annotate_namespace(harness.git.namespace, removed)
 
 
 async def _create_saved(harness: DataHarness, backup: Backup, with_status: bool) -> None:
@@ -98,9 +97,7 @@ async def _create_saved(harness: DataHarness, backup: Backup, with_status: bool)
     for saved in harness.shuffled(backup.objects):
         if await harness.cluster.restore(_as_new(saved)) and with_status:
             await asyncio.sleep(status_delay)
-            url = f"{harness.cluster.url(saved)}/status"
-            response = await kube.patch(url, json={"status": saved["status"]}, headers=MERGE_PATCH_HEADERS)
-            assert response.is_success, response.text
+            await harness.cluster.patch(f"{harness.cluster.url(saved)}/status", {"status": saved["status"]})
         await asyncio.sleep(pause)
 
 

@@ -18,7 +18,6 @@ from tests.properties.data_campaign.repository import (
     TENANT,
     Entry,
 )
-from tests.support.checks import is_settled
 
 CONTAINER_KINDS = ("DBaaS", "KMS")
 PROTECT, ORPHAN, SUSPEND = {"deletion-protection": "true"}, {"delete-policy": "orphan"}, {"suspend": "true"}
@@ -100,15 +99,12 @@ async def _owner_with_an_obstacle(harness: DataHarness) -> Prune:
     tree = harness.git.subtree(owner)
     obstacles = [PROTECT, ORPHAN, SUSPEND, *["console"] * {"DBaaS": 5, "KMS": 2, "Project": 2}.get(owner.kind, 0)]
     obstacles += ["copy"] * (owner.kind == "Project" and bool(_volume_copies(harness)))
-    obstacle, inside = (
-        harness.rng.choice(obstacles),
-        [entry for entry in tree if entry.kind in (*DATA_KINDS, *ACCESS_KINDS)],
-    )
+    obstacle = harness.rng.choice(obstacles)
     if obstacle == "console":
         await console.create_unmanaged(harness, tree)
     elif obstacle == "copy":
         await _let_another_team_copy(harness)
-    elif inside := [entry for entry in inside if entry is not owner]:
+    elif inside := [entry for entry in tree if entry is not owner and entry.kind in (*DATA_KINDS, *ACCESS_KINDS)]:
         await harness.annotate(harness.rng.choice(inside), obstacle)
     return Prune([owner])
 
@@ -146,9 +142,7 @@ def _volume_copies(harness: DataHarness) -> list[Entry]:
 def _choose_objects(harness: DataHarness) -> list[Entry]:
     """Returns all objects, an object alone or with all that belongs to it, only what belongs to it, or any objects."""
     git, entries = harness.git, harness.git.managed()
-    [subject] = harness.rng.choices(
-        entries, [4 if entry.kind in (*DATA_KINDS, *ACCESS_KINDS, "Project") else 1 for entry in entries]
-    )
+    subject = harness.choose_entry(entries, (*DATA_KINDS, *ACCESS_KINDS, "Project"))
     tree = [entry for entry in git.subtree(subject) if entry.has_manifest]
     with_users = [entry for entry in entries if entry in tree or entry in git.users(subject)]
     any_objects = [entry for entry in entries if harness.sometimes(0.5)]
@@ -166,13 +160,7 @@ async def _let_another_team_copy(harness: DataHarness) -> None:
     await harness.cluster.system.ensure_namespace(entry.other_namespace)
     await harness.cluster.annotate_namespace(entry.other_namespace, {"tenants": TENANT})
     await harness.send(harness.git.changes_since(before))
-
-    async def find_problem() -> str | None:
-        """The other objects may be suspended by now."""
-        copy = await harness.cluster.system.get(entry.kind, name, entry.other_namespace)
-        return None if is_settled(copy) else f"not Ready: {entry}"
-
-    await harness.until(find_problem)
+    await harness.until_ready(harness.git.manifest(entry))  # the other objects may be suspended by now
 
 
 async def _annotate_contents(harness: DataHarness, deleted: list[Entry]) -> None:

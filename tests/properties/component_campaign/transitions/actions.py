@@ -101,9 +101,8 @@ class UserActions:
             await harness.publish(harness.version.volumes)
         await harness.expect(harness.is_ready, "the Component becomes Ready")
         # A PVC that a lookup has removed from the render waits for consent.
-        removed = {
-            name for name, volume in harness.known.items() if volume.hidden_by != LOOKUP_TARGET
-        } - harness.version.volumes.keys()
+        removed = {name for name, volume in harness.known.items() if volume.hidden_by != LOOKUP_TARGET}
+        removed -= harness.version.volumes.keys()
         if any(item.get("rolledBack") for item in harness.component()["status"]["inventory"]):
             await harness.confirm()  # the data that a rollback has brought back
         await harness.expect(lambda: not harness.leftovers(removed, deleting=False), f"{sorted(removed)} are pruned")
@@ -135,16 +134,13 @@ class UserActions:
             self._harness.log(f"{name} is deleted with --cascade=orphan")
             path = f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets/{name}"
             await self._harness.cluster.client.request("DELETE", path, json={"propagationPolicy": "Orphan"})
-            await self._harness.expect(
-                lambda: ("StatefulSet", name) in self._observer.objects, f"{name} is created again"
-            )
+            key = "StatefulSet", name
+            await self._harness.expect(lambda: key in self._observer.objects, f"{name} is created again")
 
     async def _revert_growth(self) -> None:
         """Grows a volume, rolls back during or after the growth, and then reverts the source."""
         harness = self._harness
-        growing = self._volumes(
-            lambda volume: volume.kind != "Database" and not volume.recreate and not volume.hidden_by
-        )
+        growing = self._volumes(lambda item: item.kind != "Database" and not item.recreate and not item.hidden_by)
         if growing and "rollback" in harness.spec and harness.spec.get("updatePolicy") != "Recreate":
             await self._settle()
             self._arm_faults()

@@ -58,10 +58,8 @@ class ComponentRemoval:
 
     def _relevant_needs(self, entry: Entry) -> list[Entry]:
         """Returns what the entry needs, as far as the Component that deletes the entry manages it."""
-        home, needs = self._deleter(entry), self.git.needs(entry)
-        return (
-            needs if self.across or not home else [item for item in needs if self.git.placement(item).component == home]
-        )
+        deleter, needs = self._deleter(entry), self.git.needs(entry)
+        return [item for item in needs if self.across or not deleter or self.git.placement(item).component == deleter]
 
     def _keep(self, entry: Entry, reason: str, kept: dict[Entry, str], with_parts: bool = False) -> None:
         """An object keeps its parts and what it uses. It also keeps its parents, but not their other parts."""
@@ -70,9 +68,14 @@ class ComponentRemoval:
         for needed in git.needs(entry) if is_new else ():
             self._keep(needed, reason, kept, with_parts=needed.role in entry.uses)
         placement = git.placement(entry)
-        homes = {*(placement.placeholders if self.across else ()), placement.component if entry in self.leaving else ""}
+        components = {
+            *(placement.placeholders if self.across else ()),
+            placement.component if entry in self.leaving else "",
+        }
         for part in git.parts(entry) if with_parts else ():
-            if git.placement(part).component in homes or (entry in self.leaving and not git.placement(part).component):
+            if git.placement(part).component in components or (
+                entry in self.leaving and not git.placement(part).component
+            ):
                 self._keep(part, reason, kept, with_parts=True)
 
     @cached_property
@@ -147,8 +150,9 @@ class ComponentRemoval:
         owners = owners[: entry.kind in CONTENT_KINDS] + [
             item for item in owners if item in self.leaving and item in relevant
         ]
-        adopted = entry.adopted and entry.annotations.get("delete-policy") != "delete"
-        return adopted or any(self.git.policy(item, "delete-policy") == "orphan" for item in (entry, *owners))
+        return entry.is_kept_as_adopted or any(
+            self.git.policy(item, "delete-policy") == "orphan" for item in (entry, *owners)
+        )
 
     def _is_guarded(self, entry: Entry) -> bool:
         affected = [entry, *self.git.owners(entry)[: entry.kind in CONTENT_KINDS]]

@@ -22,10 +22,12 @@ from tests.support.checks import condition, is_settled
 from tests.support.component.running import ComponentSystem
 from tests.support.component.user import blueprint, component, operator_annotations
 from tests.support.system import GROUP
-from tests.support.types import MERGE_PATCH_HEADERS, Object
+from tests.support.types import Object
 
 CLOUD_DELETE_SECONDS = 12.0
 """Seconds in which the deletion of an object would reach the cloud."""
+DELETE_POLICY = operator_annotations({"delete-policy": "delete"})
+CORRECT_DRIFT = operator_annotations({"drift": "correct"})
 UPDATE_POLICIES = {None: 4, "Replace": 3, "Recreate": 2, "SsaMerge": 1}
 
 
@@ -55,9 +57,7 @@ class ComponentsHarness(DataHarness):
             if SECOND in names and self.sometimes(0.4 if entry.kind in DATA_KINDS else 0.1):
                 self.git.placement(entry).component = SECOND
         if self.sometimes(0.25):
-            self.git.namespace_manifest_annotations = self.rng.choice(
-                ({}, operator_annotations({"delete-policy": "delete"}))
-            )
+            self.git.namespace_manifest_annotations = self.rng.choice(({}, DELETE_POLICY))
         self.versions: dict[str, Version] = {}
         """The last version of each Component in the present cluster."""
         self.revisions: dict[tuple[str, int], Version] = {}
@@ -124,9 +124,7 @@ class ComponentsHarness(DataHarness):
             if git.specs[name] != self._specs.get(name):
                 self._specs[name] = deepcopy(git.specs[name])
                 manifest = component(name, **git.specs[name])
-                manifest["metadata"]["annotations"] = (
-                    operator_annotations({"drift": "correct"}) if self._corrects_drift else {}
-                )
+                manifest["metadata"]["annotations"] = CORRECT_DRIFT if self._corrects_drift else {}
                 self.log(f"Component {name}: {git.specs[name]}{', drift: correct' * self._corrects_drift}")
                 await self.kubectl.apply(manifest)
 
@@ -163,22 +161,15 @@ class ComponentsHarness(DataHarness):
                 entry.annotations[name.removeprefix(PREFIX)] = value
             else:
                 entry.annotations.pop(name.removeprefix(PREFIX), None)
-        patch, url = (
-            {"metadata": {"annotations": annotations}},
-            self.cluster.url(manifest) + "?fieldManager=kubectl-annotate",
-        )
-        response = await self.cluster.system.kube.patch(url, json=patch, headers=MERGE_PATCH_HEADERS)
-        assert response.is_success, response.text
+        url = f"{self.cluster.url(manifest)}?fieldManager=kubectl-annotate"
+        await self.cluster.patch(url, {"metadata": {"annotations": annotations}})
 
     async def annotate_component(self, name: str, **annotations: str | None) -> None:
         self.log(f"annotate the Component {name} {annotations}")
         self.arm_faults()
         values = dict(zip(operator_annotations(annotations), annotations.values(), strict=True))
         url = f"/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/{name}"
-        response = await self.cluster.system.kube.patch(
-            url, json={"metadata": {"annotations": values}}, headers=MERGE_PATCH_HEADERS
-        )
-        assert response.is_success, response.text
+        await self.cluster.patch(url, {"metadata": {"annotations": values}})
 
     # what the user sees
 

@@ -39,11 +39,7 @@ async def prune(harness: ComponentsHarness) -> None:
     async def find_problem() -> str | None:
         if (obstacle or may_stop) and has_stopped():
             return None
-        return (
-            f"not stopped, although {obstacle}: {harness.describe_component(name)}"
-            if obstacle
-            else harness.find_unapplied(name)
-        )
+        return _not_stopped(harness, name, obstacle) if obstacle else harness.find_unapplied(name)
 
     await harness.until(find_problem)
     stopped = has_stopped()
@@ -155,11 +151,15 @@ async def _deletion(harness: ComponentsHarness, names: list[str]) -> AsyncIterat
         del git.specs[name], harness.versions[name]
 
 
+def _not_stopped(harness: ComponentsHarness, name: str, obstacle: str) -> str:
+    return f"not stopped, although {obstacle}: {harness.describe_component(name)}"
+
+
 def _not_ended(harness: ComponentsHarness, name: str, obstacle: str | None, may_stop: bool) -> str | None:
     has_stopped = harness.reason(name) == "DeletionBlocked"
     if obstacle:
         _check_intact(harness, name, obstacle)
-        return None if has_stopped else f"not stopped, although {obstacle}: {harness.describe_component(name)}"
+        return None if has_stopped else _not_stopped(harness, name, obstacle)
     has_ended = not harness.component(name) or (has_stopped and may_stop)
     return None if has_ended else f"the deletion does not finish: {harness.describe_component(name)}"
 
@@ -227,9 +227,7 @@ def _choose_manifests(harness: ComponentsHarness) -> list[Entry]:
     git, entries = harness.git, harness.git.managed()
     if len(entries) < 2:
         return []
-    [subject] = harness.rng.choices(
-        entries, [4 if entry.kind in (*DATA_KINDS, *ACCESS_KINDS) else 1 for entry in entries]
-    )
+    subject = harness.choose_entry(entries, (*DATA_KINDS, *ACCESS_KINDS))
     leaving = [subject]
     for entry in leaving if harness.sometimes(0.6) and subject.kind != "Project" else ():
         inside = git.inside(git.placement(subject).component)

@@ -42,10 +42,8 @@ async def _request(harness: ComponentsHarness, name: str) -> list[Entry]:
     await _finish(harness, name, target, since)
     for entry in returning:
         harness.git.entries[entry.role] = entry
-        harness.git.placement(entry).component, harness.git.placement(entry).keep = (
-            name,
-            target.git.placement(entry).keep,
-        )
+        placement = harness.git.placement(entry)
+        placement.component, placement.keep = name, target.git.placement(entry).keep
     return returning
 
 

@@ -104,9 +104,8 @@ class Sources(Repository):
         manifest, by_hand = self.manifest(entry), self.placement(entry).by_hand
         annotations = {name: value for name, value in self.instructions(entry).items() if name not in by_hand}
         may_be_recreated = entry.kind not in DATA_KINDS and not self.needed_by(entry) and entry.kind != "Project"
-        if (
-            may_be_recreated and self.specs[component].get("updatePolicy") == "Recreate"
-        ):  # each edit would ask for its deletion
+        # With the policy Recreate, each edit would ask for the deletion of such an object.
+        if may_be_recreated and self.specs[component].get("updatePolicy") == "Recreate":
             annotations |= operator_annotations({"update-policy": "ssa-override"})
         manifest["metadata"]["annotations"] = annotations
         return manifest

@@ -14,6 +14,7 @@ from tests.support.component.user import operator_annotations
 
 PAUSING_INSTRUCTIONS = ({"suspend": "true"}, {"mode": "observe"})
 HARMLESS_INSTRUCTIONS = ({"drift-policy": "report"}, {"timeout": "30m"}, {"on-external-delete": "report"})
+GUARDS = (PROTECT, PROTECT, PROTECT, ORPHAN, ORPHAN, *KEEP_ANNOTATIONS, KEEP_ANNOTATIONS[0])
 DUPLICATED_KINDS = ("BlockStorage", "ElasticIP", "Snapshot", "Backup", "KMSKey")
 """The kinds of which an upgrade adds another object."""
 
@@ -53,24 +54,17 @@ async def guard(harness: ComponentsHarness) -> None:
         await harness.annotate_namespace(harness.rng.choice((PROTECT, ORPHAN)))
         return
     entries = harness.git.managed()
-    [entry] = harness.rng.choices(
-        entries, [GUARD_WEIGHTS.get(item.kind, 4 * (item.kind in DATA_KINDS)) for item in entries]
-    )
-    instruction = harness.rng.choice(
-        (PROTECT, PROTECT, PROTECT, ORPHAN, ORPHAN, *KEEP_ANNOTATIONS, KEEP_ANNOTATIONS[0])
-    )
-    by_hand = harness.sometimes(0.5)
-    if (
-        harness.git.placement(entry).keep
-        if instruction in KEEP_ANNOTATIONS
-        else instruction.keys() & entry.annotations.keys()
-    ):
+    weights = [GUARD_WEIGHTS.get(item.kind, 4 * (item.kind in DATA_KINDS)) for item in entries]
+    [entry] = harness.rng.choices(entries, weights)
+    instruction, by_hand = harness.rng.choice(GUARDS), harness.sometimes(0.5)
+    is_keep = instruction in KEEP_ANNOTATIONS
+    if harness.git.placement(entry).keep if is_keep else instruction.keys() & entry.annotations.keys():
         return
     if by_hand:
-        prefix = "" if instruction in KEEP_ANNOTATIONS else PREFIX
+        prefix = "" if is_keep else PREFIX
         await harness.annotate_by_hand(entry, {prefix + name: value for name, value in instruction.items()})
         return
-    if instruction in KEEP_ANNOTATIONS:
+    if is_keep:
         harness.git.placement(entry).keep = instruction
     else:
         entry.annotations |= instruction
@@ -81,7 +75,7 @@ async def hand_over(harness: ComponentsHarness) -> None:
     """Moves objects to the other Component. The placeholders stay in half of the cases."""
     git, since = harness.git, harness.observer.call_count()
     entries = git.managed()
-    subject = harness.rng.choices(entries, [4 if entry.kind in DATA_KINDS else 1 for entry in entries])[0]
+    subject = harness.choose_entry(entries, DATA_KINDS)
     old = git.placement(subject).component
     new = FIRST if old == SECOND else SECOND
     tree = git.subtree(subject) if harness.sometimes(0.4) else [subject]

@@ -85,17 +85,11 @@ async def _recover_copies(harness: CopiesHarness) -> None:
     def advising() -> list[Object]:
         return [item for item in harness.live_schedules() if "adoption-policy=restore" in str(item.get("status"))]
 
-    async def find_problem() -> str | None:
-        return (
-            "forgotten: the policy restore does not recover the copies"
-            if advising()
-            else await harness.find_unsettled()
-        )
-
     schedules = advising()
     for item in schedules:
         await harness.cluster.annotate(item, {"adoption-policy": "restore"})
-    await harness.until(find_problem)
+    problem = "forgotten: the policy restore does not recover the copies"
+    await harness.until(lambda: problem if advising() else harness.find_unsettled())
     for item in schedules:
         await harness.cluster.annotate(item, {"adoption-policy": None})
 

@@ -10,7 +10,7 @@ from tests.properties.data_campaign.copies.observer import Copy
 from tests.properties.data_campaign.copies.repository import ScheduleHistory
 from tests.properties.data_campaign.repository import PREFIX
 from tests.support.checks import condition
-from tests.support.types import MERGE_PATCH_HEADERS, Object
+from tests.support.types import Object
 
 
 async def run_nights(harness: CopiesHarness, count: int) -> None:
@@ -69,7 +69,7 @@ async def _skip_to_next_run(harness: CopiesHarness) -> None:
     system.clock.skipped = harness.clock.skipped
     patch = {"metadata": {"annotations": {"example.com/night": f"{due:%F}"}}}
     for item in harness.live_schedules():
-        await system.kube.patch(harness.cluster.url(item), json=patch, headers=MERGE_PATCH_HEADERS)
+        await harness.cluster.patch(harness.cluster.url(item), patch, may_be_missing=True)
 
 
 async def _await_copy(
