@@ -5,7 +5,14 @@ from __future__ import annotations
 from collections.abc import Coroutine
 from typing import Any
 
+import pytest
+
 from hooks.aruba.model.wire import ProjectVisibility
+
+
+def only_exhaustive(*values: Any) -> Any:
+    """Returns a test case that `make exhaustive` runs, but not the CI."""
+    return pytest.param(*values, marks=pytest.mark.sample(0))
 
 
 def run_without_loop(coroutine: Coroutine[Any, Any, Any]) -> Any:

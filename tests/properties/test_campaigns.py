@@ -21,6 +21,7 @@ from tests.properties.data_campaign.components import seeds as together
 from tests.properties.data_campaign.repository import DATA_KINDS
 from tests.properties.driver.planted import plant
 from tests.properties.driver.run import VARIANTS, command, run
+from tests.properties.exploration import only_exhaustive
 from tests.support.databases import DBAAS_CHILD_KINDS
 from tests.support.kinds import KINDS
 from tests.support.system import SERVER_KINDS
@@ -79,7 +80,7 @@ def test_components_survive_faults(seed):
     assert_passes("component", seed)
 
 
-@pytest.mark.parametrize("seed", [2, pytest.param(LONG_SEED_INTERVAL, marks=pytest.mark.sample(0))])
+@pytest.mark.parametrize("seed", [2, only_exhaustive(LONG_SEED_INTERVAL)])
 def test_a_nightly_schedule_survives_faults(seed):
     assert_passes("schedules", seed)
 
@@ -119,13 +120,8 @@ def test_another_api_key_proves_no_absence_after_reply_and_annotations_were_lost
     ("variant", "seed"),
     [
         ("aruba", next(seed for seed in range(1, 1001) if set(draw_plan(seed).faults) == {"kube_outage", "restart"})),
-        *(
-            pytest.param(*case, marks=pytest.mark.sample(0))
-            for case in (
-                ("aruba", next(seed for seed in range(1, 1001) if draw_plan(seed).objects == "full")),
-                ("data", first_data_seed("restore", "key")),
-            )
-        ),
+        only_exhaustive("aruba", next(seed for seed in range(1, 1001) if draw_plan(seed).objects == "full")),
+        only_exhaustive("data", first_data_seed("restore", "key")),
     ],
 )
 def test_a_seed_has_the_same_trace_in_another_process_and_after_other_seeds(variant, seed):

@@ -7,6 +7,7 @@ from collections import Counter
 import pytest
 
 from hooks.common.http import AsyncClient
+from tests.properties.exploration import only_exhaustive
 from tests.support import kinds
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map
@@ -15,7 +16,7 @@ from tests.support.manual_calls import MANUAL_HOOKS
 from tests.support.system import HOOKS, running_system
 
 
-@pytest.mark.parametrize(("kind", "count"), [("VPC", 400), ("CloudServer", 3000)])
+@pytest.mark.parametrize(("kind", "count"), [("VPC", 400), ("CloudServer", 600), only_exhaustive("CloudServer", 3000)])
 async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> None:
     async with running_system() as system:
         recorder = HookCallRecorder()
@@ -36,7 +37,7 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
         assert min(codes[200], codes[400]) > count / 10
 
 
-@pytest.mark.parametrize("count", [150, 1500])
+@pytest.mark.parametrize("count", [500, only_exhaustive(1500)])
 async def test_forged_calls_cause_no_5xx_in_the_component_operator(count: int) -> None:
     async with running_components() as cluster:
         recorder = HookCallRecorder()

@@ -20,11 +20,12 @@ from tests.properties.lifecycle.choices import INITIAL_OBJECTS
 from tests.properties.lifecycle.machine import STEPS, LifecycleMachine
 from tests.support.types import Object
 
-SEEDS = int(os.environ.get("SEEDS") or 2)
+SEEDS = int(os.environ.get("SEEDS") or 0)
 HISTORIES_PER_SEED = 4
 
 
-@pytest.mark.parametrize("number", range(SEEDS))
+@pytest.mark.sample(SEEDS or 1)
+@pytest.mark.parametrize("number", range(1, (SEEDS or 2) + 1))
 def test_after_any_events_every_message_becomes_true(number: int) -> None:
     """A failing history is not shortened: it is short already, and each attempt would take long."""
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]

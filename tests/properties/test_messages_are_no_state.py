@@ -29,8 +29,8 @@ def fails_by_message(component, _now):
 @pytest.mark.parametrize(
     ("variant", "seed", "target", "function"),
     [
-        ("data", 0, "hooks.aruba.engine.read.status.read_remembered", remember_from_message),
-        ("component", 0, "hooks.component.controllers.rollback.remediation.keeps_failing", fails_by_message),
+        ("data", 13, "hooks.aruba.engine.read.status.read_remembered", remember_from_message),
+        ("component", 7, "hooks.component.controllers.rollback.remediation.keeps_failing", fails_by_message),
     ],
 )
 def test_a_decision_from_a_message_is_noticed(variant, seed, target, function, monkeypatch):

@@ -11,6 +11,7 @@ import os
 
 import pytest
 
+from tests.properties.exploration import only_exhaustive
 from tests.properties.no_dead_ends.reasons import Pair, pairs_in_source, reasons_in_source
 from tests.properties.no_dead_ends.search import Search
 from tests.properties.no_dead_ends.state import SPECS
@@ -19,7 +20,7 @@ STATES = max(1200, 100 * int(os.environ.get("SEEDS") or 0))
 """States for each kind. 1200 are enough to reach every reason. `SEEDS=N` in the environment raises it to 100 N."""
 
 
-@pytest.mark.parametrize("stride", [8, pytest.param(1, marks=pytest.mark.sample(0))])
+@pytest.mark.parametrize("stride", [8, only_exhaustive(1)])
 def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subtests: pytest.Subtests) -> None:
     """In the end the object is Active, Ready and matches the cloud, or its message and Stalled ask for a person's help.
 

@@ -47,7 +47,7 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
         await assert_no_leftovers(system)
 
 
-@pytest.mark.sample(2)
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("responses", [*RESPONSES, "create-read-list"])
 @pytest.mark.parametrize("kind", WITH_RESPONSES)
 async def test_a_lifecycle_works_without_a_member_or_names_it(

@@ -38,7 +38,6 @@ from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-SEEDS = range(30)
 EDITS: dict[str, list[Object]] = {
     "Project": [{"description": "edited"}, {"tags": ["edited"]}],
     "VPC": [{"tags": ["edited"]}],
@@ -146,7 +145,8 @@ def edit_randomly(rng: Random, items: list[Object]) -> list[Object]:
     return chosen
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.sample(8)
+@pytest.mark.parametrize("seed", range(30))
 async def test_a_plan_matches_the_calls_and_results_that_follow(seed: int) -> None:
     rng = seeded_random(seed)
     items = stack_of(rng.choice(["full", "server", "network", "no-server"]))

@@ -15,6 +15,7 @@ from hooks.aruba.engine.read import tenancy
 from hooks.aruba.model import annotations
 from hooks.common.clock import Random, seeded_random
 from hooks.common.times import MAX_DURATION, format_time, parse_duration, parse_time
+from tests.properties.exploration import only_exhaustive
 from tests.support import kinds
 from tests.support.system import System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS
@@ -82,7 +83,7 @@ async def write_random_texts(system: System, rng: Random, keys: list[str]) -> No
     await asyncio.sleep(2)
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", [*map(only_exhaustive, range(6)), *range(6, 12)])
 async def test_no_text_raises_an_exception(seed: int) -> None:
     """Six seeds cover all annotations. Those that pause an object come last, because they hide the others."""
     rng = seeded_random(seed)

@@ -54,7 +54,7 @@ SCHEDULE_FAULTS = {
     ),
 }
 _PLANNER = "component.engine.decide.removal:_RemovalPlanner"
-_ROLLBACK, _UNCHANGED = "component.engine.decide.irreversible", stub(lambda dependent, *_: dependent)
+_ROLLBACK, _UNCHANGED = "component.engine.decide.irreversible", stub(lambda dependent, *_, **__: dependent)
 COMPONENT_FAULTS = {
     "no annotation is an instruction": PlantedFault(
         "component.model.descriptions:Kinds.instructions", lambda _: (), 11, "^lost .* which was set by hand"

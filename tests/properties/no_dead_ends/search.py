@@ -1,8 +1,7 @@
 """A breadth-first search that tries every event, and every result of every call, in every state.
 
 States are compared by what the engine can distinguish: without texts, with classes of age instead of times, and with
-numbered IDs. The first state with each summary (what a user can distinguish) is explored before all others. So a search
-that reaches its limit has seen every summary once.
+numbered IDs. The first state with each summary (what a user can distinguish) is explored before all others.
 """
 
 from __future__ import annotations
