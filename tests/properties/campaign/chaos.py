@@ -253,7 +253,7 @@ class Chaos:
         existing = {row["id"] for row in await self._system.resources()} & self.foreign
         missing = self.foreign - existing
         self.foreign.clear()
-        for resource in existing:
+        for resource in sorted(existing):
             await self._system.admin("DELETE", f"resources/{resource}")
         return missing
 
