@@ -49,7 +49,7 @@ class Account:
         network = {f"{name}Uri": self.foreign.resources[key]["uri"] for name, key in used.items()}
         server = self._add("DBaaS", "shop-server", networking=network)
         self.database = self._add("DBaaSDatabase", "shop")
-        source = {"dbaas": {"uri": self.simulator.foreign.store.find(server).uri}, "database": {"name": "shop"}}
+        source = {"dbaas": {"uri": self.simulator.world.store.find(server).uri}, "database": {"name": "shop"}}
         self.backup = self._add("DBaaSBackup", "nightly", dataCenter="ITBG-1", **source)
         self.admin("DELETE", f"resources/{server}")
 
@@ -135,7 +135,7 @@ def test_a_backup_is_found_and_saved_without_its_server_and_without_a_cluster(ac
 
 
 def test_a_name_from_the_cloud_chooses_no_other_folder(account, tmp_path):
-    account.simulator.foreign.store.find(account.backup).overrides["name"] = "../outside"
+    account.simulator.world.store.find(account.backup).overrides["name"] = "../outside"
     assert account.run("--backup", account.backup)[0] == 0
     assert list(files(tmp_path)) == [f"{account.backup}.backup"]
 
