@@ -29,10 +29,11 @@ from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.bench.environment import BenchEnvironment, bench_environment
 from tests.bench.figures import Figure
 from tests.bench.process import cpu_seconds, peak_memory
-from tests.bench.shapes import SHAPES, Shape, first_stack
+from tests.bench.shapes import SHAPES, Shape
 from tests.bench.shipped import PYTHON
 from tests.e2e.metacontroller import PATHS
 from tests.support.rbac import bare_object
+from tests.support.stacks import stack_of
 from tests.support.types import Object
 from tests.support.waiting import until
 
@@ -77,7 +78,7 @@ class CountingApi:
 async def commands(size: int) -> list[Figure]:
     figures = []
     async with bench_environment() as env:
-        stack = await first_stack(env)
+        stack = await env.create_active(stack_of("full"))
         (env.folder / "config/rate-limit").write_text("1000")
         for shape in SHAPES:
             small, large = [await costs(env, shape(env, stack, item)) for item in (size // 10, size)]
@@ -107,10 +108,10 @@ async def costs(env: BenchEnvironment, shape: Shape) -> dict[str, Cost]:
 
 @asynccontextmanager
 async def filled_cluster(env: BenchEnvironment, shape: Shape) -> AsyncIterator[CountingApi]:
-    async with AsyncExitStack() as opened:
+    async with AsyncExitStack() as stack:
         cluster = CountingApi()
-        url = await serve_app(opened, cluster)
-        opened.push_async_callback(cluster.api.aclose)
+        url = await serve_app(stack, cluster)
+        stack.push_async_callback(cluster.api.aclose)
         (env.folder / "kubeconfig").write_text(kubeconfig(url))
         async with AsyncClient(base_url=url, timeout=None, trust_env=False) as kube:
             for item in cluster.definitions.values():

@@ -8,7 +8,7 @@ from collections import Counter
 from contextlib import AsyncExitStack
 
 from hooks.manifests import RESYNC_PERIOD
-from tests.bench.component import TIMEOUT, start_component_operator
+from tests.bench.component import start_component_operator, until_revision_ready
 from tests.bench.figures import Figure
 from tests.bench.process import Process, children, peak_memory
 from tests.support.component.app import deployment, manifest
@@ -24,14 +24,14 @@ WINDOW = 1.06 * RESYNC_PERIOD
 
 async def many_components(count: int) -> list[Figure]:
     """Applies the Components, watches them for one interval, and changes one of them."""
-    async with AsyncExitStack() as opened:
-        user, hooks = await start_component_operator(opened)
+    async with AsyncExitStack() as stack:
+        user, hooks = await start_component_operator(stack)
         for first in range(0, count, PER_NAMESPACE):
             await _fill(user, f"team-{first}" if first else "default", min(PER_NAMESPACE, count - first))
         resting = await _at_rest(hooks, count)
         began = time.monotonic()
         await user.apply(_blueprint("app-0", "second"))
-        await _until_ready(user, "app-0", "default", 2)
+        await until_revision_ready(user, "app-0", "default", 2)
         return [
             Figure("objects", count, "components"),
             *resting,
@@ -63,15 +63,7 @@ async def _fill(user: User, namespace: str, count: int) -> None:
         )
         await user.apply(*(item | {"metadata": {"name": name, "namespace": namespace}} for item in both))
     for name in names:
-        await _until_ready(user, name, namespace, 1)
-
-
-async def _until_ready(user: User, name: str, namespace: str, revision: int) -> None:
-    async def ready() -> bool:
-        status = (await user.live("Component", name, namespace)).get("status", {})
-        return (status.get("state"), status.get("revision")) == ("Ready", revision)
-
-    await user.until(ready, TIMEOUT)
+        await until_revision_ready(user, name, namespace, 1)
 
 
 async def _at_rest(hooks: Process, count: int) -> list[Figure]:

@@ -18,10 +18,11 @@ from hooks.fakes.aruba_cloud import FAST, Simulator
 from hooks.fakes.metacontroller.token_bucket import TokenBucket
 from tests.bench.caller import TOKEN, probing_customize
 from tests.bench.figures import Figure
-from tests.bench.objects import Objects
+from tests.bench.objects import Objects, for_each
 from tests.bench.planes import RealPlane, SmallPlane
 from tests.bench.process import Process, port_of, start_webhooks
 from tests.support.offline import write_files
+from tests.support.types import Object
 from tests.support.waiting import until
 
 CALLS = "aruba_hook_duration_seconds_count"
@@ -122,9 +123,16 @@ class BenchEnvironment(NamedTuple):
     async def hooks(self) -> AsyncIterator[Hooks]:
         """Starts `serve` as the chart does for one replica."""
         secret = {"client-id": "aruba-local", "client-secret": "aruba-local-secret", "hook-token": TOKEN}
-        async with AsyncExitStack() as opened:
-            process, url = await start_webhooks(opened, self.folder, secret=secret, kubeconfig=self.plane.kubeconfig)
+        async with AsyncExitStack() as stack:
+            process, url = await start_webhooks(stack, self.folder, secret=secret, kubeconfig=self.plane.kubeconfig)
             yield Hooks(process, port_of(url), self.cloud)
+
+    async def create_active(self, items: list[Object]) -> list[Object]:
+        """Creates the objects, and returns them when they are Active. The webhooks and Metacontroller then stop."""
+        async with self.hooks() as hooks, self.plane.metacontroller(hooks.port), self.objects.watching():
+            await for_each(items, self.objects.create)
+            await self.objects.until_active(items)
+        return [await self.objects.get(item) for item in items]
 
     def resources(self) -> int:
         """Returns the number of resources that exist in the cloud."""
@@ -136,9 +144,9 @@ class BenchEnvironment(NamedTuple):
 @asynccontextmanager
 async def bench_environment(real: bool = False) -> AsyncIterator[BenchEnvironment]:
     """Starts an empty cloud and an empty control plane."""
-    async with AsyncExitStack() as opened:
-        folder, cloud = Path(opened.enter_context(TemporaryDirectory(prefix="bench-"))), CountingCloud()
-        url = await serve_app(opened, cloud)
+    async with AsyncExitStack() as stack:
+        folder, cloud = Path(stack.enter_context(TemporaryDirectory(prefix="bench-"))), CountingCloud()
+        url = await serve_app(stack, cloud)
         write_files(folder / "config", {"api-gateway": url, "keycloak-url": f"{url}/auth"})
-        plane = await (RealPlane if real else SmallPlane).start(opened, folder)
+        plane = await (RealPlane if real else SmallPlane).start(stack, folder)
         yield BenchEnvironment(folder, cloud, plane, Objects(plane.kube))

@@ -24,15 +24,15 @@ LATER = 8
 async def fairness() -> list[Figure]:
     """In virtual time, where passes cost nothing. So it shows how the rate limit is shared."""
     async with running_system(environ={"ARUBA_LOG_LEVEL": "error"}) as system:
-        crowd = NoisyNeighbor(system)
-        usual = await crowd.prepare()
-        began, before = system.clock.monotonic(), crowd.requests
-        await crowd.apply_addresses(FAILING)
+        neighbour = NoisyNeighbor(system)
+        usual = await neighbour.prepare()
+        began, before = system.clock.monotonic(), neighbour.requests
+        await neighbour.apply_addresses(FAILING)
         times = []
         for at in ARRIVALS:
             await asyncio.sleep(max(0.0, began + at - system.clock.monotonic()))
-            times.append(await crowd.time_to_active())
-        rate = (crowd.requests - before) / (system.clock.monotonic() - began)
+            times.append(await neighbour.time_to_active())
+        rate = (neighbour.requests - before) / (system.clock.monotonic() - began)
     return [
         Figure("fairness_failing_objects", FAILING, "objects"),
         Figure("fairness_usual_to_active", usual, "seconds"),

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from hooks.aruba.model.annotations import owner_tag
 from tests.bench.environment import BenchEnvironment
 from tests.bench.objects import for_each, path_of
+from tests.e2e.controlplane.cluster import merge_patch
 from tests.support.manifests import cloud_object, name_of, project, ref
 from tests.support.types import Object
 
@@ -29,10 +30,7 @@ async def create_families(env: BenchEnvironment, count: int) -> list[Family]:
     for number in range(count):
         spec = {"tenant": "t-100", "projectReference": ref(f"project-{number}")}
         families.append(Family(project(f"project-{number}"), cloud_object("ElasticIP", f"address-{number}", spec)))
-    items = members(families)
-    async with env.hooks() as hooks, env.plane.metacontroller(hooks.port), env.objects.watching():
-        await for_each(items, env.objects.create)
-        await env.objects.until_active(items)
+    await env.create_active(members(families))
     return [Family(*[await env.objects.get(item) for item in family]) for family in families]
 
 
@@ -50,8 +48,8 @@ def copy_address(env: BenchEnvironment, original: Object, name: str, uid: str) -
     """Adds a copy of the original's resource to the cloud, and returns the object for it."""
     world = env.cloud.simulator.world
     old = world.store.find(original["status"]["resourceID"])
-    own = {"tags": [owner_tag(uid)], "properties": deepcopy(old.properties), "links": {}, "hidden": {}}
-    new = replace(old, id=world.ids.resource(), name=name, created=world.now(), since=world.now(), **own)
+    fields = {"tags": [owner_tag(uid)], "properties": deepcopy(old.properties), "links": {}, "hidden": {}}
+    new = replace(old, id=world.ids.resource(), name=name, created=world.now(), since=world.now(), **fields)
     new.properties["address"] = world.ids.public_address()
     world.store.add(new)
     text = json.dumps(original).replace(original["metadata"]["uid"], uid).replace(old.id, new.id)
@@ -69,9 +67,8 @@ async def store_copies(env: BenchEnvironment, families: list[Family], total: int
         item = cloud_object(original["kind"], name, original["spec"])
         copy = copy_address(env, original, name, (await env.objects.create(item))["metadata"]["uid"])
         metadata = {key: copy["metadata"][key] for key in ("annotations", "labels", "finalizers")}
-        headers = {"Content-Type": "application/merge-patch+json"}
         for part, patch in (("", {"metadata": metadata}), ("/status", {"status": copy["status"]})):
-            response = await env.plane.kube.patch(path_of(item) + part, json=patch, headers=headers, timeout=None)
+            response = await merge_patch(env.plane.kube, path_of(item) + part, patch, timeout=None)
             response.raise_for_status()
         items.append(item)
 

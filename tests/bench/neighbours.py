@@ -9,13 +9,12 @@ from contextlib import AsyncExitStack
 from statistics import median
 
 from hooks.component.archive import MAX_ENTRIES
-from tests.bench.component import TIMEOUT, start_component_operator
+from tests.bench.component import TIMEOUT, start_component_operator, until_revision_ready
 from tests.bench.figures import Figure
 from tests.bench.process import Process, tree_cpu_seconds
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.rbac import bare_object
 from tests.support.types import Object
-from tests.support.waiting import until
 
 ENDLESS = "{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}"
 NOISY = 8
@@ -25,8 +24,8 @@ BETWEEN = 2.0
 
 
 async def neighbours() -> list[Figure]:
-    async with AsyncExitStack() as opened:
-        user, hooks = await start_component_operator(opened)
+    async with AsyncExitStack() as stack:
+        user, hooks = await start_component_operator(stack)
         await user.apply(blueprint("app", config_map("a")), component("app"))
         await user.until_state("Ready", "app", within=TIMEOUT)
         refusals = [await _refusal(user, hooks, name, *case) for name, case in _inputs_beyond_limits().items()]
@@ -53,11 +52,7 @@ async def _change(user: User, pause: float) -> float:
     revision, began = (await user.live("Component", "app"))["status"]["revision"] + 1, time.monotonic()
     await user.apply(blueprint("app", config_map("a", text=str(revision))))
 
-    async def is_ready() -> bool:
-        status = (await user.live("Component", "app"))["status"]
-        return (status["state"], status["revision"]) == ("Ready", revision)
-
-    await until(is_ready, TIMEOUT, every=0.01)
+    await until_revision_ready(user, "app", "default", revision, every=0.01)
     return time.monotonic() - began
 
 
@@ -65,8 +60,8 @@ def _inputs_beyond_limits() -> dict[str, tuple[Object, Object, str]]:
     """Returns the files, the spec, and a part of the refusal."""
 
     def maps(count: int, prefix: str) -> Object:
-        one = f"---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {prefix}-NUMBER\n"
-        return {"a.yaml": "".join(one.replace("NUMBER", str(number)) for number in range(count))}
+        template = f"---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {prefix}-NUMBER\n"
+        return {"a.yaml": "".join(template.replace("NUMBER", str(number)) for number in range(count))}
 
     return {
         "long_path": ({"a/" * 60_000 + "x.yaml": ""}, {}, "more than 1024 characters"),

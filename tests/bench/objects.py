@@ -78,9 +78,9 @@ class Objects:
             try:
                 await asyncio.wait_for(self._progress.wait(), TIMEOUT)
             except TimeoutError:
-                left = wanted - reached
-                example = (await self._kube.get(min(left))).text
-                raise AssertionError(f"{len(left)} objects are not {state}, such as {example}") from None
+                pending = wanted - reached
+                example = (await self._kube.get(min(pending))).text
+                raise AssertionError(f"{len(pending)} objects are not {state}, such as {example}") from None
 
     async def _watch(self, path: str, version: str) -> None:
         while True:

@@ -45,12 +45,12 @@ class SmallPlane:
         self.kube, self.kubeconfig = kube, config
 
     @classmethod
-    async def start(cls, opened: AsyncExitStack, folder: Path) -> Self:
+    async def start(cls, stack: AsyncExitStack, folder: Path) -> Self:
         api, config = KubernetesApi(SystemClock(), seeded_random(1)), folder / "kubeconfig"
-        config.write_text(kubeconfig(await serve_app(opened, api.app)))
-        opened.push_async_callback(api.aclose)
+        config.write_text(kubeconfig(await serve_app(stack, api.app)))
+        stack.push_async_callback(api.aclose)
         direct = LeanClient(base_url="http://kubernetes", transport=Loopback({"kubernetes": api.app}), timeout=None)
-        kube = await opened.enter_async_context(direct)
+        kube = await stack.enter_async_context(direct)
         for item in crds(discover()):
             await apply(kube, PATHS[item["kind"]], item)
         return cls(kube, config)
@@ -78,9 +78,9 @@ class RealPlane:
         self.kube, self.kubeconfig, self._cluster = kube, config, cluster
 
     @classmethod
-    async def start(cls, opened: AsyncExitStack, folder: Path) -> Self:
-        cluster = opened.enter_context(ControlPlane(folder))
-        kube = await opened.enter_async_context(cluster.client())
+    async def start(cls, stack: AsyncExitStack, folder: Path) -> Self:
+        cluster = stack.enter_context(ControlPlane(folder))
+        kube = await stack.enter_async_context(cluster.client())
         await install(kube)
         await _share_token(kube)
         return cls(kube, await cluster.account_kubeconfig(NAMESPACE, ACCOUNT), cluster)
@@ -107,7 +107,7 @@ class RealPlane:
 
 
 async def _share_token(kube: AsyncClient) -> None:
-    """Stores the token for the webhooks. To read it, Metacontroller gets all rights, as its own chart grants them."""
+    """Stores the token for the webhooks. To read it, Metacontroller gets all permissions, as in its own chart."""
     secret = {"metadata": {"name": SECRET.name}, "stringData": {SECRET.key: TOKEN}}
     binding = {
         "metadata": {"name": MC_ACCOUNT},

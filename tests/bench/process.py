@@ -96,10 +96,10 @@ async def running(
         yield Process(child, log, metrics_port)
 
 
-async def start_webhooks(opened: AsyncExitStack, folder: Path, *arguments: str, **options: Any) -> tuple[Process, str]:
+async def start_webhooks(stack: AsyncExitStack, folder: Path, *arguments: str, **options: Any) -> tuple[Process, str]:
     """Runs a `ServeProcess` until the stack is closed. Returns the process and the URL of its webhooks."""
     serve = ServeProcess(folder, *arguments, python=PYTHON, **options)
-    opened.push_async_callback(asyncio.to_thread, serve.stop)
+    stack.push_async_callback(asyncio.to_thread, serve.stop)
     urls = await asyncio.to_thread(serve.wait_until_serving)
     return Process(serve.process, serve.log, port_of(urls[METRICS_SERVER])), urls[WEBHOOK_SERVER]
 

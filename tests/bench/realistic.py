@@ -46,12 +46,12 @@ async def realistic_stack() -> list[Figure]:
         by_hook: Counter[str] = Counter()
         for (_, hook), count in system.metacontroller.calls.items():
             by_hook[hook] += count
-    figures += _counted("hook_calls", by_hook)
-    figures += _counted("cloud_calls_by_method", Counter(call["method"] for call in calls))
-    figures += _counted("cloud_calls_by_collection", Counter(collection(call["path"]) for call in calls))
-    return [*limited(figures, **LIMITS), *_counted("cloud_calls_for", purposes(calls, before + 1))]
+    figures += _figures_of("hook_calls", by_hook)
+    figures += _figures_of("cloud_calls_by_method", Counter(call["method"] for call in calls))
+    figures += _figures_of("cloud_calls_by_collection", Counter(collection(call["path"]) for call in calls))
+    return [*limited(figures, **LIMITS), *_figures_of("cloud_calls_for", purposes(calls, before + 1))]
 
 
-def _counted(name: str, counts: Counter[str]) -> Iterator[Figure]:
+def _figures_of(name: str, counts: Counter[str]) -> Iterator[Figure]:
     for what, count in sorted(counts.items()):
         yield Figure(f"{name}_{what}", count, "calls")

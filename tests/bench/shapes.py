@@ -14,7 +14,6 @@ from hooks.aruba.model.annotations import owner_tag, user_label
 from hooks.fakes.aruba_cloud.resource import Resource, link
 from tests.bench.environment import BenchEnvironment
 from tests.bench.families import copy_address
-from tests.bench.objects import for_each
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.manifests import name_of
 from tests.support.stacks import stack_of
@@ -35,15 +34,6 @@ class Shape(NamedTuple):
     objects: list[Object]
     files: dict[str, list[Object]]
     commands: dict[str, str]
-
-
-async def first_stack(env: BenchEnvironment) -> list[Object]:
-    """Returns the Active objects of a server. Their webhooks and their Metacontroller have stopped."""
-    items = stack_of("full")
-    async with env.hooks() as hooks, env.plane.metacontroller(hooks.port), env.objects.watching():
-        await for_each(items, env.objects.create)
-        await env.objects.until_active(items)
-    return [await env.objects.get(item) for item in items]
 
 
 def stacks(env: BenchEnvironment, stack: list[Object], size: int) -> Shape:
@@ -108,9 +98,9 @@ def _copy(env: BenchEnvironment, stack: list[Object], name: str) -> list[Object]
 
     new: dict[str, Resource] = {}
     for entry in old:
-        own = renamed({part: getattr(entry, part) for part in ("id", "name", "tags", "properties")})
-        own["hidden"] = deepcopy(entry.hidden, {id(world.store.find(key)): copy for key, copy in new.items()})
-        new[entry.id] = replace(entry, parent=entry.parent and new[entry.parent.id], links={}, **own)
+        fields = renamed({part: getattr(entry, part) for part in ("id", "name", "tags", "properties")})
+        fields["hidden"] = deepcopy(entry.hidden, {id(world.store.find(key)): copy for key, copy in new.items()})
+        new[entry.id] = replace(entry, parent=entry.parent and new[entry.parent.id], links={}, **fields)
         world.store.add(new[entry.id])
         for other in entry.links.keys() & new.keys():
             link(new[entry.id], new[other])

@@ -12,8 +12,9 @@ from subprocess import DEVNULL
 from tests.bench.commands import filled_cluster
 from tests.bench.environment import bench_environment
 from tests.bench.figures import Figure
-from tests.bench.shapes import SHAPES, first_stack
+from tests.bench.shapes import SHAPES
 from tests.bench.shipped import PYTHON, ROOT
+from tests.support.stacks import stack_of
 
 COMMANDS = {
     "why_help": (("why", "--help"), 2),
@@ -29,7 +30,10 @@ RUNS = 5
 
 async def startup() -> list[Figure]:
     figures = []
-    async with bench_environment() as env, filled_cluster(env, SHAPES[0](env, await first_stack(env), 100)) as cluster:
+    async with (
+        bench_environment() as env,
+        filled_cluster(env, SHAPES[0](env, await env.create_active(stack_of("full")), 100)) as cluster,
+    ):
         baseline = await _least_cpu(env.folder, "-c", "import argparse, asyncio, ssl")
         for name, (arguments, limit) in COMMANDS.items():
             before = cluster.requests

@@ -1,4 +1,4 @@
-"""Runs the Component operator on a real cluster, in real time, with only the rights of the generated roles."""
+"""Runs the Component operator on a real cluster, in real time, with only the permissions of the generated roles."""
 
 from __future__ import annotations
 
@@ -23,10 +23,9 @@ from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.component.operator import assemble
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
-from hooks.kube.transport import MERGE_PATCH
 from hooks.manifests import all_controllers
 from hooks.server import assembly
-from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.metacontroller import install_operator, metacontroller, serving
 from tests.support.component.app import AppUser
 from tests.support.component.scenarios_access import AuditedUser, AuditEntry
@@ -98,7 +97,7 @@ async def real_components(
 
 
 @asynccontextmanager
-async def real_scene(cluster: ControlPlane, folder: Path) -> AsyncIterator[AuditedUser]:
+async def audited_components(cluster: ControlPlane, folder: Path) -> AsyncIterator[AuditedUser]:
     """Is like `real_components`, with the API server's audit log."""
 
     def audit() -> list[AuditEntry]:
@@ -131,7 +130,7 @@ async def _clean_up(kube: AsyncClient) -> None:
             meta = item["metadata"]
             path = f"/apis/{API_VERSION}/namespaces/{meta['namespace']}/{plural}/{meta['name']}"
             await kube.delete(path)
-            await kube.patch(path, json={"metadata": {"finalizers": None}}, headers={"Content-Type": MERGE_PATCH})
+            await merge_patch(kube, path, {"metadata": {"finalizers": None}})
 
 
 async def run_concurrently(user: AppUser, scenarios: Mapping[str, Callable[[AppUser, str], Awaitable[None]]]) -> None:

@@ -67,15 +67,15 @@ class RealSystem(RealTimeSystem):
 @asynccontextmanager
 async def real_system(cluster: ControlPlane, folder: Path) -> AsyncIterator[RealSystem]:
     """Starts everything for the cluster, and stops it in order at the end."""
-    async with AsyncExitStack() as opened:
-        cloud = await serve_app(opened, Simulator(SystemClock(), timings=FAST).app)
-        kube = await opened.enter_async_context(cluster.client())
+    async with AsyncExitStack() as stack:
+        cloud = await serve_app(stack, Simulator(SystemClock(), timings=FAST).app)
+        kube = await stack.enter_async_context(cluster.client())
         system = RealSystem(cluster, cloud, kube)
-        opened.push_async_callback(system.cloud.aclose)
+        stack.push_async_callback(system.cloud.aclose)
         await install(kube)
-        hooks = await _start_webhooks(opened, system)
+        hooks = await _start_webhooks(stack, system)
         controllers = composite_controllers(operator_names(discover(), hooks))
-        await opened.enter_async_context(metacontroller(cluster, controllers, folder))
+        await stack.enter_async_context(metacontroller(cluster, controllers, folder))
         try:
             yield system
         finally:
@@ -89,22 +89,22 @@ async def install(kube: AsyncClient) -> None:
     await install_operator(kube, names, crds(kinds), [*metacontroller_rbac(names), *webhooks_rbac(names)])
 
 
-async def _start_webhooks(opened: AsyncExitStack, system: RealSystem) -> str:
-    """Starts the webhooks with the rights of their own service account."""
+async def _start_webhooks(stack: AsyncExitStack, system: RealSystem) -> str:
+    """Starts the webhooks with the permissions of their own service account."""
     settings = Settings.load({}, {}, system.environ).settings
     assert settings is not None
     account = await system.cluster.account_kubeconfig(NAMESPACE, ACCOUNT)
     operator = assemble(
         settings,
-        kube=await opened.enter_async_context(system.cluster.client(account)),
-        http=await opened.enter_async_context(clients.outbound_client()),
+        kube=await stack.enter_async_context(system.cluster.client(account)),
+        http=await stack.enter_async_context(clients.outbound_client()),
         clock=system.clock,
         rng=system_random(),
         catalog=discover(),
         telemetry=Telemetry(create_logger(system.log, "info", system.clock.now), Metrics("aruba")),
     )
     system.operator = operator
-    opened.push_async_callback(operator.limiter.drain, 2.0)
+    stack.push_async_callback(operator.limiter.drain, 2.0)
 
     async def count_passes(scope: Any, receive: Any, send: Any) -> None:
         body = bytearray()
@@ -118,7 +118,7 @@ async def _start_webhooks(opened: AsyncExitStack, system: RealSystem) -> str:
         if scope["type"] == "http" and scope["path"].endswith(("/sync", "/finalize")):
             system.passes[display_name(json.loads(body)["parent"])] += 1
 
-    return await serve_app(opened, count_passes)
+    return await serve_app(stack, count_passes)
 
 
 def display_name(item: Object) -> str:

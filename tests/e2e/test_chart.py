@@ -7,7 +7,7 @@ import json
 import pytest
 
 from hooks.common.http import AsyncClient, Response
-from tests.e2e.controlplane.cluster import ControlPlane, apply
+from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.metacontroller import PATHS as OPERATOR_PATHS
 from tests.e2e.system import install
 from tests.manifests.chart.charted import BASE, MODES, ON, objects
@@ -83,12 +83,12 @@ def _collection_of(item: Object) -> str:
 async def _assert_well_typed(kube: AsyncClient, name: str) -> None:
     """Waits until the controller manager has checked each expression against the schemas."""
 
-    async def checked() -> Object | None:
+    async def read_checked_status() -> Object | None:
         found = (await kube.get(f"{PATHS['ValidatingAdmissionPolicy']}/{name}")).json()
         status = found.get("status", {})
         return status if status.get("observedGeneration") == found["metadata"]["generation"] else None
 
-    status = await until(checked, describe=lambda: f"{name} is not checked")
+    status = await until(read_checked_status, describe=lambda: f"{name} is not checked")
     assert status.get("typeChecking", {}).get("expressionWarnings", []) == []
 
 
@@ -100,11 +100,7 @@ async def _check_tenant_policy(kube: AsyncClient) -> None:
     url = f"{API}/namespaces/team-blue/projects"
     other = cloud_object("Project", "other", {"tenant": "t-200"}, "team-blue")
 
-    async def refused() -> Response | None:
-        response = await kube.post(url, json=other, params={"dryRun": "All"})
-        return response if response.status_code != 201 else None
-
-    response = await until(refused, describe=lambda: "the policy for tenants is not in force")
+    response = await _until_refused(kube, "POST", url, other)
     assert response.status_code in (403, 422), response.text
     assert "t-200" in response.json()["message"]
     response = await kube.post(url, json=cloud_object("Project", "mine", {"tenant": "t-100"}, "team-blue"))
@@ -114,16 +110,21 @@ async def _check_tenant_policy(kube: AsyncClient) -> None:
 async def _check_deletion_policies(kube: AsyncClient) -> None:
     """Each policy refuses the deletion that it is about, and no other."""
     url = f"{API}/namespaces/team-blue/projects/mine"
-    headers = {"Content-Type": "application/merge-patch+json"}
     for changes, options, message in REFUSED:
-        await kube.patch(url, json={"metadata": {"annotations": changes}}, headers=headers)
+        await merge_patch(kube, url, {"metadata": {"annotations": changes}})
 
-        async def refused(options: Object = options) -> Response | None:
-            response = await kube.request("DELETE", url, params={"dryRun": "All"}, json=options)
-            return response if response.status_code != 200 else None
-
-        response = await until(refused, describe=lambda message=message: f"no policy says: {message}")
+        response = await _until_refused(kube, "DELETE", url, options)
         assert response.status_code == 403, response.text
         assert message in response.json()["message"]
-        await kube.patch(url, json={"metadata": {"annotations": dict.fromkeys(changes)}}, headers=headers)
+        await merge_patch(kube, url, {"metadata": {"annotations": dict.fromkeys(changes)}})
     assert (await kube.delete(url)).status_code == 200
+
+
+async def _until_refused(kube: AsyncClient, method: str, url: str, body: Object) -> Response:
+    """Repeats a dry run until it is refused, since a new policy takes effect after a moment."""
+
+    async def find_refusal() -> Response | None:
+        response = await kube.request(method, url, json=body, params={"dryRun": "All"})
+        return None if response.is_success else response
+
+    return await until(find_refusal, describe=lambda: f"no policy refuses {method} {url} with {body}")

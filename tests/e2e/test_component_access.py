@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from hooks.common.clock import SystemClock
-from tests.e2e.components import real_components, real_scene
+from tests.e2e.components import audited_components, real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.process.local import cloudnative_pg
 from tests.process.local.reader import GuideReader
@@ -34,29 +34,29 @@ async def test_rbac_decides_as_the_simulated_api_server_assumes(remote_cluster: 
 
 @pytest.mark.parametrize("name", scenarios.SCENARIOS)
 async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
-    async with real_scene(cluster, tmp_path) as scene:
-        await scenarios.SCENARIOS[name](scene)
+    async with audited_components(cluster, tmp_path) as audited:
+        await scenarios.SCENARIOS[name](audited)
 
 
 @pytest.mark.component_scenario(86, 87)
 async def test_objects_are_applied_in_a_remote_cluster_with_a_token(
     cluster: ControlPlane, remote_cluster: ControlPlane, tmp_path: Path
 ) -> None:
-    async with real_scene(cluster, tmp_path) as scene, remote_cluster.client() as admin:
+    async with audited_components(cluster, tmp_path) as audited, remote_cluster.client() as admin:
         remote = User(admin, SystemClock())
         await remote.apply(bare_object("ServiceAccount", "guest"), binding("guest", "", "cluster-admin"))
         kubeconfig = await remote_cluster.account_kubeconfig("default", "guest")
-        await scenarios.objects_in_a_remote_cluster(scene, remote, kubeconfig.read_text())
+        await scenarios.objects_in_a_remote_cluster(audited, remote, kubeconfig.read_text())
 
 
 @pytest.mark.component_scenario(38)
 async def test_lookups_reach_a_remote_cluster_with_a_client_certificate(
     cluster: ControlPlane, remote_cluster: ControlPlane, tmp_path: Path
 ) -> None:
-    async with real_scene(cluster, tmp_path) as scene, remote_cluster.client() as admin:
+    async with audited_components(cluster, tmp_path) as audited, remote_cluster.client() as admin:
         remote = User(admin, SystemClock())
         await remote.apply(binding("visitor", "default", "edit", "User"))
-        await scenarios.lookups_in_two_clusters(scene, remote, remote_cluster.user_kubeconfig("visitor", "visitors"))
+        await scenarios.lookups_in_two_clusters(audited, remote, remote_cluster.user_kubeconfig("visitor", "visitors"))
 
 
 async def _walk(cluster: ControlPlane, folder: Path, page: str) -> None:

@@ -196,10 +196,10 @@ async def test_a_webhook_and_a_token_come_after_what_they_need(cluster: ControlP
         await user.deploy_files(files, namespace="ordered")
         await user.until_ready(1, REAL_TIMEOUT)
 
-        async def filled() -> bool:
+        async def have_tokens() -> bool:
             return all(["token" in (await user.live("Secret", name, "ordered")).get("data", {}) for name in accounts])
 
-        await until(filled)
+        await until(have_tokens)
         body = yaml.safe_load(config_map("late"))
 
         async def refuses() -> bool:

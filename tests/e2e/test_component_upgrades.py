@@ -1,4 +1,4 @@
-"""Plays difficult upgrades with the real Helm and with a Component, each in a Namespace of its own.
+"""Plays difficult upgrades with the real Helm and with a Component, each in a Namespace of its env.
 
 Each case returns what a user would see. The Component must do what Helm does, or better.
 """
@@ -76,8 +76,8 @@ class Release:
         return result.stderr if result.returncode else ""
 
     async def run(self, line: str) -> None:
-        own = {"HOME": str(self._folder), "KUBECONFIG": str(self._cluster.admin), "PATH": str(KUBECTL.parent)}
-        process = await asyncio.create_subprocess_shell(line, env=own)
+        env = {"HOME": str(self._folder), "KUBECONFIG": str(self._cluster.admin), "PATH": str(KUBECTL.parent)}
+        process = await asyncio.create_subprocess_shell(line, env=env)
         assert await process.wait() == 0, line
 
     def _next_chart(self, manifests: tuple[str, ...]) -> Object:

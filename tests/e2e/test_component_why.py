@@ -7,9 +7,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.support.component import pod_states as states
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.commands import Commands
@@ -44,8 +43,8 @@ async def write_pod_statuses(user: AppUser) -> None:
     """Gives each Pod its status, and an Event to those that cannot get their image."""
     for pod in (await user.client.get(PODS)).json()["items"]:
         meta, app = pod["metadata"], pod["metadata"]["labels"]["app"]
-        path, headers = f"{PODS}/{meta['name']}/status", {"Content-Type": MERGE_PATCH}
-        (await user.client.patch(path, json={"status": STATES[app]}, headers=headers)).raise_for_status()
+        path = f"{PODS}/{meta['name']}/status"
+        (await merge_patch(user.client, path, {"status": STATES[app]})).raise_for_status()
         if app == "image":
             about = {"kind": "Pod", "namespace": "why", "name": meta["name"], "uid": meta["uid"]}
             event = {"type": "Warning", "reason": "Failed", "message": f"Failed to pull image: {states.NO_IMAGE}"}
@@ -79,17 +78,17 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
         await user.apply(bare_object("Namespace", "why"), claim | bare_object("PersistentVolumeClaim", "data", "why"))
         await user.deploy(*manifests, namespace="why")
 
-        async def created() -> bool:
+        async def has_all_pods() -> bool:
             return len((await user.client.get(PODS)).json()["items"]) == 7
 
-        async def explained() -> bool:
+        async def is_explained() -> bool:
             found = await kubectl.root_causes("component why app")
             roots = {name.partition("-")[0]: " ".join(map(str, cause.values())) for name, cause in found.items()}
             return roots.keys() == wanted.keys() and all(text in roots[name] for name in roots for text in wanted[name])
 
-        await user.until(created)
+        await user.until(has_all_pods)
         await write_pod_statuses(user)
-        await user.until(explained)
+        await user.until(is_explained)
 
         await user.patch("ConfigMap", "text", {"data": {"text": "edited"}}, "why")
         assert "is Processing" in await kubectl("component reconcile app")

@@ -11,11 +11,11 @@ import pytest
 
 from hooks.aruba.schedules.times import parse_timetable
 from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.metacontroller import until_found
 from tests.e2e.oracles import ask_oracle
 from tests.e2e.test_whole_status import GROUP, install_crd_copy
 from tests.support.pages import TOP
 from tests.support.schedules import schedule
-from tests.support.waiting import until
 
 START = datetime(2027, 1, 1, tzinfo=UTC)
 """The oracle starts here too."""
@@ -51,8 +51,8 @@ def test_the_times_are_those_of_the_library_of_cronjob() -> None:
     generated = [f"5 {' '.join(random_field(rng, values) for values in VALUES)}" for _ in range(1500)]
     ranges = product((30, 31), (2, 4, 6, 9, 11), ("", *(f"-{end}" for end in range(2, 13))), range(1, 14))
     expressions = [*ACCEPTED, *generated, *(f"0 0 {day} {start}{end}/{step} *" for day, start, end, step in ranges)]
-    answers = ask_oracle("cron", expressions)
-    for expression, response in zip(expressions, answers, strict=True):
+    outputs = ask_oracle("cron", expressions)
+    for expression, response in zip(expressions, outputs, strict=True):
         expected, timetable = json.loads(response), parse_timetable(expression, "UTC")
         if expected:
             assert not isinstance(timetable, str), timetable
@@ -72,10 +72,7 @@ async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: 
             item = schedule(schedule=expression) | {"apiVersion": f"{GROUP}/v1alpha1"}
             return await kube.post(path, json=item | {"metadata": {"name": "a"}}, params={"dryRun": "All"})
 
-        async def is_served() -> bool:
-            return (await try_schedule("@daily")).is_success
-
-        await until(is_served)
+        await until_found(kube, path)
         for expression in ACCEPTED:
             cron_job = {"metadata": {"name": "a"}, "spec": job | {"schedule": expression}}
             theirs = await kube.post("/apis/batch/v1/namespaces/default/cronjobs?dryRun=All", json=cron_job)

@@ -30,14 +30,14 @@ def test_generated_texts_expand_as_in_the_library() -> None:
     rng = random.Random(1)  # noqa: S311 - repeatable test data
     cases = [(random_text(rng), random_variables(rng)) for _ in range(TEXTS)]
     inputs = ({"text": text, "variables": variables} for text, variables in cases)
-    answers = list(map(json.loads, ask_oracle("envsubst", inputs)))
-    for (text, variables), (outcome, expected) in zip(cases, answers, strict=True):
+    outputs = list(map(json.loads, ask_oracle("envsubst", inputs)))
+    for (text, variables), (outcome, expected) in zip(cases, outputs, strict=True):
         try:
             found = expand(text, variables)
         except BadInput:
             found = None
         assert found == (expected if outcome == "text" else None), (text, variables)
-    outcomes = Counter(outcome for outcome, _ in answers)
+    outcomes = Counter(outcome for outcome, _ in outputs)
     assert outcomes["text"] > TEXTS / 2 > outcomes["error"] > outcomes["panic"] > 0
 
 
@@ -95,14 +95,14 @@ def test_generated_objects_are_substituted_as_in_flux() -> None:
     rng = random.Random(1)  # noqa: S311 - repeatable test data
     cases = [(_random_object(rng), _flux_variables(rng)) for _ in range(OBJECTS)]
     inputs = ({"object": obj, "variables": variables} for obj, variables in cases)
-    answers = list(map(json.loads, ask_oracle("fluxsubst", inputs)))
-    for (obj, variables), expected in zip(cases, answers, strict=True):
+    outputs = list(map(json.loads, ask_oracle("fluxsubst", inputs)))
+    for (obj, variables), expected in zip(cases, outputs, strict=True):
         try:
             (found,) = substitute_as_flux([obj], variables, [])
         except BadInput:
             found = None
         assert found == expected, (obj, variables)
-    assert OBJECTS / 2 > answers.count(None) > OBJECTS / 20
+    assert OBJECTS / 2 > outputs.count(None) > OBJECTS / 20
 
 
 def _flux_variables(rng: random.Random) -> dict[str, str]:

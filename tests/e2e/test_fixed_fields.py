@@ -16,12 +16,10 @@ from hooks.aruba.model.marks import PASSWORD
 from hooks.aruba.model.remedies import RETYPE_SECRET
 from hooks.common.advice import ObjectName, Subject
 from hooks.component.render.sandbox import kubectl_path
-from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.test_whole_status import StoredObject, install_crd_copy
-from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
-MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
 async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster: ControlPlane) -> None:
@@ -30,13 +28,10 @@ async def test_a_fixed_field_can_be_edited_only_while_the_cloud_differs(cluster:
         definition = await install_crd_copy(kube, yaml.safe_dump(crds([kind])[0]))
         server = StoredObject(kube, definition, samples(kind)["full"]["spec"])
 
-        async def created() -> bool:
-            return (await server.apply(server.manifest, "gitops")).is_success
-
         async def edit(**spec: object) -> int:
-            return (await kube.patch(server.path, json={"spec": spec}, headers=MERGE)).status_code
+            return (await merge_patch(kube, server.path, {"spec": spec})).status_code
 
-        await until(created)
+        await server.create()
         await server.write_status({"resourceID": "abc"})
         assert (await edit(flavorName="CSO1A2"), await edit(keyPairReference=None)) == (422, 422)
         assert await edit(vpcReference={"name": "renamed"}) == 200

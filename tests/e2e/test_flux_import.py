@@ -16,7 +16,7 @@ from tests.support.component.user import config_map
 
 NEWER_FIELDS = ("buildMetadata", "ignore.", "postBuild.substituteStrategy")
 NEWER_FIELDS += ("postRenderStrategy", "upgrade.chartNameChangeStrategy", "valuesFrom.literal")
-"""Those of Flux 2.9, which the pinned command does not have."""
+"""Fields of Flux 2.9, which the pinned `flux` does not have."""
 DNS = """
 apiVersion: v1
 kind: Service
@@ -26,6 +26,7 @@ spec: {ports: [{name: tcp, port: 53}, {name: udp, port: 53, protocol: UDP}]}
 
 
 def leaves(schema: dict, path: str = "") -> Iterator[str]:
+    """Yields the path of each field of a schema that has no fields of its own."""
     schema = schema.get("items", schema)
     for name, field in schema.get("properties", {}).items():
         yield from leaves(field, f"{path}.{name}")

@@ -14,6 +14,7 @@ from tests.e2e.helm_installation import GUIDE
 from tests.e2e.install_environment import FAST_FLAGS, InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import walk
 from tests.supply.test_image_runs import build_wheel, install
+from tests.support.component.user import blueprint, component, config_map
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import check_output, steps
 from tests.support.releases import extract_release
@@ -79,7 +80,7 @@ async def secrets(env: InstallEnvironment) -> dict[str, object]:
 
 
 async def assert_teams_are_separated(env: InstallEnvironment) -> None:
-    """The team `shop` tries each way to the Component in `default`."""
+    """Components in the Namespace `shop` use each feature that could reach beyond it, and each is refused."""
     own, other = {"sourceRef": {"blueprint": {"name": "own"}}}, {"name": "shop", "namespace": "default"}
     attempts = {
         "cross-namespace-sources": {"sourceRef": {"blueprint": other}},
@@ -87,10 +88,7 @@ async def assert_teams_are_separated(env: InstallEnvironment) -> None:
         "http-sources": {"sourceRef": {"httpRepository": {"url": f"{env.cloud}/artifact.tgz"}}},
         "remote-clusters": {**own, "kubeConfig": {"secretRef": {"name": "own"}}},
     }
-    items = [("Blueprint", "own", {"files": {"a.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"}})]
-    items += [("Component", name, spec) for name, spec in attempts.items()]
-    base = {"apiVersion": "core.cs.sap.com/v1alpha1"}
-    objects = [{**base, "kind": kind, "metadata": {"name": name}, "spec": spec} for kind, name, spec in items]
+    objects = [blueprint("own", config_map("a")), *(component(name, **spec) for name, spec in attempts.items())]
     env.write("attempts.yaml", yaml.safe_dump_all(objects))
     await env.sh("kubectl -n shop apply -f attempts.yaml")
     await env.sh("kubectl -n shop wait components --all --for=jsonpath='{.status.state}'=Error --timeout=90s")

@@ -40,10 +40,10 @@ ARBITRARY_VALUES: list[Any] = [None, True, "3", "", 2.5, [], [None], ["text"], {
 
 def test_random_objects_have_the_readiness_that_the_library_computes() -> None:
     objects = list(_objects(random.Random(7)))  # noqa: S311 - repeatable, not secret
-    answers = map(bytes.decode, ask_oracle("kstatus", objects))
+    outputs = map(bytes.decode, ask_oracle("kstatus", objects))
     now = datetime.now(UTC)
     seen = set()
-    for obj, response in zip(objects, answers, strict=True):
+    for obj, response in zip(objects, outputs, strict=True):
         found = compute_readiness(obj, now).readiness
         if response == "panic":  # the library has no result for some malformed Pods
             assert found is not Readiness.CURRENT, json.dumps(obj)

@@ -17,7 +17,7 @@ from hooks.aruba.names import ACCOUNT, NAMESPACE
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient, Response
 from tests.behaviour.operations.test_jobs import ACCEPTED, REFUSED
-from tests.e2e.controlplane.cluster import ControlPlane, apply
+from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.system import install, real_system
 from tests.manifests.chart.charted import BASE, objects, only
 from tests.support import kinds
@@ -26,7 +26,6 @@ from tests.support.conditional_patch import check_conditional_patch
 from tests.support.impossible_values import CASES, changed_sample
 from tests.support.manifests import cloud_object, name_of
 from tests.support.system import API
-from tests.support.types import MERGE_PATCH_HEADERS
 from tests.support.waiting import until
 from tools.charts import merge_values
 
@@ -67,7 +66,7 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
         assert count_warnings(response) == 2
         for tags, count in ((["a b", "more"], 0), (None, 0), (["web"], 1)):
             old = response.json()
-            response = await kube.patch(f"{PROJECTS}/db", json={"spec": {"tags": tags}}, headers=MERGE_PATCH_HEADERS)
+            response = await merge_patch(kube, f"{PROJECTS}/db", {"spec": {"tags": tags}})
             assert count_warnings(response, old) == count
         await _check_impossible_values(kube)
         for path in (f"{PROJECTS}/db", *(f"{path}/{POLICY}" for path in ADMISSION.values())):
@@ -77,14 +76,13 @@ async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_v
 async def _check_impossible_values(kube: AsyncClient) -> None:
     for kind, change, field in CASES:
         url = f"{API}/namespaces/default/{discover()[kind].names.plural}"
-        assert bool(count_warnings(await kube.post(url, json=changed_sample(kind, change), params=DRY_RUN))) == bool(
-            field
-        ), change
+        response = await kube.post(url, json=changed_sample(kind, change), params=DRY_RUN)
+        assert bool(count_warnings(response)) == bool(field), change
     url = f"{API}/namespaces/default/blockstorages"
     response = await kube.post(url, json=changed_sample("BlockStorage", {}))
     for change, count in (({"billingPeriod": "Month"}, 1), ({"sizeGB": 50}, 0), ({"billingPeriod": "Hour"}, 0)):
         old = response.json()
-        response = await kube.patch(f"{url}/sample", json={"spec": change}, headers=MERGE_PATCH_HEADERS)
+        response = await merge_patch(kube, f"{url}/sample", {"spec": change})
         assert count_warnings(response, old) == count
     assert (await kube.delete(f"{url}/sample")).is_success
 
@@ -96,7 +94,7 @@ async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cl
         item = kinds.subject("KaaS", kubernetesVersion="1.9.5", highAvailability=True)
         assert (await kube.post(url, json=item)).is_success
         status = {"status": {"resourceID": "abc", "kubernetesVersion": "1.9.1"}}
-        assert (await kube.patch(f"{url}/shop/status", json=status, headers=MERGE_PATCH_HEADERS)).is_success
+        assert (await merge_patch(kube, f"{url}/shop/status", status)).is_success
         for field, value, refusal in (
             ("kubernetesVersion", "1.10.0", ""),
             ("kubernetesVersion", "1.9.1", ""),
@@ -106,9 +104,7 @@ async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cl
             ("highAvailability", None, ""),
             ("nodePools", item["spec"]["nodePools"] * 2, "Duplicate value"),
         ):
-            response = await kube.patch(
-                f"{url}/shop", json={"spec": {field: value}}, headers=MERGE_PATCH_HEADERS, params=DRY_RUN
-            )
+            response = await merge_patch(kube, f"{url}/shop", {"spec": {field: value}}, params=DRY_RUN)
             assert (response.is_success, refusal in response.text) == (not refusal, True), response.text
         assert (await kube.delete(f"{url}/shop")).is_success
 
@@ -119,7 +115,7 @@ async def test_the_schedule_of_a_job_is_checked(cluster: ControlPlane) -> None:
         await install(kube)
         assert (await kube.post(url, json=kinds.subject("ScheduledJob"))).is_success
         for spec, refusal in (*REFUSED, *((item, "") for item in ACCEPTED)):
-            response = await kube.patch(f"{url}/shop", json={"spec": spec}, headers=MERGE_PATCH_HEADERS, params=DRY_RUN)
+            response = await merge_patch(kube, f"{url}/shop", {"spec": spec}, params=DRY_RUN)
             assert (response.is_success, refusal in response.text) == (not refusal, True), response.text
         assert (await kube.delete(f"{url}/shop")).is_success
 

@@ -15,6 +15,7 @@ from types import MappingProxyType
 import pytest
 
 from tests.behaviour.go_operator.test_takeover import theirs
+from tests.e2e.controlplane.cluster import merge_patch
 from tests.e2e.gooperator.baseline import KINDS, Baseline, crd_uids, create_baseline, objects, read_states
 from tests.e2e.gooperator.install import CHART, chart, kustomization
 from tests.e2e.gooperator.objects import create_objects, sample_objects
@@ -122,7 +123,7 @@ async def leave_observe_mode(baseline: Baseline) -> None:
     await baseline.assert_unchanged(gone=True)
     now = {kind_and_name(item): item for item in await objects(env)}
     for entry in baseline.go_objects:
-        if entry.left.there and not entry.is_deleting:
+        if entry.state.there and not entry.is_deleting:
             status = now[kind_and_name(entry.item)]["status"]
             assert (status["resourceID"], status["origin"]) == (baseline.ids[kind_and_name(entry.item)], "TakenOver")
     path = f"/projects/{baseline.ids['Project', 'shop']}/providers/Aruba.Network/elasticIps"
@@ -184,7 +185,7 @@ async def undo_migration(baseline: Baseline, section: str) -> None:
         assert not item["metadata"].get("finalizers"), item["metadata"]
         patch = {"metadata": {"finalizers": [theirs(item["kind"])]}}
         url = f"{API}/namespaces/default/{PLURALS[item['kind']]}/{item['metadata']['name']}"
-        await env.kube.patch(url, json=patch, headers={"Content-Type": "application/merge-patch+json"})
+        await merge_patch(env.kube, url, patch)
     assert await env.cloud_writes() == writes
 
 
@@ -214,9 +215,9 @@ async def _are_being_deleted(env: InstallEnvironment) -> bool:
     Only its finalizer still holds the Project. The Go operator would delete its resource now.
     """
     items = await env.items("crd")
-    left = [item for item in items if item["metadata"]["name"] in KINDS]
+    remaining = [item for item in items if item["metadata"]["name"] in KINDS]
     (project,) = await env.items("projects -A")
-    return all(item["metadata"].get("deletionTimestamp") for item in [*left, project])
+    return all(item["metadata"].get("deletionTimestamp") for item in [*remaining, project])
 
 
 @pytest.mark.sample(0)
@@ -232,8 +233,8 @@ async def test_the_migration_from_a_kustomization_and_its_undo_lose_nothing(tmp_
         await undo_migration(baseline, "With kustomize: restart the Go operator")
         await walk(env, PAGE, ["With kustomize: remove the Go operator"])
         await baseline.assert_unchanged(gone=True)
-        left = await env.sh(f"kubectl get -k gooperator --ignore-not-found -o name | grep -v {GROUP}")
-        assert left == "namespace/aruba-system\n"
+        remaining = await env.sh(f"kubectl get -k gooperator --ignore-not-found -o name | grep -v {GROUP}")
+        assert remaining == "namespace/aruba-system\n"
         await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
         await env.sh(f"kubectl apply -k gooperator && {WAIT_FOR_DEPLOYMENTS}")
         await baseline.assert_unchanged(gone=True)

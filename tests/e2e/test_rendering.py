@@ -148,8 +148,8 @@ def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_p
 @pytest.mark.parametrize("is_edited", [False, True], ids=["identical", "edited after the update"])
 def test_helm_packages_a_subchart_twice_if_its_folder_is_its_repository(is_edited, operator, helm, tmp_path):
     def subchart(number: int) -> dict[str, str]:
-        shown = config_map_template(f'list {number} .Values.a .Chart.Version (.Files.Get "file")', "db")
-        files = chart("my.db", {"version": f"1.0.{number}"}, a=shown)
+        rendered = config_map_template(f'list {number} .Values.a .Chart.Version (.Files.Get "file")', "db")
+        files = chart("my.db", {"version": f"1.0.{number}"}, a=rendered)
         return in_folder("charts/my.db", files | {"values.yaml": f"a: {number}", "file": str(number)})
 
     meta = {"dependencies": [{"name": "my.db", "version": "1.x", "repository": "file://charts/my.db"}]}
@@ -207,8 +207,8 @@ def test_values_files_are_read_and_merged_as_by_helm(encoding, parse, helm, tmp_
         Path(path).write_bytes(content)
     folder = write_files(tmp_path / "chart", chart(a=config_map_template(".Values | toJson | b64enc")))
     arguments = [helm, "template", folder, *(f"--values={path}" for path in files)]
-    (shown,) = read_objects({"helm": subprocess.run(arguments, capture_output=True, check=True).stdout})
-    (by_helm,) = shown["data"].values()
+    (rendered,) = read_objects({"helm": subprocess.run(arguments, capture_output=True, check=True).stdout})
+    (by_helm,) = rendered["data"].values()
     # Helm has only floats.
     assert json.loads(json.dumps(read_values(files, parse)), parse_int=float) == json.loads(
         b64decode(by_helm), parse_int=float

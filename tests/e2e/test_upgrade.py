@@ -12,6 +12,7 @@ import yaml
 from hooks.aruba.model.annotations import REQUESTED
 from tests.e2e.helm_installation import (
     REFERENCE,
+    TREE,
     TREE_KINDS,
     UNINSTALL,
     create_objects_and_wait,
@@ -142,24 +143,17 @@ async def test_kinds_that_were_applied_are_taken_over_with_their_objects(tmp_pat
     async with install_environment(tmp_path) as env:
         await env.sh("kubectl apply -k crds && kubectl wait --for=condition=Established crd --all")
         await install_with_helm(env, "helm install aruba", "rollout status", "aruba-hooks doctor")
-        await env.sh("kubectl create -f - <<'Y'\n" + PROJECT + "Y")
+        await env.sh(f"kubectl create -f - <<'END'\n{TREE.partition('---')[0]}END")
         before = await read_uids(env)
         refused = await env.sh(
             "helm install aruba ./helm/aruba-cloud-operator -n aruba-system -f aruba-values.yaml", fails=True
         )
         assert "cannot be imported into the current release" in refused
         await walk(env, REFERENCE, ["Take over existing CRDs"])
-        await env.sh("kubectl wait --for=condition=Ready project/first --timeout=90s")
+        await env.sh("kubectl wait --for=condition=Ready project/shop --timeout=90s")
         assert await read_uids(env) == before
         calls, resources = await env.cloud_writes(), await env.cloud_resources()
         await walk(env, UNINSTALL, ["Aruba operator: keep only the cloud resources"])
         assert "arubacloud.com" not in await env.sh("kubectl get crd -o name")
         assert (await env.cloud_writes(), await env.cloud_resources()) == (calls, resources)
         assert len(resources) == 1
-
-
-PROJECT = """apiVersion: arubacloud.com/v1alpha1
-kind: Project
-metadata: {name: first, namespace: default}
-spec: {tenant: ARU-000001}
-"""

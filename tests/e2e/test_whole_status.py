@@ -9,8 +9,8 @@ import pytest
 import yaml
 
 from hooks.common.http import AsyncClient, Response
-from tests.e2e.controlplane.cluster import ControlPlane, apply
-from tests.e2e.metacontroller import PATHS
+from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
+from tests.e2e.metacontroller import PATHS, until_found
 from tests.support.pages import TOP
 from tests.support.releases import RELEASES, extract_release
 from tests.support.types import Object
@@ -43,6 +43,11 @@ class StoredObject:
         headers, params = {"Content-Type": "application/apply-patch+yaml"}, {"fieldManager": manager, **params}
         return await self.kube.patch(self.path + part, params=params, content=json.dumps(item), headers=headers)
 
+    async def create(self) -> None:
+        """Applies the manifest, as soon as the new CRD is served."""
+        await until_found(self.kube, self.path.rpartition("/")[0])
+        assert (await self.apply(self.manifest, "gitops")).status_code == 201
+
     async def write_status(self, status: Object, **params: str) -> Object:
         """Writes the status as Metacontroller does. Returns the fields that it then manages."""
         item, params = {**await self.live(), "status": status}, {"fieldManager": "metacontroller", **params}
@@ -70,20 +75,15 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
         definition = await install_crd_copy(kube, (extract_release(RELEASES[-1], tmp_path, file) / file).read_text())
         stored = StoredObject(kube, definition, spec)
 
-        async def created() -> bool:
-            response = await stored.apply(stored.manifest, "gitops")
-            assert response.status_code in (201, 404), response.text
-            return response.status_code == 201
-
-        async def upgraded() -> bool:
+        async def is_upgraded() -> bool:
             return await stored.write_status(second, dryRun="All") == ATOMIC_STATUS
 
         try:
-            await until(created)
+            await stored.create()
             assert f"f:{field}" in (await stored.write_status(first))["f:status"]
             before = await stored.live()
             await install_crd_copy(kube, (TOP / file).read_text())
-            await until(upgraded, describe=lambda: "the status is not one field")
+            await until(is_upgraded, describe=lambda: "the status is not one field")
             assert await stored.live() == before
 
             # Flux and Argo CD apply manifests, and an exported one has a status.
@@ -96,8 +96,7 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
             assert (await stored.apply(part, "other", "/status")).status_code == 409
 
             # `undelete` merges fields into the status, and a restore may apply all of it.
-            headers = {"Content-Type": "application/merge-patch+json"}
-            merged = await kube.patch(f"{stored.path}/status", json={"status": {field: "second"}}, headers=headers)
+            merged = await merge_patch(kube, f"{stored.path}/status", {"status": {field: "second"}})
             assert merged.json()["status"] == second
             restored = await stored.apply({**stored.header, "status": first}, "restore", "/status", force="true")
             assert restored.json()["status"] == first

@@ -57,7 +57,7 @@ class Admin(AppUser):
         self._known: dict[str, ApiResource] = {}
 
     async def _find(self, kind: str) -> ApiResource | None:
-        """Remembers all kinds for good. A new discovery would add to the cost of a phase."""
+        """Remembers all kinds permanently. A new discovery would add to the cost of a phase."""
         if kind not in self._known:
             found = await self._objects.resources(self._deadline(), True)
             assert isinstance(found, ApiResources), found
@@ -90,7 +90,7 @@ class BenchCluster:
         self._read = 0
 
     async def account_kubeconfig(self, name: str) -> Path:
-        """Returns a kubeconfig with all rights. The audit log shows its requests under this name."""
+        """Returns a kubeconfig with all permissions. The audit log shows its requests under this name."""
         account = {"kind": "ServiceAccount", "name": name, "namespace": "default"}
         binding = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding"}
         binding |= {"subjects": [account], "roleRef": {"kind": "ClusterRole", "name": "cluster-admin"}}
@@ -152,26 +152,26 @@ def definitions(variable: str) -> list[str]:
 @asynccontextmanager
 async def bench_cluster(start_time: float = 0) -> AsyncIterator[BenchCluster]:
     """`start_time` are the seconds that each workload needs to become ready."""
-    async with AsyncExitStack() as opened:
-        folder = Path(opened.enter_context(TemporaryDirectory(prefix="bench-")))
+    async with AsyncExitStack() as stack:
+        folder = Path(stack.enter_context(TemporaryDirectory(prefix="bench-")))
         (folder / "everybody.yaml").write_text(AUDIT)
         audit = f"--audit-policy-file={folder / 'everybody.yaml'}", "--audit-log-maxsize=100000"
-        cluster = opened.enter_context(ControlPlane(folder, *audit, WITHOUT_WEBHOOKS, controllers=CONTROLLERS))
-        kube = await opened.enter_async_context(cluster.client())
+        cluster = stack.enter_context(ControlPlane(folder, *audit, WITHOUT_WEBHOOKS, controllers=CONTROLLERS))
+        kube = await stack.enter_async_context(cluster.client())
         kube.timeout = REAL_TIMEOUT  # the sides keep the API server busy
         await install_components(kube)
         admin = Admin(kube)
         await admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
-        await opened.enter_async_context(
+        await stack.enter_async_context(
             background_tasks(*(report_ready(kube, plural, start_time) for plural in GROUPS))
         )
         flux_arguments = (
             admin,
-            await opened.enter_async_context(serving_artifacts()),
+            await stack.enter_async_context(serving_artifacts()),
             definitions("SOURCE_CONTROLLER_CRDS"),
         )
         real = controller.real_flux(*flux_arguments, cluster, folder)
-        flux = await opened.enter_async_context(real) if controller.BINARY else FakeSourceController(*flux_arguments)
+        flux = await stack.enter_async_context(real) if controller.BINARY else FakeSourceController(*flux_arguments)
         flux.interval = "1h"  # a poll would disturb the measurement
         await flux.install()
         yield BenchCluster(cluster, admin, flux)

@@ -61,11 +61,11 @@ def flux_for(load: Load, *flags: str) -> dict[str, Start]:
         assert crds, f"{side.VARIABLE}_CRDS is not set: name the file with the CRDs of {side.VARIABLE}"
         await bench.admin.apply(*crds)
         await bench.admin.until_served(side.KIND)
-        own = {"KUBECONFIG": str(await bench.account_kubeconfig("flux")), "HOME": str(bench.folder)}
+        variables = {"KUBECONFIG": str(await bench.account_kubeconfig("flux")), "HOME": str(bench.folder)}
         command = [program, "--metrics-addr=0", "--health-addr=0", f"--concurrent={WORKERS}", *side.FLAGS, *flags]
         with TemporaryDirectory(prefix="bench-", dir=IN_MEMORY) as scratch:
             async with (
-                running(command, bench.folder / "flux.log", environ=own | {"TMPDIR": scratch}) as process,
+                running(command, bench.folder / "flux.log", environ=variables | {"TMPDIR": scratch}) as process,
                 watching(
                     bench.admin.client, f"/apis/{side.API}/namespaces/{NAMESPACE}/{side.KIND.lower()}s"
                 ) as watched,

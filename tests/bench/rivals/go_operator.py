@@ -47,12 +47,12 @@ async def compare(count: int) -> list[Figure]:
 
 async def _stacks(count: int) -> list[Figure]:
     items = [_translated(item) for number in range(count) for item in stack_of("full", f"shop-{number}")]
-    async with AsyncExitStack() as opened:
-        cluster = opened.enter_context(temporary_control_plane())
-        kube = await opened.enter_async_context(cluster.client())
-        admin, process = Admin(kube), await _start(opened, cluster, kube)
+    async with AsyncExitStack() as stack:
+        cluster = stack.enter_context(temporary_control_plane())
+        kube = await stack.enter_async_context(cluster.client())
+        admin, process = Admin(kube), await _start(stack, cluster, kube)
         kinds = {item["kind"] for item in items}
-        watched = {kind: await opened.enter_async_context(watching(kube, _path(kind))) for kind in kinds}
+        watched = {kind: await stack.enter_async_context(watching(kube, _path(kind))) for kind in kinds}
 
         async def time_when_all(wanted) -> float:
             for kind, objects in watched.items():
@@ -78,9 +78,9 @@ async def _stacks(count: int) -> list[Figure]:
         ]
 
 
-async def _start(opened: AsyncExitStack, cluster: ControlPlane, kube: AsyncClient) -> Process:
+async def _start(stack: AsyncExitStack, cluster: ControlPlane, kube: AsyncClient) -> Process:
     """Starts the operator, with the simulator in place of all addresses of the cloud."""
-    admin, cloud, crds = Admin(kube), await serve_app(opened, CountingCloud()), definitions("GO_OPERATOR_CRDS")
+    admin, cloud, crds = Admin(kube), await serve_app(stack, CountingCloud()), definitions("GO_OPERATOR_CRDS")
     settings = {"api-gateway": cloud, "keycloak-url": f"{cloud}/auth", "realm-api": "cmp-new-apikey"}
     key, meta = (
         {"client-id": "aruba-local", "client-secret": "aruba-local-secret"},
@@ -97,7 +97,7 @@ async def _start(opened: AsyncExitStack, cluster: ControlPlane, kube: AsyncClien
     (metrics,) = free_ports(1)
     command = [os.environ["GO_OPERATOR"], f"--kubeconfig={cluster.admin}", "--health-probe-bind-address=0"]
     command += [f"--metrics-bind-address={HOST}:{metrics}", "--metrics-secure=false"]
-    process = await opened.enter_async_context(running(command, cluster.folder / "go.log", metrics))
+    process = await stack.enter_async_context(running(command, cluster.folder / "go.log", metrics))
     await process.until_ready("Starting workers", len({item["kind"] for item in stack_of("full")}))
     return process
 

@@ -60,7 +60,7 @@ class Chart(NamedTuple):
 
     name: str
     files: dict[str, bytes]
-    given: Object
+    user_values: Object
     """The user's values."""
 
     @property
@@ -68,7 +68,7 @@ class Chart(NamedTuple):
         return Repository(self.name, "HelmChart", NAMESPACE)
 
     def values(self, version: str) -> Object:
-        return self.given | {"global": self.given.get("global", {}) | {"bench": version}}
+        return self.user_values | {"global": self.user_values.get("global", {}) | {"bench": version}}
 
     def releases(self) -> dict[str, bytes]:
         return {FIRST: pack({f"{self.name}/{path}": data for path, data in self.files.items()})}
@@ -156,9 +156,9 @@ def _application(name: str) -> Folder:
 
 
 def _map(name: str, version: str, annotations: Object | None = None) -> Object:
-    made = _object("v1", "ConfigMap", name, data={"version": version, "text": "x" * 100})
-    made["metadata"] |= {"annotations": annotations} if annotations else {}
-    return made
+    config_map = _object("v1", "ConfigMap", name, data={"version": version, "text": "x" * 100})
+    config_map["metadata"] |= {"annotations": annotations} if annotations else {}
+    return config_map
 
 
 def _object(api: str, kind: str, name: str, **content: object) -> Object:

@@ -118,7 +118,7 @@ async def prepare_measurement(bench: BenchCluster, load: Load) -> Measurement:
 
 
 def _may_stay(item: Object) -> bool:
-    return expected.kept(item) or bool(expected.events(item)) or item["kind"] == "CustomResourceDefinition"
+    return expected.is_kept(item) or bool(expected.events(item)) or item["kind"] == "CustomResourceDefinition"
 
 
 def _contains(live: object, wanted: object) -> bool:

@@ -88,16 +88,14 @@ def _blueprints(load: Load, version: str) -> list[Object]:
 
 @asynccontextmanager
 async def ours(bench: BenchCluster, replicas: int = 1) -> AsyncIterator[Ours]:
-    async with AsyncExitStack() as opened:
+    async with AsyncExitStack() as stack:
         kubeconfig, hooks, ports = await bench.cluster.account_kubeconfig(OPERATOR_NAMESPACE, ACCOUNT), [], []
         for number in range(replicas):
             folder = bench.folder / f"hooks-{number}"
-            process, url = await start_webhooks(
-                opened, folder, "--operator=component", secret={}, kubeconfig=kubeconfig
-            )
+            process, url = await start_webhooks(stack, folder, "--operator=component", secret={}, kubeconfig=kubeconfig)
             hooks.append(process)
             ports.append(port_of(url))
-        address = ports[0] if replicas == 1 else await opened.enter_async_context(_service(ports))
+        address = ports[0] if replicas == 1 else await stack.enter_async_context(_service(ports))
         names = operator_names(f"http://{HOST}:{address}", ("gitrepositories", "helmcharts"))
         await install_controllers(bench.admin.client, all_controllers(names))
         (metrics,) = free_ports(1)
@@ -107,9 +105,9 @@ async def ours(bench: BenchCluster, replicas: int = 1) -> AsyncIterator[Ours]:
             f"--metrics-address={HOST}:{metrics}",
             "--health-probe-bind-address=0",
         ]
-        process = await opened.enter_async_context(running(command, bench.folder / "metacontroller.log", metrics))
+        process = await stack.enter_async_context(running(command, bench.folder / "metacontroller.log", metrics))
         path = f"/apis/{API_VERSION}/namespaces/{NAMESPACE}/components"
-        yield Ours(bench, await opened.enter_async_context(watching(bench.admin.client, path)), hooks, process)
+        yield Ours(bench, await stack.enter_async_context(watching(bench.admin.client, path)), hooks, process)
 
 
 @asynccontextmanager

@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 
 from hooks.common.http import AsyncClient
-from hooks.kube.transport import MERGE_PATCH
+from tests.e2e.controlplane.cluster import merge_patch
 from tests.e2e.controlplane.watching import changes
 from tests.support.types import Object
 
@@ -29,7 +29,7 @@ async def report_ready(kube: AsyncClient, plural: str, delay: float) -> None:
 
     async def report(item: Object, status: Object) -> None:
         path = f"{root}/namespaces/{item['metadata']['namespace']}/{plural}/{item['metadata']['name']}/status"
-        response = await kube.patch(path, json={"status": status}, headers={"Content-Type": MERGE_PATCH})
+        response = await merge_patch(kube, path, {"status": status})
         assert response.status_code in (200, 404), response.text
 
     async with asyncio.TaskGroup() as group:

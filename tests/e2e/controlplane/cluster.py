@@ -13,17 +13,17 @@ from contextlib import ExitStack, closing, contextmanager, suppress
 from http.client import HTTPSConnection
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Self
+from typing import Any, Self
 
 import trustme
 import yaml
 
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, Response
 from hooks.component.names import ACCOUNT, NAMESPACE
 from hooks.kube import connect
 from tests.e2e.controlplane.processes import background_process
 from tests.e2e.programs import binary
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 from tests.support.waiting import until_blocking
 
 HOST = "127.0.0.1"
@@ -274,3 +274,7 @@ async def apply(kube: AsyncClient, path: str, item: Object, manager: str = "test
     )
     assert response.status_code in (200, 201), response.text
     return dict(response.json())
+
+
+async def merge_patch(kube: AsyncClient, path: str, patch: Object, **options: Any) -> Response:
+    return await kube.patch(path, json=patch, headers=MERGE_PATCH_HEADERS, **options)

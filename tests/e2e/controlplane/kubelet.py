@@ -22,9 +22,8 @@ from itertools import count
 
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes.kinds.readiness import FAILED, READY_AFTER, parse_delay
-from hooks.kube.transport import MERGE_PATCH
 from tests.e2e.controlplane import pod_status
-from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.controlplane.watching import changes
 from tests.support.types import Object
 
@@ -142,7 +141,7 @@ class Kubelet:
     async def _write_status(self, pod: Object, status: Object) -> Object:
         """Returns the Pod's metadata, if it still exists. The UID protects a new Pod of the same name."""
         body = {"metadata": {"uid": pod["metadata"]["uid"]}, "status": status}
-        response = await self._kube.patch(f"{_path(pod)}/status", json=body, headers={"Content-Type": MERGE_PATCH})
+        response = await merge_patch(self._kube, f"{_path(pod)}/status", body)
         assert response.status_code in (200, 404, 409) or "metadata.uid" in response.text, response.text
         return dict(response.json()["metadata"]) if response.is_success else {}
 
@@ -176,8 +175,7 @@ async def _register(kube: AsyncClient) -> None:
     status = {"conditions": [{"type": "Ready", "status": "True"}]}
     node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": NODE, "labels": LABELS}, "status": status}
     (await kube.post("/api/v1/nodes", json=node)).raise_for_status()
-    headers = {"Content-Type": MERGE_PATCH}
-    (await kube.patch(f"/api/v1/nodes/{NODE}", json={"spec": {"taints": None}}, headers=headers)).raise_for_status()
+    (await merge_patch(kube, f"/api/v1/nodes/{NODE}", {"spec": {"taints": None}})).raise_for_status()
 
 
 async def bind_pod(kube: AsyncClient, pod: Object, node: str) -> bool:

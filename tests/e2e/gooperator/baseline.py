@@ -33,13 +33,13 @@ class Baseline:
         """Checks that CRDs, objects and IDs are unchanged. With `gone`, objects in deletion must have disappeared."""
         assert await crd_uids(self.env) == self.crd_uids
         now = {kind_and_name(item): item for item in await objects(self.env)}
-        left = [stored for stored in self.go_objects if not (gone and stored.is_deleting)]
+        remaining = [stored for stored in self.go_objects if not (gone and stored.is_deleting)]
         assert {name: item["metadata"]["uid"] for name, item in now.items()} == {
-            kind_and_name(item.item): self.uids[kind_and_name(item.item)] for item in left
+            kind_and_name(item.item): self.uids[kind_and_name(item.item)] for item in remaining
         }
-        for entry in left:
+        for entry in remaining:
             resource_id = now[kind_and_name(entry.item)]["status"].get("resourceID")
-            assert resource_id == self.ids.get(kind_and_name(entry.item)) or not entry.left.known, now[
+            assert resource_id == self.ids.get(kind_and_name(entry.item)) or not entry.state.known, now[
                 kind_and_name(entry.item)
             ]["status"]
 

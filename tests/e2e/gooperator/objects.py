@@ -23,7 +23,7 @@ class GoObject(NamedTuple):
     """An object, the state it was left in, and whether it is being deleted."""
 
     item: Object
-    left: Left
+    state: Left
     is_deleting: bool = False
 
 
@@ -59,7 +59,7 @@ async def make_resources(env: InstallEnvironment, go_objects: list[GoObject]) ->
     uris: dict[Key, str] = {}
     ids: dict[Key, str] = {}
     for entry in go_objects:
-        if not entry.left.there:
+        if not entry.state.there:
             continue
         owner = owner_of(entry.item)
         resource = {
@@ -136,7 +136,7 @@ async def create_objects(env: InstallEnvironment, go_objects: list[GoObject], id
         live = await env.until(lambda url=url, item=item: _try_to_create(env, url, item))
         uids[kind_and_name(item)] = live["metadata"]["uid"]
         url = f"{url}/{item['metadata']['name']}"
-        response = await env.kube.put(f"{url}/status", json={**live, "status": status_of(entry.left, item, ids)})
+        response = await env.kube.put(f"{url}/status", json={**live, "status": status_of(entry.state, item, ids)})
         assert response.status_code == 200, response.text
         if entry.is_deleting:
             await env.kube.delete(url)

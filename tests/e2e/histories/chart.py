@@ -91,6 +91,7 @@ def _body(item: ChartObject) -> Object:
 
 
 def _behaviour(item: ChartObject) -> Object:
+    """Returns the annotations that tell the simulated kubelet how a Pod runs."""
     annotations = {
         TEXT: "{{ $text }}",
         READY_AFTER: item.duration,

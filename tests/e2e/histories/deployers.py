@@ -13,8 +13,7 @@ import yaml
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION, RECONCILE_AT
 from hooks.component.model.status import Reason, State
-from hooks.kube.transport import MERGE_PATCH
-from tests.e2e.controlplane.cluster import ControlPlane, apply
+from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.controlplane.processes import run_helm
 from tests.e2e.histories import differences
 from tests.e2e.histories.chart import files_of
@@ -62,7 +61,7 @@ class HelmDeployer(Deployer):
         await self._helm(cluster, *verb, NAME, str(chart), *flags)
         self._installed |= self.outcome == DONE
         if self.outcome == DONE or re.search("post-(install|upgrade)", self.message):
-            await self._remove_forgotten(await self._released())
+            await self._remove_forgotten(await self._objects_of_last_release())
 
     async def delete(self, cluster: ControlPlane, *, hooks: bool) -> None:
         await self._helm(cluster, "uninstall", NAME, "--ignore-not-found", *(() if hooks else ("--no-hooks",)))
@@ -77,7 +76,7 @@ class HelmDeployer(Deployer):
         path = f"/api/v1/namespaces/{self.namespace}/secrets"
         return list((await self._kube.get(path, params={"labelSelector": "owner=helm"})).json()["items"])
 
-    async def _released(self) -> set[str]:
+    async def _objects_of_last_release(self) -> set[str]:
         last = max(await self._releases(), key=lambda entry: int(entry["metadata"]["labels"]["version"]))
         text = json.loads(gzip.decompress(b64decode(b64decode(last["data"]["release"]))))["manifest"]
         items = filter(None, yaml.safe_load_all(text))
@@ -86,7 +85,7 @@ class HelmDeployer(Deployer):
     async def _remove_forgotten(self, released: set[str]) -> None:
         """Deletes the objects that Helm has lost track of, as a Component does."""
         timeline = self._journal.timeline(self.namespace)
-        keys = differences.forgotten(timeline.objects, released)
+        keys = differences.untracked_objects(timeline.objects, released)
         self.forgotten = dict.fromkeys(range(len(timeline.hooks)), keys) | self.forgotten
         for key in keys:
             kind, name = timeline.objects[key]["kind"], timeline.objects[key]["metadata"]["name"]
@@ -106,15 +105,15 @@ class ComponentDeployer(Deployer):
     async def deploy(self, step: Step) -> None:
         files, values = self._advance(step)
         source = await apply(self._kube, self._path("blueprints"), blueprint(NAME) | {"spec": {"files": files}})
-        made = await apply(self._kube, self._path("components"), component(NAME, values=values))
+        stored = await apply(self._kube, self._path("components"), component(NAME, values=values))
         self._revision = f"generation:{source['metadata']['generation']}"
-        self._generation = made["metadata"]["generation"]
+        self._generation = stored["metadata"]["generation"]
 
     async def reapply(self, step: Step) -> None:
         self._request = f"after step {step.number}"
         change = {"metadata": {"annotations": {RECONCILE_AT: self._request}}}
         path = f"{self._path('components')}/{NAME}"
-        (await self._kube.patch(path, json=change, headers={"Content-Type": MERGE_PATCH})).raise_for_status()
+        (await merge_patch(self._kube, path, change)).raise_for_status()
 
     async def delete(self, *, hooks: bool) -> None:
         path, self._deleted = f"{self._path('components')}/{NAME}", True
@@ -122,7 +121,7 @@ class ComponentDeployer(Deployer):
             response = await self._kube.delete(path)
         else:
             change = {"spec": {"skipHooks": True}}
-            response = await self._kube.patch(path, json=change, headers={"Content-Type": MERGE_PATCH})
+            response = await merge_patch(self._kube, path, change)
         self._generation = response.json().get("metadata", {}).get("generation", 0)
 
     @property

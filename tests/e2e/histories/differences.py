@@ -25,35 +25,38 @@ from tests.support.types import Object
 
 def for_helm(history: History) -> History:
     """Returns the history with the delete policies that make Helm do what a Component does."""
-    objects = (_kept(_in_place(_replaced(item))) if item.events else item for item in history.objects)
+    objects = (
+        _with_keep_policy(_without_replace_policy(_with_replace_policy(item))) if item.events else item
+        for item in history.objects
+    )
     return replace(history, objects=tuple(objects))
 
 
-def _replaced(hook: ChartObject) -> ChartObject:
+def _with_replace_policy(hook: ChartObject) -> ChartObject:
     """A Job or Pod that is left from an earlier run is always replaced. Helm would fail, or not run it."""
     lacking = hook.kind in RUNNING and hook.policies and BEFORE not in hook.policies
     return replace(hook, policies=(BEFORE, *hook.policies)) if lacking else hook
 
 
-def _in_place(hook: ChartObject) -> ChartObject:
+def _without_replace_policy(hook: ChartObject) -> ChartObject:
     """A hook that holds data is updated in place. Helm would delete it before each run."""
     if hook.kind != "PersistentVolumeClaim":
         return hook
     return replace(hook, policies=tuple(policy for policy in hook.policies if policy != BEFORE) or (FAILED,))
 
 
-def _kept(hook: ChartObject) -> ChartObject:
+def _with_keep_policy(hook: ChartObject) -> ChartObject:
     """No delete policy removes a hook that has `keep`, unless it is a Job or Pod. Helm ignores `keep` on hooks."""
     return replace(hook, policies=(FAILED,)) if hook.keep and hook.kind not in RUNNING else hook
 
 
 def without_own_metadata(metadata: Object) -> Object:
     """Each side has its own labels and annotations. The operator's Secret with the hooks is not compared either."""
-    own = (PREFIX, "meta.helm.sh/", "app.kubernetes.io/managed-by", POLICY)
-    return {name: text for name, text in metadata.items() if not name.startswith(own)}
+    prefixes = (PREFIX, "meta.helm.sh/", "app.kubernetes.io/managed-by", POLICY)
+    return {name: text for name, text in metadata.items() if not name.startswith(prefixes)}
 
 
-def forgotten(objects: dict[str, Object], released: set[str]) -> list[str]:
+def untracked_objects(objects: dict[str, Object], released: set[str]) -> list[str]:
     """After a failure, Helm loses track of objects that only one of the releases had. A Component prunes them.
 
     `released` has the objects of the release that Helm has just applied, and none after the deletion.

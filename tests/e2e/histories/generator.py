@@ -93,7 +93,7 @@ def generate_history(seed: int) -> History:
         hooks += [replace(namesake, weight=hooks[0].weight)] if namesake.kind != hooks[0].kind else []
     if rng.random() < 0.1:  # a copy of an ordinary object, for the hooks that run before that exists
         hooks.append(ChartObject("ConfigMap", "conf", events=("pre-install",), weight=-9, policies=(BEFORE, SUCCEEDED)))
-    objects = [*hooks, *_ordinary(rng, numbers)]
+    objects = [*hooks, *_ordinary_objects(rng, numbers)]
     rng.shuffle(objects)
     cases = [item for item in _UPGRADE_CASES if rng.random() < 0.25]
     has_job = any(item.kind == "Job" and not item.events for item in objects)  # two would run in any order
@@ -127,7 +127,7 @@ def _hook(rng: Random, name: str, common_event: str, numbers: range) -> ChartObj
     )
 
 
-def _ordinary(rng: Random, numbers: range) -> list[ChartObject]:
+def _ordinary_objects(rng: Random, numbers: range) -> list[ChartObject]:
     def sometimes() -> str:
         return rng.choice((_in_some_steps(rng, numbers), _in_some_steps(rng, numbers), ".Release.IsInstall"))
 

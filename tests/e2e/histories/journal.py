@@ -112,6 +112,7 @@ def is_lasting(item: Object) -> bool:
 
 
 def progress(item: Object) -> str:
+    """Returns one word for the state of a workload, a Job or a Pod, and nothing for other kinds."""
     status = item.get("status", {})
     if item["kind"] in WORKLOADS:
         current = status.get("observedGeneration") == item["metadata"]["generation"]

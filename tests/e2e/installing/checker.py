@@ -74,14 +74,14 @@ class ChartChecker:
         await self._until("delete", "")
         # By UID, because Kubernetes can create an aggregated ClusterRole again while its parts are deleted.
         remaining = [item for uid, item in (await self._existing()).items() if uid in self._created]
-        left = [expected.key(item) for item in remaining if not expected.kept(item)]
-        assert not left, f"delete: leaves {', '.join(left)}"
+        leftovers = [expected.key(item) for item in remaining if not expected.is_kept(item)]
+        assert not leftovers, f"delete: leaves {', '.join(leftovers)}"
         return self._runs("delete")
 
     async def _roll_out(self, operation: str, *flags: str) -> None:
         # The notes make no object. In some charts, they fail each upgrade that is not given the passwords.
         files = {path: data for path, data in self._files.items() if not path.endswith("NOTES.txt")}
-        self._objects = await expected.rendered(self._cluster, files, self._name, *flags)
+        self._objects = await expected.render_with_helm(self._cluster, files, self._name, *flags)
         data = pack(self._files)
         url = self._artifacts.put(f"/{operation}.tgz", data, ETag=digest_of(data))
         manifest = component(self._name, sourceRef={"httpRepository": {"url": url}}, path="chart")

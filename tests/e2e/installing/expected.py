@@ -36,7 +36,7 @@ async def capabilities(kube: AsyncClient) -> list[str]:
     return flags
 
 
-async def rendered(cluster: ControlPlane, files: dict[str, bytes], name: str, *flags: str) -> list[Object]:
+async def render_with_helm(cluster: ControlPlane, files: dict[str, bytes], name: str, *flags: str) -> list[Object]:
     """The files are in the folder `chart`. `name` is that of the release and of its Namespace."""
     chart = write_files(Path(mkdtemp(dir=cluster.folder)), files) / "chart"
     result = await run_helm(cluster.admin, "template", name, chart, f"--namespace={name}", "--include-crds", *flags)
@@ -59,7 +59,7 @@ def events(item: Object) -> list[str]:
     return str(_annotations(item).get("helm.sh/hook", "")).replace(",", " ").split()
 
 
-def kept(item: Object) -> bool:
+def is_kept(item: Object) -> bool:
     return _annotations(item).get("helm.sh/resource-policy") == "keep"
 
 

@@ -18,14 +18,12 @@ from typing import Any
 import trustme
 
 from hooks.common.http import AsyncClient
-from hooks.kube.transport import MERGE_PATCH
-from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.controlplane.watching import changes
 
 WITHOUT_WEBHOOKS = "--disable-admission-plugins=MutatingAdmissionWebhook,ValidatingAdmissionWebhook"
 """A flag for the API server."""
 API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices"
-MERGE = {"Content-Type": MERGE_PATCH}
 
 
 @asynccontextmanager
@@ -53,7 +51,7 @@ class EmptyApi:
         bundle = {"spec": {"caBundle": b64encode(self._ca.cert_pem.bytes()).decode()}}
         async for _, item in changes(kube, API_SERVICES):
             if item["spec"].keys() & {"service", "caBundle", "insecureSkipTLSVerify"} == {"service"}:
-                await kube.patch(f"{API_SERVICES}/{item['metadata']['name']}", json=bundle, headers=MERGE)
+                await merge_patch(kube, f"{API_SERVICES}/{item['metadata']['name']}", bundle)
 
     async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with closing(writer), suppress(OSError, asyncio.IncompleteReadError):
@@ -83,4 +81,4 @@ async def _bind_claims(kube: AsyncClient) -> None:
     async for change, claim in changes(kube, "/api/v1/persistentvolumeclaims"):
         if change == "ADDED":
             path = "/api/v1/namespaces/{namespace}/persistentvolumeclaims/{name}/status".format(**claim["metadata"])
-            await kube.patch(path, json={"status": {"phase": "Bound"}}, headers=MERGE)
+            await merge_patch(kube, path, {"status": {"phase": "Bound"}})

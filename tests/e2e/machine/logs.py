@@ -15,7 +15,7 @@ from tests.e2e.machine.network import HOST
 async def serve_logs(folder: Path) -> asyncio.Server:
     """Answers `GET /containerLogs/NAMESPACE/POD/CONTAINER`. The API server does not verify the certificate."""
 
-    async def response(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with closing(writer), suppress(OSError, asyncio.IncompleteReadError):
             namespace, pod = (await reader.readuntil(b"\r\n\r\n")).decode().split("/")[2:4]
             log = (folder / namespace / pod / "log").read_bytes()
@@ -24,4 +24,4 @@ async def serve_logs(folder: Path) -> asyncio.Server:
 
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     trustme.CA().issue_cert(HOST).configure_cert(context)
-    return await asyncio.start_server(response, HOST, 0, ssl=context)
+    return await asyncio.start_server(serve, HOST, 0, ssl=context)

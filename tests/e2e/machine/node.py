@@ -11,7 +11,7 @@ from pathlib import Path
 import yaml
 
 from hooks.common.http import AsyncClient, HTTPError
-from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.machine.images import token_of
 from tests.e2e.machine.logs import serve_logs
 from tests.e2e.machine.network import HOST, Network
@@ -69,13 +69,12 @@ class Node:
     async def _register(self, port: int) -> None:
         manifest = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}}
         await self.kube.post("/api/v1/nodes", json=manifest)
-        headers = {"Content-Type": "application/merge-patch+json"}
         status = {
             "conditions": [{"type": "Ready", "status": "True", "reason": "Test"}],
             "addresses": [{"type": "Hostname", "address": self.name}],
             "daemonEndpoints": {"kubeletEndpoint": {"Port": port}},
         }
-        await self.kube.patch(f"/api/v1/nodes/{self.name}/status", json={"status": status}, headers=headers)
+        await merge_patch(self.kube, f"/api/v1/nodes/{self.name}/status", {"status": status})
 
     async def _sync_pods(self) -> None:
         response = await self.kube.get("/api/v1/pods")

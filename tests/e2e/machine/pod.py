@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hooks.common.http import AsyncClient, HTTPError
 from tests.e2e.controlplane import pod_status
+from tests.e2e.controlplane.cluster import merge_patch
 from tests.e2e.controlplane.kubelet import bind_pod, remove_pod
 from tests.e2e.controlplane.processes import die_with_parent
 from tests.e2e.machine import files
@@ -79,10 +80,10 @@ class Pod:
             if volume["name"].startswith("kube-api-access-"):
                 continue  # a kubeconfig replaces it
             found = await files.contents(self._machine.kube, self.item["metadata"]["namespace"], volume)
-            place = self._folder / "volumes" / volume["name"]
-            place.mkdir(parents=True, exist_ok=True)
+            target = self._folder / "volumes" / volume["name"]
+            target.mkdir(parents=True, exist_ok=True)
             if found is not None:
-                files.replace_files(place, found)
+                files.replace_files(target, found)
 
     async def _run_or_probe(self) -> None:
         """Starts the process if it does not run. Otherwise checks its readiness."""
@@ -128,7 +129,7 @@ class Pod:
         return word
 
     async def _spawn(self, spec: Process) -> asyncio.subprocess.Process:
-        own = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
+        inherited = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
         variables = {
             item["name"]: self._local_path(item["value"])
             for item in self._container.get("env") or ()
@@ -137,7 +138,7 @@ class Pod:
         with self.log.open("ab") as log:
             return await asyncio.create_subprocess_exec(
                 *spec.command,
-                env={**own, **variables, **spec.environ},
+                env={**inherited, **variables, **spec.environ},
                 cwd=TOP,
                 stdout=log,
                 stderr=log,
@@ -170,8 +171,7 @@ class Pod:
             status = pod_status.running(self.item, since, ready=ready, restarts=restarts)
         status |= {"podIP": self.address.ip, "podIPs": [{"ip": self.address.ip}]}
         if status != self._last_status:
-            headers = {"Content-Type": "application/merge-patch+json"}
-            response = await self._machine.kube.patch(f"{self._path}/status", json={"status": status}, headers=headers)
+            response = await merge_patch(self._machine.kube, f"{self._path}/status", {"status": status})
             if response.status_code == 200:
                 self._last_status = status
 

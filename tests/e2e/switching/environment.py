@@ -12,13 +12,12 @@ from typing import NamedTuple
 
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.kube.transport import MERGE_PATCH
 from tests.bench.process import running
 from tests.bench.rivals.cluster import Admin, definitions
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
 from tests.bench.rivals.watches import background_tasks
 from tests.e2e.components import real_components
-from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
 from tests.e2e.flux import controller
 from tests.e2e.flux.definitions import flux_definitions
@@ -79,8 +78,8 @@ class TakeoverEnvironment(NamedTuple):
     reservations: Reservations
 
     async def patch(self, path: str, change: Object, manager: str = "kubectl-patch") -> Object:
-        headers, params = {"Content-Type": MERGE_PATCH}, {"fieldManager": manager}
-        response = await self.kube.patch(path, json=change, headers=headers, params=params)
+        params = {"fieldManager": manager}
+        response = await merge_patch(self.kube, path, change, params=params)
         if not response.is_success:
             raise StepFailed(response.text)
         return dict(response.json())
@@ -156,19 +155,19 @@ async def _sources(admin: Admin, cluster: ControlPlane) -> AsyncIterator[FakeSou
 @asynccontextmanager
 async def takeover_environment(cluster: ControlPlane) -> AsyncIterator[TakeoverEnvironment]:
     """Starts those of Flux's controllers that the environment names."""
-    async with AsyncExitStack() as opened:
-        kube = await opened.enter_async_context(cluster.client())
+    async with AsyncExitStack() as stack:
+        kube = await stack.enter_async_context(cluster.client())
         kube.timeout = REAL_TIMEOUT
         admin = Admin(kube)
-        flux = await opened.enter_async_context(_sources(admin, cluster))
+        flux = await stack.enter_async_context(_sources(admin, cluster))
         environ = {"KUBECONFIG": str(cluster.admin), "HOME": str(cluster.folder), "TMPDIR": str(cluster.folder)}
         for side, flags in CONTROLLERS.items():
             if program := os.environ.get(side.VARIABLE):
                 await admin.apply(*(definitions(f"{side.VARIABLE}_CRDS") or flux_definitions(side.KIND)))
                 await admin.until_served(side.KIND)
                 log = cluster.folder / f"{side.KIND.lower()}.log"
-                await opened.enter_async_context(running([program, *FLAGS, *flags], log, environ=environ))
-        node = await opened.enter_async_context(kubelet(cluster))
-        await opened.enter_async_context(running_stand_ins(cluster))
-        await opened.enter_async_context(real_components(cluster, cluster.folder, processes=True))
+                await stack.enter_async_context(running([program, *FLAGS, *flags], log, environ=environ))
+        node = await stack.enter_async_context(kubelet(cluster))
+        await stack.enter_async_context(running_stand_ins(cluster))
+        await stack.enter_async_context(real_components(cluster, cluster.folder, processes=True))
         yield TakeoverEnvironment(cluster, kube, admin, flux, node, Reservations())

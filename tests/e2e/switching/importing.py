@@ -15,6 +15,8 @@ Command = list[str]
 
 
 class Imported(NamedTuple):
+    """The folder that `import` has written, and what it has printed."""
+
     folder: Path
     manifests: list[Object]
     notes: list[str]

@@ -69,7 +69,7 @@ class Scope:
             await self._env.admin.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
         await self._env.admin.apply(*self._case.provided)
 
-    async def settled(self) -> Checkpoint:
+    async def until_stable(self) -> Checkpoint:
         """Waits until nothing is starting or ending, and two snapshots in a row are equal."""
         earlier = None
 
@@ -117,15 +117,17 @@ class Scope:
                 found.append(f"the operator has sent {event['verb']} for {key}")
         return found
 
-    def differences_from_control(self, control: AfterCommit, own: AfterCommit, earlier: Snapshot) -> list[Difference]:
-        found = differences(control.objects, own.objects)
+    def differences_from_control(
+        self, control: AfterCommit, actual: AfterCommit, earlier: Snapshot
+    ) -> list[Difference]:
+        found = differences(control.objects, actual.objects)
         found += [
             Difference(key, Change.NOT_RUN, f"only the control run has run {key}")
-            for key in control.started - own.started
+            for key in control.started - actual.started
         ]
         found += [
             Difference(key, Change.ALSO_RUN, f"the control run has not run {key}")
-            for key in own.started - control.started
+            for key in actual.started - control.started
         ]
         return [
             item._replace(hook=self._hooks.get(item.key, ""), existed_earlier=item.key in earlier) for item in found

@@ -70,7 +70,7 @@ class Switch:
         await self._install()
         await self._scale_back()
         self._step = "commits of the control run"
-        outcomes, checkpoint = [], await self._scope.settled()
+        outcomes, checkpoint = [], await self._scope.until_stable()
         for commit in range(1, len(self._case.commits)):
             checkpoint, outcome = await self._apply_commit(partial(self._tool.upgrade, commit), checkpoint)
             outcomes.append(outcome)
@@ -89,7 +89,7 @@ class Switch:
     async def _switch(self, control: list[AfterCommit]) -> Result:
         await self._install()
         await self._tool.save_records()
-        before = await self._scope.settled()
+        before = await self._scope.until_stable()
         self._step = "import"
         imported = await run_import(self._tool)
         if stop := "; ".join(imported.errors) or await self._follow_steps(imported):
@@ -123,13 +123,13 @@ class Switch:
         return ""
 
     async def _compare_commits(self, control: list[AfterCommit], imported: Imported) -> Checkpoint:
-        first = checkpoint = await self._scope.settled()
+        first = checkpoint = await self._scope.until_stable()
         for commit, expected in enumerate(control, 1):
             self._step = f"commit {commit + 1}, compared with the control run"
-            checkpoint, own = await self._apply_commit(
+            checkpoint, actual = await self._apply_commit(
                 partial(self._tool.upgrade_components, commit, imported.components), checkpoint
             )
-            found = self._scope.differences_from_control(expected, own, first.objects)
+            found = self._scope.differences_from_control(expected, actual, first.objects)
             _require_none(faults_among(found, imported.notes))
         return checkpoint
 
@@ -137,7 +137,7 @@ class Switch:
         self, upgrade: Callable[[], Awaitable[None]], before: Checkpoint
     ) -> tuple[Checkpoint, AfterCommit]:
         await upgrade()
-        after = await self._scope.settled()
+        after = await self._scope.until_stable()
         return after, AfterCommit(without_identity(after.objects), set(self._scope.started_between(before, after)))
 
     async def _judge_stop(self, stop: str, imported: Imported, before: Checkpoint) -> Result:
@@ -159,7 +159,7 @@ class Switch:
         await self._require_unchanged(before, exact=True)
         try:
             await self._change(component, {"metadata": {"annotations": {CONFIRM: value[1]}}})
-            changes = self._scope.changes_between(before, await self._scope.settled())
+            changes = self._scope.changes_between(before, await self._scope.until_stable())
         except StepFailed as failure:
             live = await self._env.until(path_of(component), bool)
             if condition(live, "Ready")["reason"] == Reason.TAKEOVER_BLOCKED:
@@ -172,7 +172,7 @@ class Switch:
     async def _go_back(self, before: Checkpoint) -> None:
         """Allows only the changes that the tool makes in each of its own upgrades."""
         await self._tool.take_back()
-        after = await self._scope.settled()
+        after = await self._scope.until_stable()
         expected = set(map(self._scope.key, await self._tool.manifests_of_upgrade()))
         known, changes = before.objects | after.objects, differences(before.objects, after.objects)
         _require_none(found.text for found in changes if not belongs_to(found.key, expected, known))
@@ -223,7 +223,7 @@ class Switch:
                 await self._env.until(path, has_all_replicas)
 
     async def _require_unchanged(self, before: Checkpoint, *, exact: bool = False) -> Checkpoint:
-        after = await self._scope.settled()
+        after = await self._scope.until_stable()
         _require_none(self._scope.changes_between(before, after, exact=exact))
         return after
 

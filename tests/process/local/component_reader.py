@@ -44,8 +44,8 @@ class ComponentReader(GuideReader):
         for printed, instead in _REPLACED_COMMANDS.items():
             text = text.replace(printed, instead)
         text = _WITH_FILES.sub(_edit_source, text)
-        shown = step.output.replace("11 of 11 Ready", "12 of 12 Ready")  # `tree` counts the Component too
-        output = super().follow(step._replace(text=text, output=shown))
+        expected = step.output.replace("11 of 11 Ready", "12 of 12 Ready")  # `tree` counts the Component too
+        output = super().follow(step._replace(text=text, output=expected))
         if any(self._source.rglob("*.yaml")):
             before = self._desired_state()
             self.run("kubectl component reconcile guides")

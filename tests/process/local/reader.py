@@ -30,9 +30,9 @@ class GuideReader:
         self._foreground: Any = None
         """The process in the first terminal."""
         inherited = {name: value for name, value in os.environ.items() if name != "XDG_STATE_HOME"}
-        own = {"HOME": str(checkout), "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
+        variables = {"HOME": str(checkout), "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
         # The workers of pytest-xdist inherit a width of 80 columns, at which tables leave out their messages.
-        self._environ = {**inherited, **own, "KUBECONFIG": "/nonexistent", "COLUMNS": "120", **environ}
+        self._environ = {**inherited, **variables, "KUBECONFIG": "/nonexistent", "COLUMNS": "120", **environ}
         self._exports = ""
         self._reader = Thread(target=self._read_output, daemon=True)
 

@@ -14,11 +14,10 @@ from typing import Any
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.kube import connect
+from tests.e2e.controlplane.cluster import merge_patch
 from tests.process.local.process import LocalModeProcess
 from tests.support.system import PLURALS, System
 from tests.support.types import Object
-
-MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
 class RealTimeSystem(System):
@@ -43,7 +42,7 @@ class RealTimeSystem(System):
         for item in await self.objects():
             url = f"{self.path(item)}/{item['metadata']['name']}"
             await self.kube.delete(url)
-            await self.kube.patch(url, json={"metadata": {"finalizers": None}}, headers=MERGE)
+            await merge_patch(self.kube, url, {"metadata": {"finalizers": None}})
 
 
 class LocalSystem(RealTimeSystem):
@@ -84,9 +83,9 @@ class _Errors(io.StringIO):
 @asynccontextmanager
 async def local_system(local: LocalModeProcess) -> AsyncIterator[LocalSystem]:
     """Yields a system for a running `hooks local`. It is empty before and after."""
-    async with AsyncExitStack() as opened:
-        cloud = await opened.enter_async_context(AsyncClient(base_url=local.endpoints["cloud"], timeout=30))
-        kube = await opened.enter_async_context(connect(Path(local.endpoints["kubeconfig"]), "test"))
+    async with AsyncExitStack() as stack:
+        cloud = await stack.enter_async_context(AsyncClient(base_url=local.endpoints["cloud"], timeout=30))
+        kube = await stack.enter_async_context(connect(Path(local.endpoints["kubeconfig"]), "test"))
         system = LocalSystem(cloud, kube, _Errors(local))
         await system.begin()
         try:

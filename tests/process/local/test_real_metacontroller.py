@@ -55,11 +55,8 @@ def test_idle_objects_do_not_change(metacontroller: RealMetacontroller) -> None:
 
 
 def test_a_restart_of_metacontroller_changes_nothing(metacontroller: RealMetacontroller) -> None:
-    versions, writes, calls = (
-        metacontroller.wait_until_idle(),
-        metacontroller.cloud_writes(),
-        metacontroller.hook_calls(),
-    )
+    versions = metacontroller.wait_until_idle()
+    writes, calls = metacontroller.cloud_writes(), metacontroller.hook_calls()
     assert metacontroller.stop() == 0
     metacontroller.start()
     # A new process calls customize again for every object.

@@ -67,19 +67,19 @@ class ServeProcess:
         **environ: str,
     ) -> None:
         self.config, self.secret, self.tls = (folder / name for name in ("config", "secret", "tls"))
-        for place in (self.config, self.secret, self.tls):
-            place.mkdir(parents=True, exist_ok=True)
-        for place, texts in ((self.config, config or {}), (self.secret, API_KEY if secret is None else secret)):
+        for target in (self.config, self.secret, self.tls):
+            target.mkdir(parents=True, exist_ok=True)
+        for target, texts in ((self.config, config or {}), (self.secret, API_KEY if secret is None else secret)):
             for name, text in texts.items():
-                (place / name).write_text(text)
+                (target / name).write_text(text)
         (folder / "nowhere.kubeconfig").write_text(KUBECONFIG)
         self.log = folder / "serve.log"
         command = [python, "-m", "hooks", "serve", "--port", "0", "--metrics-port", "0", *arguments]
         command += ["--config-dir", str(self.config), "--secret-dir", str(self.secret)]
-        own = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
+        inherited = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
         with self.log.open("w") as errors:
             command += ["--kubeconfig", str(kubeconfig or folder / "nowhere.kubeconfig")]
-            self.process = subprocess.Popen(command, stderr=errors, env={**own, **environ})
+            self.process = subprocess.Popen(command, stderr=errors, env={**inherited, **environ})
 
     @property
     def lines(self) -> list[str]:

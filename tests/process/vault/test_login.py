@@ -137,8 +137,8 @@ def test_a_replaced_token_file_is_read_again(bao: OpenBao, mounts: VaultMounts, 
 
 
 def _create_token(mounts: VaultMounts) -> str:
-    made = mounts.call("POST", "auth/token/create", {"policies": [mounts.policy], "ttl": "1h"})
-    return str(made["auth"]["client_token"])
+    created = mounts.call("POST", "auth/token/create", {"policies": [mounts.policy], "ttl": "1h"})
+    return str(created["auth"]["client_token"])
 
 
 @pytest.mark.parametrize(("content", "arguments"), [(None, "cannot read {}"), ("", "{} is empty")])

@@ -142,9 +142,8 @@ async def test_cached_credentials_are_used_for_a_limited_time(private_bao: OpenB
     clock.offset = 101
     failure = await tenants.get_credential("t-100")
     assert isinstance(failure, Failure)
-    assert (
-        failure.text == f"no credentials for tenant t-100: Vault at {private_bao.url} cannot be used: Vault is sealed"
-    )
+    cause = f"Vault at {private_bao.url} cannot be used: Vault is sealed"
+    assert failure.text == f"no credentials for tenant t-100: {cause}"
     private_bao.unseal()
     clock.offset = 200
     assert await tenants.get_credential("t-100") == CREDENTIAL

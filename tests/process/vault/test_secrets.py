@@ -42,25 +42,6 @@ def test_a_deleted_secret_is_reported_and_works_again_after_undelete(mounts: Vau
     assert reader.look_up("t-100").outcome is LookupOutcome.OK
 
 
-def test_a_destroyed_version_does_not_restore_an_older_one(mounts: VaultMounts) -> None:
-    mounts.put("t-100", "id-101", "secret-101")
-    mounts.destroy("t-100", 2)
-    reader = mounts.reader()
-    lookup = reader.look_up("t-100")
-    assert (lookup.outcome, lookup.credential) == (LookupOutcome.MISSING, None)
-    assert f"{mounts.mount}/t-100" in lookup.text
-    assert "destroyed" in lookup.text
-    assert other_tenant_works(reader)
-
-
-def test_a_missing_secret_is_reported(mounts: VaultMounts) -> None:
-    reader = mounts.reader()
-    lookup = reader.look_up("t-300")
-    assert lookup.outcome is LookupOutcome.MISSING
-    assert f"there is no secret {mounts.mount}/t-300" in lookup.text
-    assert other_tenant_works(reader)
-
-
 @pytest.mark.parametrize(
     ("values", "lacking"),
     [
@@ -85,13 +66,25 @@ def test_missing_and_empty_keys_are_named(mounts: VaultMounts, values: dict[str,
     assert other_tenant_works(reader)
 
 
+@pytest.mark.parametrize(("tenant", "text"), [("t-100", "destroyed"), ("t-300", "there is no secret")])
+def test_a_destroyed_or_missing_secret_is_reported(mounts: VaultMounts, tenant: str, text: str) -> None:
+    """An older version does not replace a destroyed version."""
+    mounts.put("t-100", "id-101", "secret-101")
+    mounts.destroy("t-100", 2)
+    lookup = (reader := mounts.reader()).look_up(tenant)
+    assert (lookup.outcome, lookup.credential) == (LookupOutcome.MISSING, None)
+    assert text in lookup.text
+    assert f"{mounts.mount}/{tenant}" in lookup.text
+    assert other_tenant_works(reader)
+
+
 def test_spaces_and_newlines_around_a_value_are_removed(mounts: VaultMounts) -> None:
     mounts.put("t-100", "id-100\n", " secret-100\n")
     assert mounts.reader().look_up("t-100").credential == CREDENTIAL
 
 
 def test_a_missing_mount_is_reported(mounts: VaultMounts) -> None:
-    """Vault says that nothing is mounted only if the role has rights there. Otherwise it reports missing rights."""
+    """Vault says that nothing is mounted only if the role may read there. Otherwise it denies the request."""
     elsewhere = f"{mounts.mount}-elsewhere"
     denied = mounts.reader(kv_mount=elsewhere).look_up("t-100")
     assert denied.outcome is LookupOutcome.DENIED

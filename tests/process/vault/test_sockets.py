@@ -70,8 +70,8 @@ async def test_local_mode_uses_the_credentials_of_each_tenant_in_vault(mounts: V
             message = await until_reason(kube, "Project", "prj-300", "CredentialsUnavailable")
             assert f"there is no secret {mounts.mount}/t-300" in message
         calls: list[dict[str, Any]] = (await http.get(f"{endpoints['admin']}/calls")).json()
-        made = [call for call in calls if call["method"] == "POST" and call["path"].endswith("/vpcs")]
-        assert {(call["clientId"], call["requestBody"]["metadata"]["name"]) for call in made} == {
+        created = [call for call in calls if call["method"] == "POST" and call["path"].endswith("/vpcs")]
+        assert {(call["clientId"], call["requestBody"]["metadata"]["name"]) for call in created} == {
             ("id-100", "net-100"),
             ("id-200", "net-200"),
         }

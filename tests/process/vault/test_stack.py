@@ -150,9 +150,8 @@ async def test_rotated_credentials_are_read_once(mounts: VaultMounts) -> None:
     """The old secret stops working when the new one is written. No object shows an error."""
     async with system_of(mounts) as system:
         await register_credentials(system)
-        existing = await system.admin(
-            "POST", "resources", {"kind": "Project", "name": "prj-a"}
-        )  # both keys have access
+        # Both keys have access to this Project.
+        existing = await system.admin("POST", "resources", {"kind": "Project", "name": "prj-a"})
         owned = cloud_object("Project", "prj-a", {"tenant": "t-100"}, resource_id=existing["id"])
         await system.apply(owned, vpc_in_project("net-a", "prj-a", "t-100"))
         await system.until(system.all_active)
