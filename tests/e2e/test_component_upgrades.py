@@ -1,4 +1,4 @@
-"""Plays difficult upgrades with the real Helm and with a Component, each in a Namespace of its env.
+"""Plays difficult upgrades with the real Helm and with a Component, each in a Namespace of its own.
 
 Each case returns what a user would see. The Component must do what Helm does, or better.
 """

@@ -5,17 +5,18 @@ from __future__ import annotations
 import asyncio
 import os
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, closing, suppress
+from contextlib import asynccontextmanager, closing
 from pathlib import Path
 
 import yaml
 
-from hooks.common.http import AsyncClient, HTTPError
+from hooks.common.http import AsyncClient
 from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
+from tests.e2e.controlplane.watching import changes
 from tests.e2e.machine.images import token_of
 from tests.e2e.machine.logs import serve_logs
 from tests.e2e.machine.network import HOST, Network
-from tests.e2e.machine.pod import STEP, Address, Pod
+from tests.e2e.machine.pod import Address, Pod
 from tests.support.types import Object
 
 
@@ -50,10 +51,12 @@ class Node:
         """Runs until it is cancelled."""
         with closing(await serve_logs(self.folder)) as logs:
             await self._register(logs.sockets[0].getsockname()[1])
-            while True:
-                with suppress(HTTPError):
-                    await self._sync_pods()
-                await asyncio.sleep(STEP)
+            async for change, item in changes(self.kube, "/api/v1/pods"):
+                if change == "ADDED":
+                    self._start_pod(item["metadata"]["uid"], item)
+                elif pod := self.pods.get(item["metadata"]["uid"]):
+                    pod.item = item
+                    pod.changed.set()
 
     async def end(self) -> None:
         """Ends all processes, even if the API server does not answer."""
@@ -75,17 +78,6 @@ class Node:
             "daemonEndpoints": {"kubeletEndpoint": {"Port": port}},
         }
         await merge_patch(self.kube, f"/api/v1/nodes/{self.name}/status", {"status": status})
-
-    async def _sync_pods(self) -> None:
-        response = await self.kube.get("/api/v1/pods")
-        if response.status_code != 200:
-            return
-        for item in response.json()["items"]:
-            uid = item["metadata"]["uid"]
-            if uid in self.pods:
-                self.pods[uid].item = item
-            else:
-                self._start_pod(uid, item)
 
     def _start_pod(self, uid: str, item: Object) -> None:
         pod = self.pods[uid] = Pod(self, item, self._address())

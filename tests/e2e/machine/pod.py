@@ -25,8 +25,8 @@ from tests.support.types import Object
 if TYPE_CHECKING:
     from tests.e2e.machine.node import Node
 
-STEP = 0.3
-"""Seconds between two checks of a Pod."""
+STEP, STEP_WHEN_READY = 0.3, 2.0
+"""Seconds between two checks of a Pod. Each check reads the Pod's volumes and probes it, which costs CPU time."""
 
 
 class Address(NamedTuple):
@@ -37,7 +37,7 @@ class Address(NamedTuple):
 
 
 class Pod:
-    """The machine updates `item`. The Pod ends when it has a deletionTimestamp."""
+    """The machine updates `item`, and then sets `changed`. The Pod ends when it has a deletionTimestamp."""
 
     def __init__(self, machine: Node, item: Object, address: Address) -> None:
         self.item = item
@@ -49,6 +49,7 @@ class Pod:
         self._folder = machine.folder / meta["namespace"] / meta["name"]
         self._running: asyncio.subprocess.Process | None = None
         self._starts = 0
+        self.changed = asyncio.Event()
         self._last_status: Object = {}
 
     @property
@@ -68,7 +69,10 @@ class Pod:
                 await self._write_status(ready=False, waiting=("ContainerCreating", str(error)))
             except HTTPError:
                 pass  # the API server is down; the process keeps running, as with a kubelet
-            await asyncio.sleep(STEP)
+            is_ready = self._last_status.get("containerStatuses", [{}])[0].get("ready")
+            with suppress(TimeoutError):
+                await asyncio.wait_for(self.changed.wait(), STEP_WHEN_READY if is_ready else STEP)
+            self.changed.clear()
         await self._end()
 
     @property
@@ -146,7 +150,7 @@ class Pod:
             )
 
     async def _ready(self) -> bool:
-        """Probes at every check. The real period would only slow the tests down."""
+        """Ignores the probe's period, which would only slow the tests down."""
         probe = (self._container.get("readinessProbe") or {}).get("httpGet")
         if probe is None:
             return True
