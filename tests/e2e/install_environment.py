@@ -84,6 +84,7 @@ class AdminShell(Waiting):
     def __init__(self, cluster: ControlPlane, folder: Path) -> None:
         self.cluster = cluster
         self.folder = folder
+        folder.mkdir(exist_ok=True)
         for name in ("helm", "crds", "metacontroller", "component-operator"):  # the pages assume a checkout
             (folder / name).symlink_to(TOP / name)
         self.write("bin/aruba-hooks", f'#!/bin/sh\nexec {sys.executable} -m hooks "$@"\n')
@@ -171,7 +172,7 @@ class InstallEnvironment(AdminShell):
 @asynccontextmanager
 async def install_environment(folder: Path) -> AsyncIterator[InstallEnvironment]:
     """Starts a new cluster with a simulated node and a simulated cloud, and stops everything afterwards."""
-    for name in ("cluster", "pods", "work"):
+    for name in ("cluster", "pods"):
         (folder / name).mkdir()
     simulator = Simulator(SystemClock(), timings=FAST)
     with ControlPlane(folder / "cluster") as cluster:

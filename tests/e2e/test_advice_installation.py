@@ -24,8 +24,9 @@ from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow
 from tests.advice.scripted import Scripted, read_printed
 from tests.e2e.install_environment import InstallEnvironment, install_environment
+from tests.support.component.user import blueprint, component, config_map
 
-pytestmark = pytest.mark.real_time
+pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 ENVIRONMENT: ContextVar[InstallEnvironment] = ContextVar("environment")
 VALUES = "--set controller.replicas=1,controller.revisionHistoryLimit=7"
@@ -36,13 +37,8 @@ HELM = (
 )
 WEBHOOKS = "-n ops deployment/component-operator-hooks"
 SELECTOR = "-n ops -l app.kubernetes.io/component=hooks"
-SHOP = """kubectl apply -f - <<'END'
-{apiVersion: core.cs.sap.com/v1alpha1, kind: Blueprint, metadata: {name: shop},
-  spec: {files: {a.yaml: '{apiVersion: v1, kind: ConfigMap, metadata: {name: shop}}'}}}
----
-{apiVersion: core.cs.sap.com/v1alpha1, kind: Component, metadata: {name: shop},
-  spec: {sourceRef: {blueprint: {name: shop}}}}
-END
+SHOP = f"""kubectl apply -f - <<'END'
+{yaml.safe_dump_all([blueprint("shop", config_map("shop")), component("shop")])}END
 kubectl wait --for=condition=Ready component/shop --timeout=90s
 """
 APPLICATION = "kubectl get cm/shop crd/components.core.cs.sap.com --ignore-not-found -o jsonpath='{..metadata.uid} '"
@@ -180,7 +176,7 @@ UNSERVED_GROUP = """aruba-hooks install --operator aruba --registry registry.exa
   --client-id-file client-id --client-secret-file client-secret --set enableGroups.keys=true
 kubectl -n aruba-system set env deployment/aruba-cloud-operator-hooks ARUBA_KIND_GROUPS=none"""
 SEQUENCES = {
-    "main": [
+    "other context": [
         finding(remedies.RUN_HELM, "setting", f"{HELM},options.mode=observe\n{OTHER_CONTEXT}", OBSERVING[1],
               flags="--kubeconfig other --context prod"),
         finding(remedies.RUN_INSTALL, "edited", f"aruba-hooks install\n{EDITED[0]}", EDITED[1]),
@@ -224,21 +220,12 @@ SEQUENCES = {
 CASES = [case for sequence in SEQUENCES.values() for case in sequence]
 
 
-async def run_sequence(folder: Path, sequence: str) -> None:
-    async with install_environment(folder) as env:
+@pytest.mark.parametrize("sequence", SEQUENCES)
+async def test_following_the_advice_ends_the_problem(tmp_path: Path, sequence: str) -> None:
+    async with install_environment(tmp_path) as env:
         ENVIRONMENT.set(env)
         env.write("cloud.yaml", env.with_simulator_url("{controller: {replicas: 1}}"))
         empty = await env.sh("aruba-hooks doctor", fails=True)
         assert re.fullmatch(r"fail  the operators are not installed at .* run `aruba-hooks install`\n", empty)
         for case in SEQUENCES[sequence]:
             await follow(case, Tool.HAND)
-
-
-async def test_following_the_advice_ends_the_problem(tmp_path: Path) -> None:
-    await run_sequence(tmp_path, "main")
-
-
-@pytest.mark.parametrize("sequence", [*SEQUENCES][1:])
-@pytest.mark.sample(0)
-async def test_following_the_other_advice_ends_the_problem(tmp_path: Path, sequence: str) -> None:
-    await run_sequence(tmp_path, sequence)

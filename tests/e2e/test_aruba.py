@@ -22,12 +22,14 @@ pytestmark = pytest.mark.real_time
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
+@pytest.mark.sample(3)
 async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_system(cluster, tmp_path) as system:
         await check_result(system, name)
         assert "refused a request" not in system.log.getvalue()
 
 
+@pytest.mark.sample(0)
 async def test_a_schedule_runs_at_its_time_and_deletes_the_older_copy(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_system(cluster, tmp_path) as system:
         for wrong in (schedule(schedule="* * * * *"), schedule(keep=0), schedule("a.b"), schedule(kind="Other")):

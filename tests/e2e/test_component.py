@@ -54,6 +54,7 @@ UNUSUAL_SPECS = (
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
+@pytest.mark.sample(8)
 async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user:
         await SCENARIOS[name](user)
@@ -140,6 +141,7 @@ async def test_ordinary_edits_are_applied_or_come_with_advice(cluster: ControlPl
         await run_concurrently(user, scenarios_edits.SCENARIOS)
 
 
+@pytest.mark.sample(0)
 async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(
     cluster: ControlPlane, tmp_path: Path
 ) -> None:

@@ -111,7 +111,6 @@ class ShopRelease(AdminShell):
     """The release `shop` in a Namespace of its own."""
 
     def __init__(self, cluster: ControlPlane, folder: Path, user: AppUser, node: Kubelet) -> None:
-        folder.mkdir()
         super().__init__(cluster, folder)
         self.namespace, self.user, self.node = folder.name, user, node
         config = yaml.safe_load(cluster.admin.read_text())

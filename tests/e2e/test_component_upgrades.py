@@ -18,7 +18,7 @@ from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import CONTROLLERS, ControlPlane, temporary_control_plane
 from tests.e2e.controlplane.kubelet import kubelet
 from tests.e2e.controlplane.processes import run_helm
-from tests.fakes.kubernetes.real_kubectl import KUBECTL
+from tests.e2e.install_environment import AdminShell
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.runs import with_helm_annotations
@@ -75,10 +75,8 @@ class Release:
         result = await run_helm(self._cluster.admin, *arguments, "-n", self.namespace)
         return result.stderr if result.returncode else ""
 
-    async def run(self, line: str) -> None:
-        env = {"HOME": str(self._folder), "KUBECONFIG": str(self._cluster.admin), "PATH": str(KUBECTL.parent)}
-        process = await asyncio.create_subprocess_shell(line, env=env)
-        assert await process.wait() == 0, line
+    def shell(self) -> AdminShell:
+        return AdminShell(self._cluster, self._folder)
 
     def _next_chart(self, manifests: tuple[str, ...]) -> Object:
         self._count += 1
@@ -255,7 +253,7 @@ async def advised_replacement_with_pods(release: Release) -> None:
     before, old = await _bind_claims(release, 2), await release.get("StatefulSet", "db")
     message = await release.deploy(changed_database(large, {"tier": "data"}))
     assert "changed: spec.selector, the size of data in spec.volumeClaimTemplates;" in message
-    await release.run(message.split("`")[-2])
+    await release.shell().sh(message.split("`")[-2])
     assert await _claims_of_successor(release, old["metadata"]["uid"]) == before
     assert size_of(await release.get(PVC, "data-db-1")) == "2Gi"
 

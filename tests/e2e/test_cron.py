@@ -13,7 +13,7 @@ from hooks.aruba.schedules.times import parse_timetable
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.metacontroller import until_found
 from tests.e2e.oracles import ask_oracle
-from tests.e2e.test_whole_status import GROUP, install_crd_copy
+from tests.e2e.test_crds import GROUP, install_crd_copy
 from tests.support.pages import TOP
 from tests.support.schedules import schedule
 

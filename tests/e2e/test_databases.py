@@ -14,7 +14,7 @@ from tests.manifests.chart.charted import BASE
 from tests.support.pages import steps
 from tests.support.releases import extract_release
 
-pytestmark = pytest.mark.real_time
+pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 PAGE = "docs/cloud/database.md"
 MORE_KINDS = "Enable more kinds"
@@ -37,7 +37,6 @@ async def is_password_in_sync(env: InstallEnvironment) -> bool:
     return in_cloud == in_secrets[0] == in_secrets[1]
 
 
-@pytest.mark.sample(0)
 async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(tmp_path: Path) -> None:
     """The old chart has only `kindGroups`, so the values that Helm reuses lack `enableGroups`."""
     folder = "helm/aruba-cloud-operator"
@@ -60,7 +59,6 @@ async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(t
             assert (await env.sh(get_groups)).strip() == groups, change
 
 
-@pytest.mark.sample(0)
 async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> None:
     """In the CI, test_shop.py covers databases and the limits of the access to Secrets."""
     async with install_environment(tmp_path) as env:
@@ -93,7 +91,6 @@ VPN = ["1. Create the pre-shared key", "2. Create the tunnel"]
 WITH_BOTH_FIELDS = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metadata: {name: /&new-/' office.yaml"
 
 
-@pytest.mark.sample(0)
 async def test_the_guides_connect_two_vpcs_and_an_office(tmp_path: Path) -> None:
     enable, binding = (step.text for step in steps(GUIDE) if step.section == MORE_KINDS)
     async with install_environment(tmp_path) as env:

@@ -150,6 +150,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         await env.sh(f"kubectl get secret db {operator} && kubectl get backupschedules,dbaases {operator}")
 
 
+@pytest.mark.sample(0)
 async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
     """Helm has installed them with other names, another Secret for the key, and a Metacontroller of its own."""
     old = extract_release("dc96a66", tmp_path / "old", "helm") / "helm"

@@ -23,13 +23,12 @@ from tests.e2e.install_environment import InstallEnvironment, install_environmen
 from tests.e2e.pages import skip_command, walk
 from tests.support.pages import steps
 
-pytestmark = pytest.mark.real_time
+pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 PAGE = "docs/operate/install-without-helm.md"
 STEPS = ["1. Install Metacontroller", "2. Install the Aruba operator", "Check the result"]
 
 
-@pytest.mark.sample(0)
 async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
         await _install(env)

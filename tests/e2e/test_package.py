@@ -17,7 +17,7 @@ from tests.supply.test_image_runs import build_wheel, install
 from tests.support.pages import TOP
 from tests.support.waiting import REAL_TIMEOUT
 
-pytestmark = pytest.mark.real_time
+pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 FAILS_ON_IMPORT = "raise SystemExit('a file of the user was imported')"
 INSTALL_OPERATORS = """
@@ -48,7 +48,6 @@ def sh(script: str, folder: Path, environ: dict[str, str] | None = None) -> str:
     return result.stdout
 
 
-@pytest.mark.sample(0)
 def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path) -> None:
     """The repository has only the files of the sdist, so that must be complete too."""
     sh(f"{sys.executable} -m hatchling build --target sdist --directory {tmp_path}", TOP)
@@ -81,7 +80,6 @@ def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path)
         assert again.namelist() == first.namelist(), "the written files must be enough to build the image"
 
 
-@pytest.mark.sample(0)
 async def test_both_operators_are_installed_from_the_wheel(tmp_path: Path) -> None:
     python = install(tmp_path / "venv", build_wheel(tmp_path))
     async with install_environment(tmp_path) as env:

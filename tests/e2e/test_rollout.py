@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import json
 import math
 from collections import Counter
 from pathlib import Path
@@ -13,23 +12,16 @@ import pytest
 from hooks.common.http import AsyncClient, HTTPError
 from tests.e2e.helm_installation import install_with_helm, read_hook_token
 from tests.e2e.install_environment import InstallEnvironment, install_environment
+from tests.process.serve.process import CALL
 from tests.support.manifests import cloud_object
 
-pytestmark = pytest.mark.real_time
+pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 HOOK = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/customize"
 CALLERS = 12
 PROJECTS = 24
 IDLE = 1.0
 """Seconds for which a stopping replica answers on open connections."""
-BODY = {
-    "parent": {
-        "apiVersion": "arubacloud.com/v1alpha1",
-        "kind": "VPC",
-        "metadata": {"name": "net", "namespace": "default", "uid": "u-1", "resourceVersion": "1"},
-        "spec": {"projectReference": {"name": "shop", "namespace": "default"}},
-    }
-}
 
 
 class LoadGenerator:
@@ -70,7 +62,7 @@ class LoadGenerator:
 
     async def _call(self, client: AsyncClient) -> str:
         try:
-            response = await client.post(HOOK, content=json.dumps(BODY))
+            response = await client.post(HOOK, content=CALL)
         except HTTPError as lost:
             return repr(lost)
         return f"{response.status_code}"

@@ -12,7 +12,7 @@ from tests.e2e.helm_installation import create_objects_and_wait, install_with_he
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import walk
 
-pytestmark = pytest.mark.real_time
+pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
 SERVICE = "aruba-cloud-operator-hooks.aruba-system.svc"
 

@@ -87,6 +87,7 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("commit", RELEASES)
+@pytest.mark.sample(1)
 async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
     """Its chart and its webhooks create a stack. The upgrade changes nothing, and one command deletes the stack."""
     old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")

@@ -154,7 +154,7 @@ class _Deleted(Exception):
 async def kubelet(cluster: ControlPlane) -> AsyncIterator[Kubelet]:
     """Adds a Node to the cluster, which takes every Pod. Afterwards, the Node is gone with the Pods that still ran."""
     async with cluster.client() as kube:
-        await _register(kube)
+        await register_node(kube, NODE)
         node = Kubelet(kube)
         task = asyncio.ensure_future(node.run())
         try:
@@ -170,12 +170,12 @@ async def kubelet(cluster: ControlPlane) -> AsyncIterator[Kubelet]:
                 raise fault
 
 
-async def _register(kube: AsyncClient) -> None:
+async def register_node(kube: AsyncClient, name: str, **status: object) -> None:
     """The API server taints a new Node as not ready, which would keep the Pods of DaemonSets away."""
-    status = {"conditions": [{"type": "Ready", "status": "True"}]}
-    node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": NODE, "labels": LABELS}, "status": status}
+    status |= {"conditions": [{"type": "Ready", "status": "True"}]}
+    node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": LABELS}, "status": status}
     (await kube.post("/api/v1/nodes", json=node)).raise_for_status()
-    (await merge_patch(kube, f"/api/v1/nodes/{NODE}", {"spec": {"taints": None}})).raise_for_status()
+    (await merge_patch(kube, f"/api/v1/nodes/{name}", {"spec": {"taints": None}})).raise_for_status()
 
 
 async def bind_pod(kube: AsyncClient, pod: Object, node: str) -> bool:

@@ -11,7 +11,8 @@ from pathlib import Path
 import yaml
 
 from hooks.common.http import AsyncClient
-from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
+from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.controlplane.kubelet import register_node
 from tests.e2e.controlplane.watching import changes
 from tests.e2e.machine.images import token_of
 from tests.e2e.machine.logs import serve_logs
@@ -50,7 +51,9 @@ class Node:
     async def run(self) -> None:
         """Runs until it is cancelled."""
         with closing(await serve_logs(self.folder)) as logs:
-            await self._register(logs.sockets[0].getsockname()[1])
+            endpoints = {"kubeletEndpoint": {"Port": logs.sockets[0].getsockname()[1]}}
+            addresses = [{"type": "Hostname", "address": self.name}]
+            await register_node(self.kube, self.name, addresses=addresses, daemonEndpoints=endpoints)
             async for change, item in changes(self.kube, "/api/v1/pods"):
                 if change == "ADDED":
                     self._start_pod(item["metadata"]["uid"], item)
@@ -68,16 +71,6 @@ class Node:
     def logs(self, name: str) -> str:
         """Returns the output of all Pods whose name starts like this."""
         return "".join(file.read_text() for file in sorted(self.folder.glob(f"*/{name}*/log")))
-
-    async def _register(self, port: int) -> None:
-        manifest = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}}
-        await self.kube.post("/api/v1/nodes", json=manifest)
-        status = {
-            "conditions": [{"type": "Ready", "status": "True", "reason": "Test"}],
-            "addresses": [{"type": "Hostname", "address": self.name}],
-            "daemonEndpoints": {"kubeletEndpoint": {"Port": port}},
-        }
-        await merge_patch(self.kube, f"/api/v1/nodes/{self.name}/status", {"status": status})
 
     def _start_pod(self, uid: str, item: Object) -> None:
         pod = self.pods[uid] = Pod(self, item, self._address())

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.real_time
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
+@pytest.mark.sample(2)
 async def test_the_scenario_passes(name: str, local: LocalModeProcess) -> None:
     """One process runs all scenarios, so each must leave it empty."""
     async with local_system(local) as system:

@@ -95,3 +95,18 @@ def test_large_and_deeply_nested_bodies_are_rejected(start_serve):
         assert response.status == status, response
         assert set(response.json) == {"error", "hint"}
     assert serve.request("/healthz").status == 200
+
+
+def test_the_component_operator_has_its_own_settings_and_needs_no_api_key(start_serve):
+    path = "/v2/components/sync"
+    serve = start_serve(
+        "--operator", "component", config={"in-flight": "0"}, secret={}, COMPONENT_HOOK_TOKEN=FIRST_TOKEN
+    )
+    serve.until(lambda: any(line.startswith("in-flight: '0' (file in-flight)") for line in serve.lines))
+    (serve.config / "in-flight").write_text("10")
+    serve.wait_until_serving()
+    assert serve.readiness().status == 200
+    assert [serve.request(path, token=token).status for token in ("", SECOND_TOKEN)] == [401, 401]
+    assert serve.request(path, token=FIRST_TOKEN).status == 400, "the call is about another kind"
+    assert serve.request("/v2/vpcs/sync", token=FIRST_TOKEN).status == 404
+    assert "component_hook_duration_seconds_count" in serve.request("/metrics", METRICS_SERVER).body

@@ -13,15 +13,10 @@ import pytest
 import trustme
 
 from tests.process.local.real_metacontroller import NEEDS_METACONTROLLER, real_metacontroller
+from tests.process.local.test_local_command import PROJECT
 from tests.process.serve.certificates import write_certificate
 
 TOKEN = "token-of-metacontroller-1"
-PROJECT = """
-apiVersion: arubacloud.com/v1alpha1
-kind: Project
-metadata: {name: shop-prod, namespace: default}
-spec: {tenant: ARU-000001}
-"""
 
 pytestmark = [pytest.mark.real_time, NEEDS_METACONTROLLER]
 
@@ -61,8 +56,8 @@ def test_metacontroller_needs_a_token_and_a_certificate(tmp_path, start_serve) -
         kubectl("apply", "-f", "-", text=PROJECT)
         # Without a client certificate, the connection is closed.
         serve.until(lambda: "SyncError" in kubectl("get", "events", "-A"))
-        assert "phase:" not in kubectl("get", "project", "shop-prod", "-o", "yaml")
+        assert "phase:" not in kubectl("get", "project", "shop", "-o", "yaml")
         kubectl("replace", "-f", "-", text=controllers(*flags, "--client-secret", "aruba-system/hook-client"))
-        kubectl("wait", "--for=condition=Ready", "project/shop-prod", "--timeout=90s")
-        kubectl("delete", "project", "shop-prod", "--timeout=90s")
+        kubectl("wait", "--for=condition=Ready", "project/shop", "--timeout=90s")
+        kubectl("delete", "project", "shop", "--timeout=90s")
     assert not [line for line in serve.lines if TOKEN in line]
