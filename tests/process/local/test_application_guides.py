@@ -35,7 +35,6 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     reader.run("! kubectl get components --request-timeout=5s 2>/dev/null")
 
 
-@pytest.mark.sweep
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     reader.walk(TUTORIAL, "1.", "2.")
     reader.walk("docs/apps/preview.md")
@@ -44,7 +43,6 @@ def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     assert reader.run(GET_IMAGE) == "nginx:1.29"
 
 
-@pytest.mark.sweep
 def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None:
     reader.walk(TUTORIAL, "1.")
     reader.run(PULL)
@@ -55,7 +53,6 @@ def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
-@pytest.mark.sweep
 def test_the_guide_about_secrets_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     """The real sops encrypts. A function replaces age-keygen, which is not installed."""
     key = pyrage.x25519.Identity.generate()
@@ -66,7 +63,6 @@ def test_the_guide_about_secrets_can_be_followed(reader: GuideReader, checkout: 
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
-@pytest.mark.sweep
 def test_the_guide_about_other_operators_can_be_followed(reader: GuideReader) -> None:
     cloudnative_pg.follow_guide(reader)
 
@@ -80,7 +76,7 @@ def test_the_guide_to_the_environment_can_be_followed(reader: GuideReader) -> No
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
-@pytest.mark.sweep
+@pytest.mark.sample(0)
 def test_the_guide_to_the_platform_can_be_followed(reader: GuideReader) -> None:
     assert " Active " in reader.walk("docs/together/platform.md")
     assert reader.run("kubectl get aruba,components,blueprints") == ""

@@ -75,13 +75,13 @@ def test_the_tutorial_works_with_all_plausible_quirks(reader: GuideReader) -> No
     assert reader.resource_ids() == set()
 
 
+@pytest.mark.sample(0)
 def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader) -> None:
     reader.walk("docs/reference/manifests.md", "Samples")
     warned = reader.run(f"! kubectl apply --dry-run=server --warnings-as-errors -f - 2>&1 <<<'{SHORT_NAME}'")
     assert "Warning: Project db: the name 'db' is invalid in the cloud" in warned
 
 
-@pytest.mark.sweep
 @for_both_readers()
 def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
@@ -94,13 +94,13 @@ def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, 
     assert set(reader.run(GET_RESOURCE_IDS).split()) == reader.resource_ids() == before
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     "guides",
     [("firewall", "user-data", "schedule", "volume-backups", "peering"), ("database", "kubernetes", "vpn")],
     ids=lambda guides: guides[0],
 )
 @for_both_readers()
+@pytest.mark.sample(1)
 def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, guides: tuple[str, ...]) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     before = reader.resource_ids()
@@ -109,7 +109,6 @@ def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, gui
         assert reader.resource_ids() == before, guide
 
 
-@pytest.mark.sweep
 @for_both_readers(sampled=1)
 def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")

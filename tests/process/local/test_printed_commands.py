@@ -50,6 +50,7 @@ def test_the_printed_commands_lead_to_a_running_server(laptop, checkout):
 
 
 @pytest.mark.parametrize("operator", ["component", "both"])
+@pytest.mark.sample(1)
 def test_the_printed_commands_work_with_components(laptop, operator):
     *steps, delete = start_and_read_commands(laptop, f"make local OPERATOR={operator}")
     assert "Edited" not in laptop.run("\n".join([*steps, "aruba-hooks tree"]))
