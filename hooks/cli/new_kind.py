@@ -74,14 +74,14 @@ TEST_DATA_TEMPLATE = Template("""from tests.kinds.data import (
     SECOND,
     TAGS,
     UNKNOWN_REGION,
-    Fixed,
+    ImmutableValues,
     KindData,
 )
 
 DATA = KindData(
     plural="$plural",
     spec={**IN_PROJECT, "tags": ["web-shop"], "size": 2},
-    fixed={"region": UNKNOWN_REGION, "projectReference": Fixed(OTHER_TENANT, SECOND)},
+    fixed={"region": UNKNOWN_REGION, "projectReference": ImmutableValues(OTHER_TENANT, SECOND)},
     edits={"size": (3, 4), "tags": TAGS},
     spelled=LOWER_CASE_REGION,
     drift=(CONSOLE_TAGS, "PUT"),
