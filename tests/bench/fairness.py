@@ -42,7 +42,7 @@ async def fairness() -> list[Figure]:
     ]
 
 
-async def busy_neighbour(size: int, real: bool = False) -> list[Figure]:
+async def noisy_neighbour(size: int, real: bool = False) -> list[Figure]:
     """In real time, where the failing addresses also take CPU and fill Metacontroller's queue."""
     async with (
         bench_environment(real) as env,
@@ -61,9 +61,8 @@ async def busy_neighbour(size: int, real: bool = False) -> list[Figure]:
         (await kube.post("/api/v1/namespaces", json=namespace)).raise_for_status()
 
         async def create(number: int) -> None:
-            (
-                await kube.post(path, json=address(f"crowd-{number}", NOISY_NAMESPACE, "broken"), timeout=None)
-            ).raise_for_status()
+            item = address(f"failing-{number}", NOISY_NAMESPACE, "broken")
+            (await kube.post(path, json=item, timeout=None)).raise_for_status()
 
         await for_each(range(size), create)
         behind = await _time_to_active(env, "behind", after=0)

@@ -9,7 +9,7 @@ from tests.bench import large_cluster
 from tests.bench.commands import commands
 from tests.bench.components import many_components
 from tests.bench.deletion import delete_all, delete_project
-from tests.bench.fairness import FAILING, busy_neighbour, fairness
+from tests.bench.fairness import FAILING, fairness, noisy_neighbour
 from tests.bench.figures import Figure
 from tests.bench.groups import groups
 from tests.bench.hostile import hostile
@@ -49,7 +49,7 @@ SCENARIOS = {
     "delete_all": Scenario(delete_all, (2_000,), either_plane=True, default=False),
     "delete_project": Scenario(delete_project, (5_000,), either_plane=True, default=False),
     "fairness": Scenario(fairness, virtual_time=True),
-    "crowd": Scenario(busy_neighbour, (FAILING,), either_plane=True, default=False),
+    "crowd": Scenario(noisy_neighbour, (FAILING,), either_plane=True, default=False),
     "hostile": Scenario(hostile),
     "components": Scenario(many_components, (500,)),
     "neighbours": Scenario(neighbours),

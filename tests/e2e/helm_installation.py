@@ -30,6 +30,7 @@ kind: ElasticIP
 metadata: {name: shop, namespace: default}
 spec: {tenant: ARU-000001, region: ITBG-Bergamo, projectReference: {name: shop, namespace: default}}
 """
+"""A Project with two cloud resources in it."""
 TREE_KINDS = "projects,vpcs,elasticips"
 
 

@@ -22,10 +22,11 @@ async def walk(
     instead: Replacements = MappingProxyType({}),
     edit: Callable[[str, str], str] = lambda _name, text: text,
 ) -> str:
-    """Runs everything in these sections and returns the output. `edit` can change each file.
+    """Runs everything in these sections of a page, and returns the output.
 
-    Fails if a section has no commands, if a command does not print what the page shows, or if a command in `instead`
-    is no longer on the page.
+    `instead` has replacements for commands, and `edit` gets the name and text of each file and returns the text to
+    write. Fails if a section has no commands, if a command does not print what the page shows, or if a command in
+    `instead` is no longer on the page.
     """
     printed, replaced = [], set()
     for section in sections:

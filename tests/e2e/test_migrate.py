@@ -30,10 +30,8 @@ pytestmark = pytest.mark.real_time
 PAGE = "docs/cloud/from-go-operator.md"
 WAITING: Key = ("ElasticIP", "waiting")
 GO_RELEASE = f"arubacloud-operator {CHART} --namespace aruba-system"
-INSTALL, UPGRADE = (
-    f"helm install {GO_RELEASE} --create-namespace --values its-values.yaml",
-    f"helm upgrade {GO_RELEASE}",
-)
+INSTALL_GO = f"helm install {GO_RELEASE} --create-namespace --values its-values.yaml"
+UPGRADE_GO = f"helm upgrade {GO_RELEASE}"
 INSTALL_OURS = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system --values values.yaml"
 WAIT_FOR_DEPLOYMENTS = "kubectl -n aruba-system wait --for=condition=Available deployment --all --timeout=60s"
 
@@ -46,13 +44,8 @@ async def migrate_to_observe_mode(baseline: Baseline, section: str) -> str:
     assert "the Go operator is running" in report
     await walk(env, PAGE, [section])
     third = ["3. Install this operator in observe mode"]
-    await walk(
-        env,
-        PAGE,
-        third,
-        {"oci://": partial(replace_metacontroller_chart, env)},
-        lambda _name, text: env.with_simulator_url(text),
-    )
+    instead = {"oci://": partial(replace_metacontroller_chart, env)}
+    await walk(env, PAGE, third, instead, lambda _name, text: env.with_simulator_url(text))
     await env.until(lambda: _are_all_observed(baseline))
     return await walk(env, PAGE, ["4. Check the result"])
 
@@ -60,9 +53,11 @@ async def migrate_to_observe_mode(baseline: Baseline, section: str) -> str:
 async def _are_all_claimed(env: InstallEnvironment) -> bool:
     """Checks that each object has Metacontroller's finalizer and the label of its owner."""
     found = [item["metadata"] for item in await objects(env)]
-    kept = [any(name.startswith("metacontroller.io/") for name in meta.get("finalizers", ())) for meta in found]
+    have_finalizer = [
+        any(name.startswith("metacontroller.io/") for name in meta.get("finalizers", ())) for meta in found
+    ]
     owned = [meta for meta in found if any("/owner-" in name for name in meta.get("labels", {}))]
-    return all(kept) and len(owned) == len(found) - 1
+    return all(have_finalizer) and len(owned) == len(found) - 1
 
 
 async def _are_all_observed(baseline: Baseline) -> bool:
@@ -150,16 +145,16 @@ async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_p
     async with install_environment(tmp_path) as env:
         chart(env.folder)
         write_go_values(env)
-        await env.sh(f"{INSTALL} && {WAIT_FOR_DEPLOYMENTS}")
+        await env.sh(f"{INSTALL_GO} && {WAIT_FOR_DEPLOYMENTS}")
         baseline = await create_baseline(env)
         check_report(await migrate_to_observe_mode(baseline, "2. Stop the Go operator"))
-        kept = await env.sh("helm get manifest arubacloud-operator --namespace aruba-system")
-        assert "replicas: 0" in kept
-        assert "CustomResourceDefinition" not in kept
+        have_finalizer = await env.sh("helm get manifest arubacloud-operator --namespace aruba-system")
+        assert "replicas: 0" in have_finalizer
+        assert "CustomResourceDefinition" not in have_finalizer
         await check_observe_mode(baseline)
         await leave_observe_mode(baseline)
         await undo_migration(baseline, "Undo: restart the Go operator")
-        await env.sh(f"{UPGRADE} --reuse-values --set controller.replicas=0 && {INSTALL_OURS}")
+        await env.sh(f"{UPGRADE_GO} --reuse-values --set controller.replicas=0 && {INSTALL_OURS}")
         await env.until(lambda: _are_all_claimed(env))
         await walk(env, PAGE, ["6. Remove the Go operator"])
         await baseline.assert_unchanged(gone=True)
@@ -201,7 +196,7 @@ async def check_separate_crd_release(env: InstallEnvironment) -> None:
 
 async def check_uninstall_without_the_guide(env: InstallEnvironment) -> None:
     """Without the steps, uninstalling the Go operator deletes the CRDs and all objects, despite the annotation."""
-    await env.sh(f"{INSTALL} --take-ownership")
+    await env.sh(f"{INSTALL_GO} --take-ownership")
     await create_objects(env, sample_objects()[:1], {("Project", "shop"): "any"})
     await objects(env)  # wait until every kind is served again, since deleting a CRD takes long otherwise
     await env.sh(f"kubectl annotate crd {' '.join(KINDS)} helm.sh/resource-policy=keep --overwrite")
