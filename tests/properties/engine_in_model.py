@@ -147,31 +147,26 @@ def _parent(obj: Version) -> Parent:
     if obj.deleting:
         meta["deletionTimestamp"] = "2026-07-01T08:00:00Z"
     annotations: dict[str, str | None] = {}
-    metadata = ObjectMeta.model_validate(meta)
+    parsed = ObjectMeta.model_validate(meta)
     if obj.mark is not None:
         path = RULES_PATH if obj.spec else VPC.collection.at({"project": "project-1"})
-        attempt = (
-            mark_attempt(metadata, at_tick(obj.mark), ResourceLocation("", path, "account"))
-            if obj.mark != INTENT
-            else mark_intent(metadata, "")
-        )
+        location = ResourceLocation("", path, "account")
+        attempt = mark_intent(parsed, "") if obj.mark == INTENT else mark_attempt(parsed, at_tick(obj.mark), location)
         refused_at = at_tick(obj.mark) - timedelta(milliseconds=1)  # `mark_refused` rounds up to the next millisecond
-        annotations |= attempt | (mark_refused(metadata, refused_at) if obj.refused else {})
+        annotations |= attempt | (mark_refused(parsed, refused_at) if obj.refused else {})
     if obj.created_id is not None:
-        annotations |= mark_created(metadata, str(obj.created_id))
+        annotations |= mark_created(parsed, str(obj.created_id))
     if obj.to_delete or obj.deleted:
         annotations[REPLACED] = " ".join(
             [*map(str, obj.deleted), *(f"{RULES_PATH}/{item}" for item in obj.to_delete), UID]
         )
     if obj.requested is not None:
         annotations[REQUESTED] = f"{_requested(obj.requested)} {UID}"
-    meta["annotations"] = annotations
-    meta["labels"] = {}
     return Parent.model_validate(
         {
             "apiVersion": "arubacloud.com/v1alpha1",
             "kind": str(RULE if obj.spec else VPC),
-            "metadata": meta,
+            "metadata": meta | {"annotations": annotations, "labels": {}},
             "spec": _rule_spec(obj.spec) if obj.spec else IN_PROJECT,
             "status": _status(obj),
         }

@@ -38,7 +38,7 @@ SPECS = {"DBaaSDatabase": {"name": "shop"}, "DBaaSUser": {"username": "shop", **
 AT_REQUEST = ("kill", "person creates", "person replaces")
 DISTURBANCES = {
     "GET": AT_REQUEST,
-    "POST": (*AT_REQUEST[:2], "fails unclearly", "response lost"),
+    "POST": (*AT_REQUEST[:2], "fails without effect", "response lost"),
     "PUT": ("kill",),
     "DELETE": ("kill", "response lost"),
     "PATCH": ("kill",),
@@ -116,7 +116,7 @@ class SimulatedRun(CloudWithoutLimits):
             self.violations.append("a resource is left behind")
 
     async def _settle(self) -> None:
-        """The youngest object goes first. A round that changes nothing is followed by one after the create window."""
+        """Runs passes, the youngest object first. After a round without changes, it skips the create window."""
         quiet = 0
         while quiet < 2 and self.time < START + timedelta(hours=3):
             before = [self.kube.get(key) for key in self.keys]
@@ -130,9 +130,8 @@ class SimulatedRun(CloudWithoutLimits):
         if (item := self.kube.get(key)) is None:
             return
         parent, self.actor = Parent.model_validate(item), key[2]
-        call = SyncCall(
-            parent=parent, related=self.kube.watch_related(key, parent), finalizing=key in self.kube.deleted
-        )
+        related = self.kube.watch_related(key, parent)
+        call = SyncCall(parent=parent, related=related, finalizing=key in self.kube.deleted)
         reply = await reconcile(self.kind, CATALOG, call, Ports(self, self.kube, self), SETTINGS, Deadline(1e12))
         if isinstance(reply, FinalizeReply) and reply.finalized:
             self.kube.remove(key)
@@ -152,9 +151,8 @@ class SimulatedRun(CloudWithoutLimits):
         path = strip_id_suffix(path) or self._path(self.scenario.services[0])
         in_window = bool(self.request_time and self.time < self.request_time + SETTINGS.create_window)
         live = self._live(path)
-        is_unrecorded = in_window and all(
-            self._status(key).get("resourceID") != (live and live.id) for key in self.keys
-        )
+        recorded = [self._status(key).get("resourceID") for key in self.keys]
+        is_unrecorded = in_window and (live and live.id) not in recorded
         replaces = disturbance == "person replaces"
         if disturbance.startswith(PERSON) and (path in self.resources) == replaces and not (replaces and is_unrecorded):
             self.time += timedelta(seconds=1)  # the API shows whole seconds at worst
@@ -195,7 +193,7 @@ class SimulatedRun(CloudWithoutLimits):
         path = "/".join(strip_id_suffix(call.path).split("/")[:8])
         disturbance, row = self.reach_point(call.method, path), self.resources.get(path)
         unknown = Failure(Cause.TECHNICAL, "no response")
-        if disturbance == "fails unclearly":
+        if disturbance == "fails without effect":
             return unknown
         if call.method == "POST" and row is None:
             self.resources[path] = Resource(self.time, self.actor)

@@ -174,10 +174,10 @@ class Chaos:
         self._replicas.add()
 
     async def _cloud_outage(self) -> None:
-        await self._outage(CLOUD, self._system.simulator.app, 12.0)
+        await self._outage(CLOUD, self._system.simulator.app, max_seconds=12.0)
 
     async def _kube_outage(self) -> None:
-        await self._outage(KUBE, self._system.kubernetes.app, 4.0)
+        await self._outage(KUBE, self._system.kubernetes.app, max_seconds=4.0)
 
     async def _outage(self, host: str, app: Any, max_seconds: float) -> None:
         seconds = self._rng.uniform(0.5, max_seconds)

@@ -33,6 +33,7 @@ _SEEDS_BY_GUARD = {
     "check_scheduled_copy": (1142, NEEDED_COPY),
     "check_copies_in_kept_project": (1990, NEEDED_COPY),
 }
+"""For each rule in `deletion_guards.GUARDS`: a seed that fails without the rule, and its finding."""
 FAULTS = {
     name: PlantedFault(
         "aruba.engine.decide.deletion_guards:GUARDS",

@@ -61,23 +61,18 @@ INITIAL_OBJECTS = tuple(name for name in SPECS if not name.endswith("-b"))
 TAGS: tuple[Any, ...] = (["blue"], ["blue", "green"], [], None, ["no"])
 """Values for `spec.tags`. The last is too short for a tag."""
 EDITS: dict[str, dict[str, tuple[Any, ...]]] = {
-    "Project": {"tags": TAGS, "description": ("one", "two", None)},
-    "VPC": {"tags": TAGS},
-    "Subnet": {"tags": TAGS, "dhcp": ({"enabled": True}, {"enabled": False})},
-    "SecurityGroup": {"tags": TAGS},
-    "SecurityRule": {"tags": TAGS},
-    "KeyPair": {"tags": TAGS},
-    "ElasticIP": {"tags": TAGS, "billingPeriod": ("Hour", "Month")},
-    "BlockStorage": {"tags": TAGS, "sizeGB": (20, 30, 40), "billingPeriod": ("Hour", "Month")},
+    "Project": {"description": ("one", "two", None)},
+    "Subnet": {"dhcp": ({"enabled": True}, {"enabled": False})},
+    "ElasticIP": {"billingPeriod": ("Hour", "Month")},
+    "BlockStorage": {"sizeGB": (20, 30, 40), "billingPeriod": ("Hour", "Month")},
     "CloudServer": {
-        "tags": TAGS,
         "dataVolumeReferences": ([ref("data-a")], [ref("data-a"), ref("data-b")], [ref("data-b")], None),
         "elasticIPReference": (ref("eip-a"), None),
         "subnetReferences": ([ref("sub-a")], [ref("sub-a"), ref("sub-b")], [ref("sub-a"), ref("sub-a")]),
         "securityGroupReferences": ([ref("grp-a")], [ref("grp-a"), ref("grp-b")], [ref("grp-b")]),
     },
 }
-"""Fields that a user can edit, by kind, with valid and invalid values. Immutable fields are not included."""
+"""Mutable fields besides the tags, by kind, with valid and invalid values."""
 ANNOTATIONS: dict[str, tuple[str | None, ...]] = {
     "drift-policy": ("report", "correct", "perhaps", None),
     "on-external-delete": ("recreate", "report", None),

@@ -121,7 +121,7 @@ class LifecycleMachine(RuleBasedStateMachine):
 
     @rule(name=NAMES, data=st.data())
     def edit(self, name: str, data: st.DataObject) -> None:
-        fields = choices.EDITS[SPECS[name][0]]
+        fields = {"tags": choices.TAGS} | choices.EDITS.get(SPECS[name][0], {})
         field = data.draw(st.sampled_from(sorted(fields)))
         self._patch(name, {"spec": {field: data.draw(st.sampled_from(fields[field]))}})
 

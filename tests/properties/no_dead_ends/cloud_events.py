@@ -53,7 +53,7 @@ def move_to_other_project(state: State) -> bool:
 
 
 def change_region(state: State) -> bool:
-    """Changes a value that no call can change."""
+    """The region is a value that no call of the operator can change."""
     return _set_field(state, "region", "ITBG-Other", lambda row: row["kind"] in ("VPC", "BlockStorage", "CloudServer"))
 
 

@@ -70,14 +70,6 @@ REFERENCED_OBJECTS: dict[str, tuple[str, Object]] = {
     "eip-a": ("ElasticIP", _COMMON_SPEC | {"billingPeriod": "Hour"}),
 }
 """The objects that subjects refer to, by name."""
-INITIAL_REFERENCES = {
-    "Project": (),
-    "VPC": ("prj-a",),
-    "Subnet": ("prj-a", "net-a"),
-    "BlockStorage": ("prj-a",),
-    "CloudServer": ("prj-a", "net-a", "sub-a", "grp-a", "key-a", "boot-a", "data-a", "eip-a"),
-}
-"""The objects that exist from the start, for each kind of subject."""
 
 
 @dataclass
@@ -166,7 +158,7 @@ class State:
 def new_state(kind: str) -> State:
     """Returns a newly applied object. Everything that it refers to is Active."""
     state = State(kind, None)
-    for name in INITIAL_REFERENCES[kind]:
+    for name in (name for name in REFERENCED_OBJECTS if repr(name) in repr(SPECS[kind])):
         state.others[name] = referenced_object(state, name)
     metadata = {"name": "unit-a", "namespace": NAMESPACE, "uid": UID, "generation": 1, "resourceVersion": "1"}
     state.subject = {

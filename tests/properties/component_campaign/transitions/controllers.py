@@ -1,4 +1,4 @@
-"""Plays the controllers that create PVCs, which local mode lacks: that of StatefulSets, and a database operator."""
+"""Stands in for the controllers that create PVCs: the StatefulSet controller, and a database operator."""
 
 from __future__ import annotations
 

@@ -63,11 +63,8 @@ async def scale_up(harness: TransitionHarness, name: str) -> None:
     """Adds replicas as an autoscaler does. Local mode has no subresource `scale`."""
     harness.log(f"{name} is scaled to 4 replicas by hand")
     harness.observer.amend(scaled=harness.observer.request.scaled - {name})
-    response = await harness.cluster.client.patch(
-        f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets/{name}?fieldManager=autoscaler",
-        json={"spec": {"replicas": 4}},
-        headers=MERGE_PATCH_HEADERS,
-    )
+    url = f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets/{name}?fieldManager=autoscaler"
+    response = await harness.cluster.client.patch(url, json={"spec": {"replicas": 4}}, headers=MERGE_PATCH_HEADERS)
     assert response.is_success, response.text
 
 

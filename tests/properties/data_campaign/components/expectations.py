@@ -31,7 +31,7 @@ class ComponentRemoval:
     git: Sources
     leaving: list[Entry]
     """The entries that their Components give up."""
-    across: bool = False
+    across_components: bool = False
     """Whether orphaning and placeholders also keep objects of another Component. The rules allow both results."""
 
     @classmethod
@@ -59,7 +59,8 @@ class ComponentRemoval:
     def _relevant_needs(self, entry: Entry) -> list[Entry]:
         """Returns what the entry needs, as far as the Component that deletes the entry manages it."""
         deleter, needs = self._deleter(entry), self.git.needs(entry)
-        return [item for item in needs if self.across or not deleter or self.git.placement(item).component == deleter]
+        reaches_all = self.across_components or not deleter
+        return [item for item in needs if reaches_all or self.git.placement(item).component == deleter]
 
     def _keep(self, entry: Entry, reason: str, kept: dict[Entry, str], with_parts: bool = False) -> None:
         """An object keeps its parts and what it uses. It also keeps its parents, but not their other parts."""
@@ -68,14 +69,10 @@ class ComponentRemoval:
         for needed in git.needs(entry) if is_new else ():
             self._keep(needed, reason, kept, with_parts=needed.role in entry.uses)
         placement = git.placement(entry)
-        components = {
-            *(placement.placeholders if self.across else ()),
-            placement.component if entry in self.leaving else "",
-        }
+        reached = {*(placement.placeholders if self.across_components else ())}
+        reached |= {placement.component, None} if entry in self.leaving else set()  # None stands for no Component
         for part in git.parts(entry) if with_parts else ():
-            if git.placement(part).component in components or (
-                entry in self.leaving and not git.placement(part).component
-            ):
+            if git.placement(part).component in reached:
                 self._keep(part, reason, kept, with_parts=True)
 
     @cached_property
@@ -99,7 +96,7 @@ class ComponentRemoval:
 
     def may_stop(self, component: str) -> bool:
         """Whether the rules also allow it to stop: for a guarded orphan, or for what another Component keeps."""
-        if self._across_components.obstacle(component):  # such as a copy that stays because its Project is kept
+        if self._keeping_most.obstacle(component):  # such as a copy that stays because its Project is kept
             return True
         git = self.git
         own = [entry for entry in self.leaving if git.placement(entry).component == component]
@@ -120,11 +117,12 @@ class ComponentRemoval:
         return self.git.placement(self.git.owners(entry)[0]).component != self.git.placement(entry).component
 
     def must_be_deleted(self, entry: Entry) -> bool:
-        return not self.reason_to_stay(entry) and not self._across_components.reason_to_stay(entry)
+        return not self.reason_to_stay(entry) and not self._keeping_most.reason_to_stay(entry)
 
     @cached_property
-    def _across_components(self) -> ComponentRemoval:
-        return replace(self, across=True)
+    def _keeping_most(self) -> ComponentRemoval:
+        """The same removal, with the reading of the rules that keeps the most."""
+        return replace(self, across_components=True)
 
     def _deleted_by(self, component: str) -> list[Entry]:
         git = self.git

@@ -56,10 +56,8 @@ def draw_plan(seed: int) -> Plan:
     if episodes[-1] == "roll_back" and "hand_over" not in episodes and rng.random() < 0.4:
         episodes[-1] = "stay_rolled_back"
     if stack == "volume" and rng.random() < 0.2:
-        episodes = [
-            "schedule",
-            rng.choice(("roll_back", "roll_back", "prune", "guard", "hand_over", "restore", "move")),
-        ]
+        second = rng.choice(("roll_back", "roll_back", "prune", "guard", "hand_over", "restore", "move"))
+        episodes = ["schedule", second]
     if stack == "dump" and rng.random() < 0.7:
         episodes = ["restore_database", "roll_back"]
     return Plan(stack, tuple(faults), tuple(episodes))

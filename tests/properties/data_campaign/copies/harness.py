@@ -7,7 +7,7 @@ from contextlib import AbstractAsyncContextManager, nullcontext
 from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.copies.observer import Copy, CopyObserver
-from tests.properties.data_campaign.copies.repository import ScheduledRepository, ScheduleHistory
+from tests.properties.data_campaign.copies.repository import Schedule, ScheduledRepository
 from tests.properties.data_campaign.harness import DataHarness
 from tests.properties.data_campaign.repository import Entry, identity
 from tests.support import schedules
@@ -88,16 +88,16 @@ class CopiesHarness(DataHarness):
         for copy in self.observer.copies:
             if copy.resource.alive and copy.resource.state not in ("Active", "Failed"):
                 return f"not finished: {copy} is {copy.resource.state}"
-        problems = (self._wrong_status(series, objects) for series in self.git.schedules if not self.lost)
+        problems = (self._wrong_status(schedule, objects) for schedule in self.git.schedules if not self.lost)
         return await self.find_difference() or self._forgotten_copy(objects) or next(filter(None, problems), None)
 
     def _forgotten_copy(self, objects: dict[str, Object]) -> str | None:
         """In a restore, a schedule recovers the copies of its name or its `moved-from`. It names all others."""
         git, messages = self.git, self.messages()
         for copy in self.observer.copies:
-            if not copy.exists or copy.series not in git.schedules or copy.resource.id in objects:
+            if not copy.exists or copy.schedule not in git.schedules or copy.resource.id in objects:
                 continue
-            names = ((git.namespace, copy.series.name), (git.namespace, copy.series.moved_from))
+            names = ((git.namespace, copy.schedule.name), (git.namespace, copy.schedule.moved_from))
             if self._has_tags and not git.source.adopted and copy.schedule_key in names:
                 return f"forgotten: {copy} has no object"
             if not any(
@@ -106,15 +106,15 @@ class CopiesHarness(DataHarness):
                 return f"forgotten: {copy} has no object, and no schedule names it"
         return None
 
-    def _wrong_status(self, series: ScheduleHistory, objects: dict[str, Object]) -> str | None:
+    def _wrong_status(self, schedule: Schedule, objects: dict[str, Object]) -> str | None:
         """Two schedules may have used the same name, so a newer copy of the other schedule is correct too."""
-        live = self.live_schedule(series.name)
+        live = self.live_schedule(schedule.name)
         if (reason := condition(live, "Ready").get("reason")) != "Available":
-            return f"not Ready: the schedule {series.name} shows {reason}"
+            return f"not Ready: the schedule {schedule.name} shows {reason}"
         good = [copy for copy in self.copies_of_source() if copy.is_good and copy.resource.id in objects]
-        own = [index for index, copy in enumerate(good) if copy.series is series]
+        own = [index for index, copy in enumerate(good) if copy.schedule is schedule]
         acceptable = [objects[copy.resource.id]["metadata"]["name"] for copy in good[max(own, default=0) :]]
         reported = live["status"].get("lastCompleteCopy")
         if reported in acceptable or not (reported or own):
             return None
-        return f"wrong status: the lastCompleteCopy of {series.name} is {reported}, and not in {acceptable}"
+        return f"wrong status: the lastCompleteCopy of {schedule.name} is {reported}, and not in {acceptable}"

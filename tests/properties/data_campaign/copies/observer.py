@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from hooks.fakes.aruba_cloud.resource import Resource
 from hooks.fakes.aruba_cloud.world import World
-from tests.properties.data_campaign.copies.repository import ScheduledRepository, ScheduleHistory
+from tests.properties.data_campaign.copies.repository import Schedule, ScheduledRepository
 from tests.properties.data_campaign.observer import CloudObserver
 from tests.properties.driver.result import ViolationError
 
@@ -17,7 +17,7 @@ class Copy:
 
     resource: Resource
     source: Resource
-    series: ScheduleHistory
+    schedule: Schedule
     schedule_key: tuple[str, str]
     """The Namespace and the name that its schedule had."""
     must_stay: bool = False
@@ -47,7 +47,7 @@ class CopyObserver(CloudObserver):
         super().__init__(world)
         self._git = git
         self.copies: list[Copy] = []
-        """All that were ever made, the oldest first."""
+        """All copies that ever existed, the oldest first."""
 
     def check(self) -> None:
         self._world.settle()
@@ -72,17 +72,17 @@ class CopyObserver(CloudObserver):
 
     def _check_retention(self, copy: Copy) -> None:
         newer = [other for other in self.copies[self.copies.index(copy) + 1 :] if other.source is copy.source]
-        if (count := sum(other.is_good or other.must_stay for other in newer)) < copy.series.keep:
+        if (count := sum(other.is_good or other.must_stay for other in newer)) < copy.schedule.keep:
             raise ViolationError(
-                f"destroyed {copy}, although its source has {count} newer copies and keep is {copy.series.keep}"
+                f"destroyed {copy}, although its source has {count} newer copies and keep is {copy.schedule.keep}"
             )
 
     def _identify(self, resource: Resource) -> Copy:
         """The simulator keeps the name of the request, which begins with the name of the schedule."""
-        series = next((item for item in self._git.schedules if resource.name.startswith(f"{item.name}-")), None)
-        if series is None:
+        schedule = next((item for item in self._git.schedules if resource.name.startswith(f"{item.name}-")), None)
+        if schedule is None:
             raise ViolationError(f"created {resource.kind.name} {resource.name}, although its schedule is not in Git")
-        return Copy(resource, self._source_of(resource), series, (self._git.namespace, series.name))
+        return Copy(resource, self._source_of(resource), schedule, (self._git.namespace, schedule.name))
 
     def _source_of(self, copy: Resource) -> Resource:
         if volume := copy.hidden.get("volume"):

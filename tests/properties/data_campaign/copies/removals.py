@@ -29,7 +29,7 @@ async def delete_source(harness: CopiesHarness) -> None:
     git, entry = harness.git, _source_or_server(harness)
     if harness.sometimes(0.3):
         await harness.annotate(entry, PROTECT)
-    schedules = list(map(git.schedule, git.schedules)) if harness.sometimes(0.5) else []
+    schedules = list(map(git.schedule_manifest, git.schedules)) if harness.sometimes(0.5) else []
     pruned = [*map(git.manifest, git.subtree(entry)), *schedules]
     async with harness.with_faults():
         await harness.send(harness.shuffled([Change(item, None) for item in pruned]), COMMIT_SECONDS)

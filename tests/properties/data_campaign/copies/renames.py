@@ -5,7 +5,7 @@ from __future__ import annotations
 from tests.properties.data_campaign import renames
 from tests.properties.data_campaign.copies import removals, runs
 from tests.properties.data_campaign.copies.harness import CopiesHarness
-from tests.properties.data_campaign.copies.repository import ScheduleHistory
+from tests.properties.data_campaign.copies.repository import Schedule
 from tests.properties.data_campaign.harness import COMMIT_SECONDS
 from tests.properties.data_campaign.repository import Change
 from tests.support.checks import condition
@@ -21,8 +21,8 @@ async def rename_source(harness: CopiesHarness) -> None:
 
 async def move_namespace(harness: CopiesHarness) -> None:
     """Moves the manifests to another Namespace, and deletes the old one with the objects of the copies."""
-    for series in harness.git.schedules:
-        series.moved_from = None
+    for schedule in harness.git.schedules:
+        schedule.moved_from = None
     old_namespace = harness.git.namespace
     await renames.move_namespace(harness, deletes_namespace=1.0)
     await removals.orphan_what_waits(harness, old_namespace)
@@ -36,33 +36,33 @@ async def rename_schedule(harness: CopiesHarness) -> None:
 
 async def rename_schedule_again(harness: CopiesHarness) -> None:
     """Renames a schedule, and then gives it a third name or its first one."""
-    series = harness.git.schedules[0]
-    first = series.name
-    await _rename(harness, series, _unused_name(harness))
+    schedule = harness.git.schedules[0]
+    first = schedule.name
+    await _rename(harness, schedule, _unused_name(harness))
     await runs.run_nights(harness, harness.rng.choice((0, 1)))
-    await _rename(harness, series, harness.rng.choice((first, _unused_name(harness))))
+    await _rename(harness, schedule, harness.rng.choice((first, _unused_name(harness))))
 
 
 async def reuse_name(harness: CopiesHarness) -> None:
     """Creates a schedule that keeps more copies, under the name that another one still has in `moved-from`."""
-    git, series = harness.git, harness.git.schedules[0]
+    git, schedule = harness.git, harness.git.schedules[0]
     if len(git.schedules) > 1:
         return
-    name = series.name
-    await _rename(harness, series, _unused_name(harness))
+    name = schedule.name
+    await _rename(harness, schedule, _unused_name(harness))
     before = git.manifests()
-    git.schedules.append(ScheduleHistory(name, series.keep + 2))
+    git.schedules.append(Schedule(name, schedule.keep + 2))
     await harness.send(git.changes_since(before))
     await harness.settle()
     await runs.run_nights(harness, 2)
 
 
-async def _rename(harness: CopiesHarness, series: ScheduleHistory, name: str) -> None:
+async def _rename(harness: CopiesHarness, schedule: Schedule, name: str) -> None:
     """Sometimes the old schedule stays for a night. It must not run."""
     git = harness.git
-    old = git.schedule(series)
-    series.name, series.moved_from = name, series.name
-    create, prune = Change(None, git.schedule(series)), Change(old, None)
+    old = git.schedule_manifest(schedule)
+    schedule.name, schedule.moved_from = name, schedule.name
+    create, prune = Change(None, git.schedule_manifest(schedule)), Change(old, None)
     prunes_late = harness.sometimes(0.3)
     async with harness.with_faults():
         changes = [create] if prunes_late else harness.shuffled([create, prune])

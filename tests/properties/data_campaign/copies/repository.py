@@ -11,7 +11,7 @@ from tests.support.types import Object
 
 
 @dataclass(eq=False)
-class ScheduleHistory:
+class Schedule:
     """One schedule through all its renames."""
 
     name: str
@@ -23,7 +23,7 @@ class ScheduleHistory:
 class ScheduledRepository(Repository):
     kind: str = "Backup"
     """The kind of the copies."""
-    schedules: list[ScheduleHistory] = field(default_factory=list)
+    schedules: list[Schedule] = field(default_factory=list)
 
     @property
     def source(self) -> Entry:
@@ -33,14 +33,12 @@ class ScheduledRepository(Repository):
     def source_field(self) -> str:
         return f"{self.source.role}Reference"
 
-    def schedule(self, series: ScheduleHistory) -> Object:
-        template = {
-            "kind": self.kind,
-            "spec": {self.source_field: {"name": self.source.former_name or self.source.name}},
-        }
-        spec = {"schedule": "30 2 * * *", "keep": series.keep, "template": template}
-        moved = {"moved-from": series.moved_from} if series.moved_from else {}
-        return cloud_object(SCHEDULE, series.name, spec, self.namespace, **moved)
+    def schedule_manifest(self, schedule: Schedule) -> Object:
+        source = {"name": self.source.former_name or self.source.name}
+        template = {"kind": self.kind, "spec": {self.source_field: source}}
+        spec = {"schedule": "30 2 * * *", "keep": schedule.keep, "template": template}
+        moved = {"moved-from": schedule.moved_from} if schedule.moved_from else {}
+        return cloud_object(SCHEDULE, schedule.name, spec, self.namespace, **moved)
 
     def manifests(self) -> list[Object]:
-        return [*super().manifests(), *map(self.schedule, self.schedules)]
+        return [*super().manifests(), *map(self.schedule_manifest, self.schedules)]

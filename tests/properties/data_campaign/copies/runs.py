@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from tests.properties.data_campaign.copies.harness import CopiesHarness
 from tests.properties.data_campaign.copies.observer import Copy
-from tests.properties.data_campaign.copies.repository import ScheduleHistory
+from tests.properties.data_campaign.copies.repository import Schedule
 from tests.properties.data_campaign.repository import PREFIX
 from tests.support.checks import condition
 from tests.support.types import Object
@@ -22,8 +22,8 @@ async def run_nights(harness: CopiesHarness, count: int) -> None:
         if harness.lost or not harness.git.schedules:
             await harness.wait_and_check(12.0)
             continue
-        for series in harness.git.schedules:
-            await _await_copy(harness, series, earlier_count, lambda copy: copy.is_good)
+        for schedule in harness.git.schedules:
+            await _await_copy(harness, schedule, earlier_count, lambda copy: copy.is_good)
         await harness.until(harness.find_unsettled)
         await harness.until(lambda: _find_surplus(harness))
         await harness.until(harness.find_unsettled)
@@ -31,12 +31,12 @@ async def run_nights(harness: CopiesHarness, count: int) -> None:
 
 async def repeat_request(harness: CopiesHarness) -> None:
     """Each new value of `run-at` makes a copy, also one that was used before."""
-    series, number = harness.rng.choice(harness.git.schedules), next(harness.numbers)
+    schedule, number = harness.rng.choice(harness.git.schedules), next(harness.numbers)
     for value in (f"before-upgrade-{number}", f"manual-{number}", f"before-upgrade-{number}"):
         earlier_count = len(harness.observer.copies)
         async with harness.with_faults():
-            await harness.cluster.annotate(harness.git.schedule(series), {"run-at": value})
-        await _await_copy(harness, series, earlier_count, lambda copy: copy.is_good)
+            await harness.cluster.annotate(harness.git.schedule_manifest(schedule), {"run-at": value})
+        await _await_copy(harness, schedule, earlier_count, lambda copy: copy.is_good)
         await harness.settle()
 
 
@@ -46,13 +46,13 @@ async def fail_run(harness: CopiesHarness) -> None:
     for _ in range(harness.rng.choice((1, 2))):
         earlier_count = len(harness.observer.copies)
         await _skip_to_next_run(harness)
-        for series in harness.git.schedules:
-            await _await_copy(harness, series, earlier_count, lambda copy: copy.resource.state == "Failed")
+        for schedule in harness.git.schedules:
+            await _await_copy(harness, schedule, earlier_count, lambda copy: copy.resource.state == "Failed")
 
         async def find_problem() -> str | None:
-            for series in harness.git.schedules:
-                if condition(harness.live_schedule(series.name), "LastRunFailed").get("status") != "True":
-                    return f"wrong status: {series.name} does not report its failed run"
+            for schedule in harness.git.schedules:
+                if condition(harness.live_schedule(schedule.name), "LastRunFailed").get("status") != "True":
+                    return f"wrong status: {schedule.name} does not report its failed run"
             return await harness.find_unsettled()
 
         await harness.until(find_problem)
@@ -73,18 +73,18 @@ async def _skip_to_next_run(harness: CopiesHarness) -> None:
 
 
 async def _await_copy(
-    harness: CopiesHarness, series: ScheduleHistory, earlier_count: int, is_wanted: Callable[[Copy], bool]
+    harness: CopiesHarness, schedule: Schedule, earlier_count: int, is_wanted: Callable[[Copy], bool]
 ) -> None:
     async def find_problem() -> str | None:
-        new = (copy for copy in harness.observer.copies[earlier_count:] if copy.series is series)
-        return None if any(map(is_wanted, new)) else f"no copy: {series.name} has not run"
+        new = (copy for copy in harness.observer.copies[earlier_count:] if copy.schedule is schedule)
+        return None if any(map(is_wanted, new)) else f"no copy: {schedule.name} has not run"
 
     await harness.until(find_problem)
 
 
 async def _find_surplus(harness: CopiesHarness) -> str | None:
     """A recovered copy may have had a protection, so the schedule may keep it if it says so."""
-    objects, allowed = await harness.copy_objects(), sum(series.keep for series in harness.git.schedules)
+    objects, allowed = await harness.copy_objects(), sum(schedule.keep for schedule in harness.git.schedules)
 
     def counts(item: Object) -> bool:
         is_recovered = f"{PREFIX}resource-id" in item["metadata"]["annotations"]

@@ -7,7 +7,7 @@ from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign.cluster import FAULTS
 from tests.properties.data_campaign.copies import losses, recovery, removals, renames, runs
 from tests.properties.data_campaign.copies.harness import CopiesHarness
-from tests.properties.data_campaign.copies.repository import ScheduleHistory
+from tests.properties.data_campaign.copies.repository import Schedule
 from tests.properties.driver.result import Result
 
 KINDS = {"Backup": 50, "Snapshot": 15, "DBaaSBackup": 35}
@@ -49,7 +49,7 @@ async def run_seed(seed: int) -> Result:
 
 
 async def _scenario(harness: CopiesHarness) -> None:
-    harness.git.schedules.append(ScheduleHistory("nightly", harness.rng.choice((1, 1, 2, 2, 3))))
+    harness.git.schedules.append(Schedule("nightly", harness.rng.choice((1, 1, 2, 2, 3))))
     await harness.install()
     await runs.run_nights(harness, harness.rng.choice((1, 2)))
     for episode in harness.plan.extras:
