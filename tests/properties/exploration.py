@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Coroutine
+import gc
+from collections.abc import Coroutine, Iterator
+from contextlib import contextmanager
 from typing import Any
 
 import pytest
@@ -13,6 +15,16 @@ from hooks.aruba.model.wire import ProjectVisibility
 def only_exhaustive(*values: Any) -> Any:
     """Returns a test case that `make exhaustive` runs, but not the CI."""
     return pytest.param(*values, marks=pytest.mark.sample(0))
+
+
+@contextmanager
+def without_garbage_collection() -> Iterator[None]:
+    """A search keeps millions of tuples, which the collector would visit again and again."""
+    gc.disable()
+    try:
+        yield
+    finally:
+        gc.enable()
 
 
 def run_without_loop(coroutine: Coroutine[Any, Any, Any]) -> Any:

@@ -12,6 +12,7 @@ modelled: clock skew between replicas, two Components, and owner labels that a p
 
 from __future__ import annotations
 
+import math
 from collections import deque
 from collections.abc import Iterable, Iterator
 from datetime import timedelta
@@ -26,6 +27,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.report.outcome import DELETED as DELETED_OUTCOME
 from hooks.component.engine.report.outcome import deletion_outcome
 from hooks.component.model.status import ExistingObjects, Item, Key
+from tests.properties.exploration import without_garbage_collection
 from tests.support.time import EPOCH
 from tests.unit.component.engine.manifests import applied_object, config_map, inventory_entry, valid_dependents
 
@@ -178,6 +180,11 @@ def _record(item: Item) -> Record:
     return Record(item.name, age, item.lastAppliedAt is not None, item.settled)
 
 
+@cache
+def _as_unneeded(record: Record) -> Record:
+    return _record(mark_unneeded(_item(record), EPOCH))
+
+
 def _uids(names: Iterable[str], suffix: str = "") -> dict[Key, str]:
     return {DEPENDENTS[name].key: name + suffix for name in names}
 
@@ -204,6 +211,7 @@ def _start(component: Component, objects: Objects) -> Pass:
     return Pass(component._replace(existing=Existing()), seen, settled=settled)
 
 
+@cache
 def _note_existing(inventory_entry: Existing, seen: tuple[ReadObject, ...]) -> Existing:
     """Returns `status.existingObjects` at the end of a pass that knows these objects."""
     replaced = any(item.changed for item in seen if item.ours)
@@ -253,7 +261,7 @@ def wait_for_dependers(state: State, rules: Rules) -> Iterator[State]:
     """Yields the state after a pass of a deletion that must wait for other Components, and only marks the records."""
     hook_pass = state.running
     if hook_pass and hook_pass.component.generation == DELETED and not hook_pass.writes and state.component:
-        marked = tuple(_record(mark_unneeded(_item(record), EPOCH)) for record in hook_pass.component.inventory)
+        marked = tuple(map(_as_unneeded, hook_pass.component.inventory))
         replied = _add_age(Component(DELETED, marked), hook_pass.elapsed)._replace(existing=state.component.existing)
         yield _store(state, replied, rules)._replace(running=None)
 
@@ -284,6 +292,7 @@ def _continue(state: State, hook_pass: Pass, rules: Rules, role: str) -> Iterato
         yield _store(state, replied._replace(existing=existing), rules)._replace(running=None)
 
 
+@cache
 def _with_response(hook_pass: Pass, record: Record, accepted: bool, objects: Objects) -> Pass:
     """Returns the pass with the response to a write; after a refusal, it has read the object again."""
     inventory = tuple(record if accepted and old.name == record.name else old for old in hook_pass.component.inventory)
@@ -368,6 +377,7 @@ def _if_still_possible(late_write: tuple[Write, int], rules: Rules) -> tuple[Wri
     return None if seconds < 0 or is_refused else late_write
 
 
+@cache
 def _add_age(component: Component, seconds: int) -> Component:
     records = component.inventory
     aged = tuple(
@@ -378,38 +388,37 @@ def _add_age(component: Component, seconds: int) -> Component:
 
 
 class SearchResult(NamedTuple):
-    """All visited states: the state before each, and the states to which the operator alone can get from it."""
-
     earlier: dict[State, State | None]
-    following: dict[State, list[State]]
+    """All visited states, each with the state before it."""
+    sources: dict[State, list[State]]
+    """For each state, the states from which the operator alone gets to it."""
     violation: State | None
 
     def find_unsettled(self) -> State | None:
-        """Returns a state from which the operator alone cannot come to rest."""
-        sources: dict[State, list[State]] = {state: [] for state in self.earlier}
-        for state, following in self.following.items():
-            for other in following:
-                sources[other].append(state)
-        settled = deque(filter(_is_settled, sources))
+        """Returns a state from which the operator alone cannot settle."""
+        unsettled = dict(self.sources)
+        settled = deque(filter(_is_settled, unsettled))
         while settled:
-            for state in sources.pop(settled.popleft(), ()):
-                settled.append(state)
-        return next(iter(sources), None)
+            settled += unsettled.pop(settled.popleft(), ())
+        return next(iter(unsettled), None)
 
 
-def search(rules: Rules) -> SearchResult:
-    """Visits every state, up to the first one with a violation."""
-    found = SearchResult({State(): None}, {}, None)
-    queue = deque(found.earlier)
-    while queue:
+@without_garbage_collection()
+def search(rules: Rules, others_change_objects: bool = True, limit: float = math.inf) -> SearchResult:
+    """Visits at most `limit` states, breadth first, up to the first state with a violation."""
+    first = State(changed_by_others=not others_change_objects)
+    found, queue = SearchResult({first: None}, {first: []}, None), deque([first])
+    while queue and len(found.earlier) < limit:
         state = queue.popleft()
         if state.find_violation():
             return found._replace(violation=state)
-        found.following[state] = list(operator_steps(state, rules))
-        for following in (*found.following[state], *disturbances(state, rules), *wait_for_dependers(state, rules)):
-            if following not in found.earlier:
-                found.earlier[following] = state
-                queue.append(following)
+        own = list(operator_steps(state, rules))
+        for index, successor in enumerate((*own, *disturbances(state, rules), *wait_for_dependers(state, rules))):
+            if (sources := found.sources.get(successor)) is None:
+                found.earlier[successor], sources = state, found.sources.setdefault(successor, [])
+                queue.append(successor)
+            if index < len(own):
+                sources.append(state)
     return found
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.component.engine.decide import pruning, settling
 from hooks.component.engine.decide import waves as engine
-from tests.properties.exploration import format_path
+from tests.properties.exploration import format_path, only_exhaustive
 from tests.properties.inventory_protocol import DELETED, MAX_WRITE_DELAY, Rules, decide, find_settled, search
 
 
@@ -23,8 +23,14 @@ def _fresh_decisions() -> Iterator[None]:
     find_settled.cache_clear()
 
 
-def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles() -> None:
-    found = search(Rules())
+def test_in_the_first_states_nothing_is_outside_the_inventory_or_foreign() -> None:
+    found = search(Rules(), limit=100_000)
+    assert found.violation is None, format_path(found.earlier, found.violation)
+
+
+@pytest.mark.parametrize("others_change_objects", [False, only_exhaustive(True)])
+def test_nothing_is_outside_the_inventory_or_foreign_and_everything_settles(others_change_objects: bool) -> None:
+    found = search(Rules(), others_change_objects)
     assert found.violation is None, format_path(found.earlier, found.violation)
     assert len(found.earlier) > 50_000
     passes = (state.running for state in found.earlier if state.running)
@@ -57,7 +63,7 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("name", FAULTS)
+@pytest.mark.parametrize("name", [only_exhaustive(name) if "UID" in name else name for name in FAULTS])
 def test_with_a_fault_in_the_engine_the_search_finds_a_violation(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     assert timedelta(seconds=MAX_WRITE_DELAY + 1) == pruning.SETTLE_TIME
     monkeypatch.setattr(*FAULTS[name])

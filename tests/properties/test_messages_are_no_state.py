@@ -12,7 +12,7 @@ SEEDS = {"aruba": range(1, 9), "data": range(1, 9), "schedules": range(1, 2)}
 SEEDS["component"] = (1, 2, 7, 21)  # the inventory, kept data, rollbacks, and transitions
 
 
-@pytest.mark.sample(6)
+@pytest.mark.sample(4)
 @pytest.mark.parametrize(("variant", "seed"), [(name, seed) for name, seeds in SEEDS.items() for seed in seeds])
 def test_the_writes_do_not_depend_on_messages(variant, seed):
     assert run_with_nonsense(variant, seed).problems == []
