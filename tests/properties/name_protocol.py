@@ -8,7 +8,6 @@ last read and a DELETE, or within the window of its creation, before the first r
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import Any, NamedTuple
@@ -53,6 +52,8 @@ class Scenario(NamedTuple):
     kind: str = "DBaaSDatabase"
     services: tuple[str, ...] = ("one",)
     depth: int = 2
+    max_distance: int | None = 2
+    """How many points after a disturbance the next may come. That is enough to notice each missing rule."""
 
 
 class Resource(NamedTuple):
@@ -215,12 +216,6 @@ def _active(kind: str, name: str, spec: dict[str, Any]) -> dict[str, Any]:
     return item | {"status": {"phase": "Active", "resourceID": name, "projectID": "p"}}
 
 
-def _with_one_more(disturbances: dict[int, str], points: list[str]) -> Iterator[dict[int, str]]:
-    """Yields the disturbances with one more, at each later point."""
-    for at in range(max(disturbances, default=-1) + 1, len(points)):
-        yield from (disturbances | {at: disturbance} for disturbance in DISTURBANCES[points[at]])
-
-
 async def search(scenario: Scenario) -> tuple[int, str | None]:
     """Returns the number of runs, and the first violation with its disturbances."""
     plans, runs = [{}], 0
@@ -231,6 +226,8 @@ async def search(scenario: Scenario) -> tuple[int, str | None]:
             await run.run_lifecycle()
             if run.violations:
                 return runs, f"{run.violations[0]}: {[(at, run.points[at], name) for at, name in disturbances.items()]}"
-            following += _with_one_more(disturbances, run.points)
+            first = max(disturbances, default=-1) + 1
+            for at in range(first, len(run.points))[: scenario.max_distance if disturbances else None]:
+                following += (disturbances | {at: name} for name in DISTURBANCES[run.points[at]])
         plans = following
     return runs, None

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
-from itertools import product
+from itertools import product, starmap
 
 import pytest
 
@@ -20,17 +19,11 @@ SituationsByStep = dict[Step, list[Situation]]
 BOTH = (False, True)
 
 
-def situations() -> Iterator[Situation]:
-    for values in product(
-        Goal, BOTH, ReferenceState, ResourceState, CreateMark, DiffKind, DependentState, History, BOTH, BOTH, BOTH
-    ):
-        yield Situation(*values)
-
-
 @pytest.fixture(scope="module")
 def by_step() -> SituationsByStep:
     found: SituationsByStep = defaultdict(list)
-    for situation in situations():
+    inputs = (Goal, BOTH, ReferenceState, ResourceState, CreateMark, DiffKind, DependentState, History)
+    for situation in starmap(Situation, product(*inputs, BOTH, BOTH, BOTH)):
         found[decide(situation)].append(situation)
     return found
 

@@ -10,7 +10,7 @@ import pytest
 from hooks.component.engine.decide import pruning, settling
 from hooks.component.engine.decide import waves as engine
 from tests.properties.exploration import format_path, only_exhaustive
-from tests.properties.inventory_protocol import DELETED, MAX_WRITE_DELAY, Rules, decide, find_settled, search
+from tests.properties.inventory_protocol import DELETED, MAX_WRITE_DELAY, Existing, Rules, decide, find_settled, search
 
 
 @pytest.fixture(autouse=True)
@@ -44,6 +44,12 @@ def test_without_a_rule_outside_the_plan_the_search_finds_a_violation(rule: str)
     assert violation is not None
     expected = "belongs to somebody else" if rule == "writes_are_conditional" else "outside the stored inventory"
     assert expected in violation.find_violation()
+
+
+def test_an_object_is_not_settled_after_another_with_its_name_has_replaced_it() -> None:
+    """The search needs very many states to find this case."""
+    assert find_settled(Existing(("a",)), ("a",))
+    assert not find_settled(Existing(("a",), replaced=True), ("a",))
 
 
 def plan_without_storing(plan_waves):

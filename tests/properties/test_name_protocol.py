@@ -2,28 +2,28 @@
 
 from __future__ import annotations
 
+from unittest.mock import AsyncMock
+
 import pytest
 
 from hooks.aruba.engine.act import adopt, create, delete
 from hooks.aruba.engine.observe import name_checks, ownership
 from hooks.aruba.model.by_name import ByName
+from tests.properties.exploration import only_exhaustive
 from tests.properties.name_protocol import Scenario, search
 
 DATABASE, USER = Scenario(), Scenario("DBaaSUser")
+SKIP = AsyncMock(return_value=None)
 SAME_SERVICE, TWO_SERVICES = Scenario(services=("one", "one"), depth=1), Scenario(services=("one", "two"), depth=1)
+SCENARIOS = [DATABASE, USER, SAME_SERVICE, SAME_SERVICE._replace(kind="DBaaSUser"), TWO_SERVICES]
+AT_ANY_DISTANCE = [DATABASE._replace(max_distance=None), USER._replace(max_distance=None)]
 
 
-@pytest.mark.parametrize(
-    "scenario", [DATABASE, USER, SAME_SERVICE, SAME_SERVICE._replace(kind="DBaaSUser"), TWO_SERVICES], ids=str
-)
+@pytest.mark.parametrize("scenario", [*SCENARIOS, *map(only_exhaustive, AT_ANY_DISTANCE)], ids=str)
 async def test_nothing_of_a_person_is_touched_and_nothing_is_left(scenario: Scenario) -> None:
     runs, violation = await search(scenario)
     assert violation is None
     assert runs > 50
-
-
-async def skip_check(*_: object) -> None:
-    return None
 
 
 def id_without(part: str):
@@ -42,8 +42,8 @@ RULES = {
     "the path is part of the ID": (TWO_SERVICES, ByName, "live", id_without("path")),
     "the date is part of the ID": (DATABASE, ByName, "live", id_without("date")),
     "the older object has priority": (SAME_SERVICE, name_checks, "_has_priority", lambda *_: False),
-    "the name is free just before the fence": (USER, create, "check_name_free", skip_check),
-    "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", skip_check),
+    "the name is free just before the fence": (USER, create, "check_name_free", SKIP),
+    "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", SKIP),
     "data that is found is kept": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
     "only the time of the request counts": (USER, ownership, "_fits_attempt_time", lambda *_: True),
 }

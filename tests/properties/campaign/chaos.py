@@ -15,9 +15,10 @@ from typing import Any
 from starlette.responses import JSONResponse
 
 from hooks.aruba.model.annotations import CREATED_ID
+from hooks.common.http import Request
 from hooks.fakes.aruba_cloud import token_path
 from tests.properties.campaign.harness import ArubaHarness
-from tests.properties.driver.traffic import MOMENTS, Write
+from tests.properties.driver.traffic import MOMENTS
 from tests.support.system import CLOUD, KUBE
 from tests.support.types import Object
 
@@ -65,7 +66,7 @@ class Chaos:
         self.untagged: set[str] = set()
         self._lag = 0.0
         """Seconds by which lists or reads are behind."""
-        self._target: Write | None = None
+        self._target: Request | None = None
         """The write that the present fault is aimed at."""
 
     async def inject_faults(self, seconds: float, count: int) -> None:
@@ -125,7 +126,7 @@ class Chaos:
         """Returns a pattern for the collection of the target, or for any."""
         if not self._target:
             return self._rng.choice(("", COLLECTIONS))
-        return re.findall(COLLECTIONS, self._target.path, re.IGNORECASE)[-1]
+        return re.findall(COLLECTIONS, self._target.url.path, re.IGNORECASE)[-1]
 
     def _method(self) -> str | None:
         if self._target and self._rng.random() < 0.7:

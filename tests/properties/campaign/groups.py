@@ -180,16 +180,13 @@ async def _scenario(harness: ArubaHarness) -> None:
 def _manifests(subjects: list[str], with_consent: bool) -> list[Object]:
     """Returns the subjects and what they need. Without the consent, the targets allow only another restore."""
     ordered = sorted(subjects, key=RESTORES.__contains__)  # the manifest with the consent replaces the one without
-    needed = (item for kind in ordered for item in (*kinds.prerequisites(kind), _subject(kind)))
+    manifests = {kind: kinds.subject(kind, **(managed.CONNECTION_SECRET if kind == "KMIP" else {})) for kind in ordered}
+    needed = (item for kind in ordered for item in (*kinds.prerequisites(kind), manifests[kind]))
     items = list({kind_and_name(item): item for item in needed}.values())
     for item in items:
         if ALLOW_RESTORE in item["metadata"].get("annotations", ()) and not with_consent:
             item["metadata"]["annotations"][ALLOW_RESTORE] = "another"
     return items
-
-
-def _subject(kind: str) -> Object:
-    return kinds.subject(kind, **({"connectionSecret": {"name": "out"}} if kind == "KMIP" else {}))
 
 
 async def _create_all(harness: ArubaHarness, person: managed.ConsoleUser, foreign_kinds: list[str]) -> None:

@@ -12,7 +12,7 @@ from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.properties.component_campaign.chaos import OTHER_OWNER
 from tests.properties.component_campaign.inventory_observer import KEEP_ANNOTATIONS, owner_of
-from tests.properties.component_campaign.manifests import draw_manifests, key_of, path_of, without_shared
+from tests.properties.component_campaign.manifests import core_object, draw_manifests, key_of, path_of, without_shared
 from tests.properties.component_campaign.sources import DAMAGES, Source
 from tests.properties.component_campaign.user import User
 from tests.support.component.user import blueprint, component, secret
@@ -212,8 +212,6 @@ class CarelessUser(User):
 
 
 def _pvc_manifest(moved: bool = False) -> Object:
-    head = {"apiVersion": "v1", "kind": MOVING_PVC.kind}
-    if moved:
-        return head | {"metadata": {"name": MOVING_PVC.name, "annotations": {MOVED: "true"}}}
+    manifest = core_object(MOVING_PVC.kind, MOVING_PVC.name, {MOVED: "true"} if moved else {})
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    return head | {"metadata": {"name": MOVING_PVC.name, "annotations": {}}, "spec": spec}
+    return manifest if moved else manifest | {"spec": spec}

@@ -32,7 +32,8 @@ def draw_manifests(owner: str, rng: Random, namespace_share: float = 0.4) -> lis
         if item["kind"] == "Deployment":
             item["metadata"]["annotations"][READY_AFTER] = rng.choice(("0s", "1s", "4s"))
     if rng.random() < 0.4:
-        job = _object("batch/v1", "Job", f"{owner}-{rng.randint(0, 1)}", rng, spec=_job_spec())
+        pod = {"spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "main"}]}}
+        job = _object("batch/v1", "Job", f"{owner}-{rng.randint(0, 1)}", rng, spec={"template": pod})
         job["metadata"]["annotations"][PREFIX + "purge-order"] = str(rng.randint(0, 2))
         found.append(job)
     if rng.random() < namespace_share:
@@ -41,6 +42,10 @@ def draw_manifests(owner: str, rng: Random, namespace_share: float = 0.4) -> lis
         found += _crd_with_instance(owner, rng)
     rng.shuffle(found)
     return found
+
+
+def core_object(kind: str, name: str, annotations: dict[str, str]) -> Object:
+    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "annotations": annotations}}
 
 
 def as_file(manifests: list[Object]) -> str:
@@ -81,10 +86,9 @@ def _object(api_version: str, kind: str, name: str, rng: Random, **fields: Any) 
 
 def _namespace_with_object(owner: str, rng: Random) -> list[Object]:
     """Returns a Namespace and an object in it, which is applied later and deleted earlier."""
-    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": owner, "annotations": {}}}
     inner = _object("v1", "ConfigMap", "inner", rng, data=_data(rng))
     inner["metadata"]["namespace"] = owner
-    return [inner, namespace]
+    return [inner, core_object("Namespace", owner, {})]
 
 
 def _crd_with_instance(owner: str, rng: Random) -> list[Object]:
@@ -117,7 +121,3 @@ def deployment_spec(name: str) -> Object:
     labels = {"app": name}
     pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "main"}]}}
     return {"selector": {"matchLabels": labels}, "template": pod}
-
-
-def _job_spec() -> Object:
-    return {"template": {"spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "main"}]}}}

@@ -9,7 +9,7 @@ import yaml
 from hooks.common.clock import Random
 from hooks.component.model.names import PREFIX, RESOURCE_POLICY
 from tests.properties.component_campaign.inventory_observer import is_kept
-from tests.properties.component_campaign.manifests import PASSWORD_SUFFIX
+from tests.properties.component_campaign.manifests import PASSWORD_SUFFIX, core_object
 from tests.support.types import Object
 
 OPTIONAL_API = "networking.k8s.io/v1"
@@ -24,8 +24,10 @@ class Source:
         self._rng = rng
         self._chart = chart
         self._json = rng.random() < 0.3
-        password = _manifest("Secret", owner + PASSWORD_SUFFIX, stringData={"word": "{{ randAlphaNum 20 }}"})
-        self.fixed = [password, *([_manifest("ConfigMap", f"{owner}-optional")] if self._chart else [])]
+        password = core_object("Secret", owner + PASSWORD_SUFFIX, {}) | {
+            "stringData": {"word": "{{ randAlphaNum 20 }}"}
+        }
+        self.fixed = [password, *([core_object("ConfigMap", f"{owner}-optional", {})] if self._chart else [])]
 
     def adapt(self, manifest: Object) -> None:
         """Removes the operator's annotations, which a chart must not set, and keeps an object in Helm's way."""
@@ -51,7 +53,3 @@ class Source:
             files = {f"templates/{name}": text for name, text in files.items()}
             files["Chart.yaml"] = "{apiVersion: v2, name: app, version: 1.0.0}"
         return {"no files": {}, "only a README": {"README.md": "# App"}}.get(damage, files)
-
-
-def _manifest(kind: str, name: str, **fields: object) -> Object:
-    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "annotations": {}}, **fields}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from hashlib import sha256
-from typing import NamedTuple
 
 from hooks.common.http import Request, Response
 from hooks.fakes.aruba_cloud import token_path
@@ -17,15 +16,10 @@ HOLD_SECONDS = 0.002
 """A request or response at which a fault is aimed waits this long, so that the fault comes first."""
 
 
-class Write(NamedTuple):
-    method: str
-    path: str
-
-
 class Traffic:
     def __init__(self, net: Loopback) -> None:
         self._trace = sha256()
-        self._waiting: dict[str, list[asyncio.Future[Write]]] = {}
+        self._waiting: dict[str, list[asyncio.Future[Request]]] = {}
         self._pass_on = net.handle_async_request
         net.handle_async_request = self._handle  # type: ignore[method-assign]  # all clients share this transport
 
@@ -34,9 +28,9 @@ class Traffic:
         """Changes with the time, the order, the content and the status of any request."""
         return self._trace.hexdigest()[:12]
 
-    async def wait_for(self, moment: str, within: float) -> Write | None:
+    async def wait_for(self, moment: str, within: float) -> Request | None:
         """Waits for one of `MOMENTS`, and returns None if it does not come in time."""
-        future: asyncio.Future[Write] = asyncio.get_running_loop().create_future()
+        future: asyncio.Future[Request] = asyncio.get_running_loop().create_future()
         self._waiting.setdefault(moment, []).append(future)
         try:
             return await asyncio.wait_for(future, within)
@@ -58,6 +52,6 @@ class Traffic:
     async def _announce(self, moment: str, request: Request) -> None:
         waiting = [entry for entry in self._waiting.pop(moment, ()) if not entry.done()]
         for item in waiting:
-            item.set_result(Write(request.method, request.url.path))
+            item.set_result(request)
         if waiting:
             await asyncio.sleep(HOLD_SECONDS)

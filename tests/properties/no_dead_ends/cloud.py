@@ -179,14 +179,10 @@ def _is_refused(state: State, call_type: str, call: Call) -> bool:
     """The cloud deletes no resource with contents or a snapshot, and attaches no resource that is in use."""
     if call_type == "delete":
         inside = any(row["path"].startswith(f"{call.path}/") for row in state.resources)
-        return inside or any(_referenced_id(row, "volume") == last_segment(call.path) for row in state.resources)
+        copied = (row["properties"]["volume"]["uri"] for row in state.resources if "volume" in row["properties"])
+        return inside or last_segment(call.path) in map(last_segment, copied)
     in_use = (row["id"] for row in state.resources if row["properties"].get("linkedResources"))
     return any(f'/{item}"' in json.dumps(call.body) for item in in_use if item.startswith("of-"))
-
-
-def _referenced_id(row: Object, name: str) -> str:
-    found = row["properties"].get(name)
-    return last_segment(found.get("uri")) if isinstance(found, dict) else ""
 
 
 def _response_properties(kind: str, sent: Object) -> Object:

@@ -63,8 +63,8 @@ def _annotate(key: str, value: str | None, state: State) -> None:
     state.bump_version()
 
 
-def _choose_named_resource(state: State) -> None:
-    _annotate(RESOURCE_ID, next(row["id"] for row in state.resources if row["id"] in state.message), state)
+def _named_ids(state: State) -> list[str]:
+    return [row["id"] for row in state.resources if row["id"] in state.message]
 
 
 def _correct_spec(state: State) -> None:
@@ -170,7 +170,7 @@ FIXES: dict[str, Callable[[State], None]] = {
     "Correct the spec": _write_other_spec,
     "The cloud cannot change this": _restore_old_value,
     "arubacloud.com/resource-name=": partial(_annotate, RESOURCE_NAME, "unit-b"),
-    "arubacloud.com/resource-id=": _choose_named_resource,
+    "arubacloud.com/resource-id=": lambda state: _annotate(RESOURCE_ID, _named_ids(state)[0], state),
     "arubacloud.com/on-external-delete=recreate": partial(_annotate, ON_EXTERNAL_DELETE, "recreate"),
     "the cloud shows it in": _move_back_to_project,
     "Repair the resource in the cloud": _repair_resource,

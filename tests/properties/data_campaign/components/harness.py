@@ -10,9 +10,10 @@ from typing import NamedTuple
 from hooks.common.clock import seeded_random
 from tests.properties.campaign.plan import Plan
 from tests.properties.component_campaign.faults import RequestFaults
+from tests.properties.component_campaign.manifests import core_object
 from tests.properties.component_campaign.system import COMPONENTS
 from tests.properties.data_campaign.components.expectations import ComponentRemoval
-from tests.properties.data_campaign.components.sources import FIRST, KEEP_ANNOTATIONS, SECOND, Sources, core_object
+from tests.properties.data_campaign.components.sources import FIRST, KEEP_ANNOTATIONS, SECOND, Sources
 from tests.properties.data_campaign.harness import DELETION_START_SECONDS, DataHarness
 from tests.properties.data_campaign.repository import DATA_KINDS, PREFIX, Change, Entry, identity
 from tests.properties.driver.replicas import DelayedDelivery

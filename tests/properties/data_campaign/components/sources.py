@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 import yaml
 
+from tests.properties.component_campaign.manifests import core_object
 from tests.properties.data_campaign.repository import DATA_KINDS, PREFIX, Entry, Repository
 from tests.support.component.app import deployment
 from tests.support.component.user import operator_annotations
@@ -109,7 +110,3 @@ class Sources(Repository):
             annotations |= operator_annotations({"update-policy": "ssa-override"})
         manifest["metadata"]["annotations"] = annotations
         return manifest
-
-
-def core_object(kind: str, name: str, annotations: dict[str, str]) -> Object:
-    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "annotations": annotations}}
