@@ -58,13 +58,16 @@ def annotations_patch(**annotations: str | None) -> Object:
     return {"metadata": {"annotations": {f"arubacloud.com/{k.replace('_', '-')}": v for k, v in annotations.items()}}}
 
 
+def with_annotations(item: Object, **annotations: str) -> Object:
+    """Returns a copy of the manifest with these annotations of the operator."""
+    item = deepcopy(item)
+    item["metadata"].setdefault("annotations", {}).update(annotations_patch(**annotations)["metadata"]["annotations"])
+    return item
+
+
 def with_resource_id(item: Object, resource_id: str, **annotations: str) -> Object:
     """Returns the manifest with the annotation that adopts this resource."""
-    item = deepcopy(item)
-    item["metadata"].setdefault("annotations", {}).update(
-        annotations_patch(resource_id=resource_id, **annotations)["metadata"]["annotations"]
-    )
-    return item
+    return with_annotations(item, resource_id=resource_id, **annotations)
 
 
 async def adopt_subject(system: System, kind: str) -> str:

@@ -11,12 +11,15 @@ import asyncio
 import json
 import re
 from collections.abc import Awaitable, Callable
+from itertools import count, cycle
 from typing import Any, NamedTuple, Self
 from urllib.parse import parse_qs
 
+from starlette.responses import JSONResponse
+
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.loopback import App, Loopback
-from tests.support.system import KUBE, System
+from tests.support.system import HOOKS, KUBE, System
 
 DIRECT_KUBE = "behind.kube.test"
 """The host name at which the test reaches the Kubernetes API without the faults of `FaultyKubernetes`."""
@@ -134,6 +137,29 @@ class FaultyKubernetes:
         """Returns the highest number of requests within any `span` of seconds."""
         times = [request.at for request in self.requests if request.at >= since]
         return max((sum(at <= other < at + span for other in times) for at in times), default=0)
+
+
+class DelayedEvents:
+    """A `delivery` that makes Metacontroller's cache stale: it delays the watch events of one plural, or of all."""
+
+    def __init__(self, seconds: float, plural: str = "", *, is_on: bool = True) -> None:
+        self.seconds, self.plural, self.is_on = seconds, plural, is_on
+
+    async def deliver(self, resource: Any, event: Any) -> None:
+        if self.is_on and self.plural in ("", resource.plural):
+            await asyncio.sleep(self.seconds)
+
+
+def add_second_replica(system: System) -> None:
+    """Starts another replica of the webhooks. Metacontroller's calls alternate between the two."""
+    apps = cycle([system.start_hooks("second.test").app, system.operator.app])
+    inject(system.net, HOOKS, lambda _app, *request: next(apps)(*request))
+
+
+def respond_unavailable(*titles: str) -> Fault:
+    """Responds with 503 and the titles in turn. Each response has another trace ID, as with real gateways."""
+    bodies = ({"title": title, "status": 503, "traceId": f"00-{n:032x}-00"} for n, title in zip(count(), cycle(titles)))
+    return lambda _app, *request: JSONResponse(next(bodies), 503, media_type="application/problem+json")(*request)
 
 
 def query(scope: Scope) -> dict[str, list[str]]:

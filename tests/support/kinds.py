@@ -115,9 +115,52 @@ def final_state(kind: str) -> str:
     return kind_data(kind).rest or "Active"
 
 
-async def live_subject(system: System, kind: str) -> Object:
+async def live_subject(system: System, kind: str, namespace: str = "default") -> Object:
     """Returns the live subject, or an empty object if it is gone."""
-    return await system.get(kind, name(kind)) or {}
+    return await system.get(kind, name(kind), namespace) or {}
+
+
+async def subject_status(system: System, kind: str, namespace: str = "default") -> Object:
+    return await system.status(kind, name(kind), namespace)
+
+
+async def subject_message(system: System, kind: str, namespace: str = "default") -> str:
+    return (await subject_status(system, kind, namespace)).get("message", "")
+
+
+async def until_message(system: System, kind: str, text: str, within: float | None = None) -> None:
+    """Waits until the message in the subject's status contains the text."""
+
+    async def has_text() -> bool:
+        return text in await subject_message(system, kind)
+
+    await system.until(has_text, within)
+
+
+async def delete_subject(system: System, kind: str, namespace: str = "default", within: float | None = None) -> None:
+    """Deletes the subject and waits until it is gone."""
+    await system.delete(kind, name(kind), namespace)
+    await system.until_gone(kind, name(kind), namespace, within)
+
+
+async def fail_creates(system: System, kind: str, then: Object, times: int | None = None) -> None:
+    """Makes the simulated cloud treat creates of this kind as the fault rule `then` says, by default all of them."""
+    match = {"method": "POST", "path": collection_pattern(kind)}
+    await system.inject_faults({"match": match, "times": times, "then": then})
+
+
+async def apply_with_create_fault(system: System, kind: str, then: Object, times: int | None = None) -> None:
+    """Creates everything that the subject needs, calls `fail_creates`, and applies the subject."""
+    item = await create_prerequisites(system, kind)
+    await fail_creates(system, kind, then, times)
+    await system.apply(item)
+
+
+async def assert_created_once(system: System, kind: str) -> None:
+    """Checks that one POST created one resource, and that the subject has its ID."""
+    assert len(await create_requests(system, kind)) == 1
+    [resource] = await resources_ever_created(system, kind)
+    assert (await subject_status(system, kind))["resourceID"] == resource["id"]
 
 
 async def is_subject_gone(system: System, kind: str) -> bool:

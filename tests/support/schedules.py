@@ -48,6 +48,11 @@ async def copy_names(system: System, kind: str = "Backup") -> list[str]:
     return sorted(map(name_of, await system.list(kind)))
 
 
+def copy_name(day: int) -> str:
+    """Returns the name of the copy that the schedule `nightly` makes on this day of July 2026."""
+    return copy_names_of_days(day)[0]
+
+
 def copy_names_of_days(*days: int, stem: str = "nightly") -> list[str]:
     """Returns the names of the copies that the runs of these days of July 2026 make."""
     return [f"{stem}-202607{day:02}-0230" for day in days]

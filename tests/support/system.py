@@ -156,6 +156,11 @@ class System(Waiting):
             response = await self.kube.post(_path(item["kind"], item["metadata"]["namespace"]), json=item)
             assert response.status_code == 201, response.text
 
+    async def apply_until_active(self, *objects: Object, within: float | None = None) -> None:
+        """Creates the objects, and waits until all objects of the system are Active."""
+        await self.apply(*objects)
+        await self.until(self.all_active, within)
+
     async def _tunnel_key(self, tunnel: Object) -> None:
         """Creates the Secret that a tunnel names, if it is missing, so that tests of any kind need not know of it."""
         if named := tunnel["spec"]["psk"].get("secretFrom", {}).get("secretKeyRef"):
