@@ -132,6 +132,11 @@ def test_a_seed_has_the_same_trace_in_another_process_and_after_other_seeds(vari
     assert output.splitlines()[-1] == str(run(variant, seed))
 
 
+def test_the_command_runs_seeds_in_worker_processes():
+    arguments = [sys.executable, "-m", "tests.properties.campaign", "--first=5", "--seeds=1", "--jobs=1"]
+    assert "0 failed" in subprocess.check_output(arguments, cwd=ROOT, text=True)
+
+
 @pytest.mark.quick
 def test_the_seeds_of_the_ci_contain_every_fault_and_all_frequent_stacks_and_episodes():
     in_ci = {name: variant.seeds_in_ci for name, variant in VARIANTS.items() if variant.seeds_in_ci}

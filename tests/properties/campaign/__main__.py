@@ -7,29 +7,16 @@ failed. `python -m tests.properties.campaign --seed 17` runs one seed and prints
 from __future__ import annotations
 
 import argparse
-import gc
-import logging
 import os
 import shlex
 import sys
 import time
 from concurrent.futures import ProcessPoolExecutor
-from contextlib import nullcontext
 from functools import partial
 from hashlib import sha256
 from multiprocessing import get_context
 
-from tests.properties.driver.planted import plant
-from tests.properties.driver.result import Result
-from tests.properties.driver.run import VARIANTS, command, run, run_with_nonsense
-
-
-def run_one(args: argparse.Namespace, seed: int) -> Result:
-    logging.getLogger("hooks.fakes").setLevel(logging.ERROR)  # Metacontroller reports each lost watch
-    gc.set_threshold(50_000)
-    fault = args.plant and VARIANTS[args.operator].planted_faults()[args.plant]
-    with plant(fault.target, fault.replace) if fault else nullcontext():
-        return (run_with_nonsense if args.nonsense else run)(args.operator, seed)
+from tests.properties.driver.run import VARIANTS, command, run_from_flags
 
 
 def run_many(args: argparse.Namespace) -> int:
@@ -38,7 +25,9 @@ def run_many(args: argparse.Namespace) -> int:
     count, failed, traces, began = args.seeds, 0, sha256(), time.monotonic()
     # Helm's library, which reads the YAML, hangs in forked processes.
     with ProcessPoolExecutor(args.jobs, mp_context=get_context("spawn")) as pool:
-        for done, result in enumerate(pool.map(partial(run_one, args), range(args.first, args.first + count)), 1):
+        for done, result in enumerate(
+            pool.map(partial(run_from_flags, args), range(args.first, args.first + count)), 1
+        ):
             traces.update(result.digest.encode())
             if result.problems:
                 failed += 1
@@ -66,7 +55,7 @@ def main() -> int:
         parser.error(f"{args.operator} has these planted faults: {list(VARIANTS[args.operator].planted_faults())}")
     if args.seed is None:
         return int(bool(run_many(args)))
-    result = run_one(args, args.seed)
+    result = run_from_flags(args, args.seed)
     print(result.report())
     return int(bool(result.problems))
 

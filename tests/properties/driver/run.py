@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import asyncio
+import gc
+import logging
 import os
 import sys
 import traceback
+from argparse import Namespace
+from contextlib import nullcontext
 from itertools import zip_longest
 from pkgutil import resolve_name
 from typing import Any, NamedTuple
 
-from tests.properties.driver.planted import PlantedFault
+from tests.properties.driver.planted import PlantedFault, plant
 from tests.properties.driver.result import Result
 from tests.support.nonsense import recorded_writes
 from tests.support.time import virtual_loop
@@ -66,6 +70,15 @@ def run_with_nonsense(variant: str, seed: int) -> Result:
     if not writes:
         result.problems.append("no write was recorded")
     return result
+
+
+def run_from_flags(args: Namespace, seed: int) -> Result:
+    """Runs a seed for the command. It is here because a spawned worker cannot import from `__main__`."""
+    logging.getLogger("hooks.fakes").setLevel(logging.ERROR)  # Metacontroller reports each lost watch
+    gc.set_threshold(50_000)
+    fault = args.plant and VARIANTS[args.operator].planted_faults()[args.plant]
+    with plant(fault.target, fault.replace) if fault else nullcontext():
+        return (run_with_nonsense if args.nonsense else run)(args.operator, seed)
 
 
 def command(variant: str, *flags: str) -> str:
