@@ -9,13 +9,13 @@ from types import SimpleNamespace
 import pytest
 import yaml
 
-from hooks.cli import test as chart_tests
 from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import run_in_background
 from hooks.cli.deploy import writes as deploy
 from hooks.cli.import_.next_steps import Grant, format_commands
 from hooks.cli.install import api as install
 from hooks.cli.release import metadata as release
+from hooks.cli.shared import object_client
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.object_client import CommandError
 from tests.component.test_environment import both
@@ -318,7 +318,7 @@ async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_pat
             await kubectl(f"aruba {name} vpc/net-a")
             await kubectl(f"component {name} app")
         await kubectl("component rollback app")
-    managers |= {release.FIELD_MANAGER, deploy.FIELD_MANAGER, install.MANAGER, chart_tests.FIELD_MANAGER}
+    managers |= {release.FIELD_MANAGER, deploy.FIELD_MANAGER, install.MANAGER, object_client.FIELD_MANAGER}
     assert all(name.startswith("aruba-") for name in managers), managers
 
     namespaces = {"shop": {"metadata": {"labels": {"kustomize.toolkit.fluxcd.io/name": "teams"}}}}

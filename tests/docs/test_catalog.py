@@ -14,7 +14,7 @@ from hooks.fakes.aruba_cloud.container import kaas, pools
 from hooks.fakes.aruba_cloud.database import dbaas
 from hooks.fakes.aruba_cloud.storage.volume import IMAGES
 from hooks.fakes.aruba_cloud.validation import ZONES
-from tests.fakes.contract.oracle import load
+from tests.fakes.contract.openapi import load
 
 PAGE = Path(__file__).parents[2] / "docs" / "reference" / "catalog.md"
 

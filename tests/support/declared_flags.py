@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from tests.fakes.contract.oracle import FILES, find, load
+from tests.fakes.contract.openapi import FILES, find_operation, load
 
 
 def declared_flags(method: str, path: str) -> tuple[set[str], set[str]]:
     """Returns the flags in `properties`, and those in the query."""
-    operation = find(method, path)
+    operation = find_operation(method, path)
     assert operation is not None, f"{method} {path} is not declared"
     pattern = operation.name.partition(" ")[2]
     for name in FILES:

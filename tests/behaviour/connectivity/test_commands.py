@@ -10,7 +10,7 @@ import pytest
 
 from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.behaviour.commands.test_probe import Cloud
-from tests.fakes.contract.oracle import faults_of_request
+from tests.fakes.contract.openapi import request_violations
 from tests.support import kinds
 from tests.support.adoption import adopt_subject, kind_and_name
 from tests.support.databases import valid_password
@@ -64,7 +64,7 @@ async def test_the_openapi_file_declares_every_request() -> None:
             await system.until(lambda kind=kind: is_up_to_date(system, kind))
         writes = [call for call in await system.writes() if "/vpn" in call["path"] or "/vpcPeer" in call["path"]]
         assert sorted(call["method"] for call in writes) == ["POST"] * 4 + ["PUT"] * 4
-        assert [fault for call in writes for fault in faults_of_request(call, "network-provider.json")] == []
+        assert [fault for call in writes for fault in request_violations(call, "network-provider.json")] == []
 
 
 async def test_a_plan_foresees_that_an_adopted_tunnel_refuses_a_change() -> None:

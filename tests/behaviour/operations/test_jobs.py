@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from tests.fakes.contract.oracle import faults_of_request
+from tests.fakes.contract.openapi import request_violations
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name
 from tests.support.apply_and_delete import all_settled, until_all_deleted
@@ -175,7 +175,7 @@ async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api(
         await system.until(lambda: is_up_to_date(system, JOB))
         for end, file, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):
             writes = [call for call in await system.writes() if end in call["path"]]
-            assert [faults_of_request(call, f"{file}-provider.json") for call in writes] == [[]] * count
+            assert [request_violations(call, f"{file}-provider.json") for call in writes] == [[]] * count
 
 
 CRON = ("0 20 * *", "0 0 20 * * *", "60 20 * * *", "0 24 * * *", "0 0 0 * *", "0 0 * 13 *", "0 0 * * 8", "@daily", "")

@@ -11,11 +11,11 @@ import pytest
 from hooks.fakes.aruba_cloud import FAST, REALISTIC, load_timings
 from hooks.fakes.aruba_cloud.clock import AdjustableClock
 from hooks.fakes.aruba_cloud.transitions import AfterReads, AfterSeconds, Immediately
-from tests.fakes.aruba_cloud.caller import DISK, Site, opened
+from tests.fakes.aruba_cloud.harness import VOLUME, Project, create_project, logged_in_client
 from tests.support.time import EPOCH, LoopClock
 
 
-async def test_a_clock_held_by_hand_stands_still_and_never_jumps() -> None:
+async def test_a_manual_clock_stands_still_and_switching_it_causes_no_jump() -> None:
     clock = AdjustableClock(LoopClock())
     await asyncio.sleep(5)
     clock.switch("manual")
@@ -47,44 +47,47 @@ async def test_sleepers_follow_the_simulated_time() -> None:
 
 
 async def test_transitions_follow_the_simulated_time() -> None:
-    session = await opened(REALISTIC)
-    await session.admin("POST", "/clock", {"mode": "manual"})
-    answer = await session.call("POST", "/projects", {"metadata": {"name": "demo"}})
-    site = Site(session, f"/projects/{answer.json()['metadata']['id']}")
-    disk = await session.make(f"{site.storage}/blockStorages", "disk", DISK)
-    assert (await session.get(disk))["status"]["state"] == "InCreation"
-    assert await session.admin("POST", "/clock", {"advance": 5}) == {
+    cloud = await logged_in_client(REALISTIC)
+    await cloud.admin("POST", "/clock", {"mode": "manual"})
+    response = await cloud.call("POST", "/projects", {"metadata": {"name": "demo"}})
+    project = Project(f"/projects/{response.json()['metadata']['id']}")
+    disk = await cloud.create(f"{project.storage}/blockStorages", "disk", VOLUME)
+    assert (await cloud.get(disk))["status"]["state"] == "InCreation"
+    assert await cloud.admin("POST", "/clock", {"advance": 5}) == {
         "now": "2026-07-01T08:00:05.000000Z",
         "mode": "manual",
     }
-    assert (await session.get(disk))["status"]["state"] == "NotUsed"
+    assert (await cloud.get(disk))["status"]["state"] == "NotUsed"
 
 
-async def test_transitions_may_go_step_by_step(tmp_path: Path) -> None:
+async def test_a_transition_can_last_a_number_of_reads(tmp_path: Path) -> None:
     file = tmp_path / "steps.yaml"
     file.write_text("BlockStorage: {create: 2 reads, delete: 0}")
-    session = await opened(load_timings(str(file)))
-    site = Site(session, await session.make("/projects", "demo", {}, placed=False))
-    disk = await session.make(f"{site.storage}/blockStorages", "disk", DISK)
-    states = [(await session.get(disk))["status"]["state"] for _ in range(3)]
+    cloud = await logged_in_client(load_timings(str(file)))
+    project = await create_project(cloud)
+    disk = await cloud.create(f"{project.storage}/blockStorages", "disk", VOLUME)
+    states = [(await cloud.get(disk))["status"]["state"] for _ in range(3)]
     assert states == ["InCreation", "InCreation", "NotUsed"]
-    assert (await session.call("DELETE", disk)).status_code == 202
-    assert (await session.call("GET", disk)).status_code == 404
+    assert (await cloud.call("DELETE", disk)).status_code == 202
+    assert (await cloud.call("GET", disk)).status_code == 404
 
 
-def test_named_timings() -> None:
+def test_the_timings_fast_and_realistic_are_built_in() -> None:
     assert load_timings("fast") is FAST
     assert load_timings("realistic") is REALISTIC
     assert REALISTIC.duration("BlockStorage", "createBootable") == AfterSeconds(15)
     assert REALISTIC.duration("CloudServer", "attach") == AfterSeconds(4)
     assert FAST.duration("KeyPair", "create") == FAST.duration("Project", "delete") == Immediately()
     longest = max(
-        pace.seconds for paces in FAST.durations.values() for pace in paces.values() if isinstance(pace, AfterSeconds)
+        duration.seconds
+        for durations in FAST.durations.values()
+        for duration in durations.values()
+        if isinstance(duration, AfterSeconds)
     )
     assert longest < 1
 
 
-def test_a_file_of_timings(tmp_path: Path) -> None:
+def test_a_file_overrides_single_timings(tmp_path: Path) -> None:
     file = tmp_path / "t.yaml"
     file.write_text("VPC: {create: 1m30s, delete: 500ms}\nBlockStorage: {create: 9s}\nSubnet: {update: 3 reads}\n")
     timings = load_timings(str(file))
@@ -97,7 +100,7 @@ def test_a_file_of_timings(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("content", "named"),
+    ("content", "expected_text"),
     [
         ("VPC: {create: soon}", "VPC.create.*'soon'"),
         ("VPC: {create: -5s}", "VPC.create.*'-5s'"),
@@ -108,13 +111,13 @@ def test_a_file_of_timings(tmp_path: Path) -> None:
         ("VPC: {create: [", "a readable YAML"),
     ],
 )
-def test_a_bad_file_is_named(tmp_path: Path, content: str, named: str) -> None:
+def test_the_error_for_an_invalid_file_names_the_entry(tmp_path: Path, content: str, expected_text: str) -> None:
     file = tmp_path / "t.yaml"
     file.write_text(content)
-    with pytest.raises(ValueError, match=named):
+    with pytest.raises(ValueError, match=expected_text):
         load_timings(str(file))
 
 
-def test_a_missing_file_is_named() -> None:
+def test_the_error_for_a_missing_file_names_it() -> None:
     with pytest.raises(ValueError, match="nowhere"):
         load_timings("nowhere")

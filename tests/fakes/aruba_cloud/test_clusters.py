@@ -8,39 +8,49 @@ from typing import Any
 
 import pytest
 
-from tests.fakes.aruba_cloud.caller import PLACE, POOL, Session, Site, cluster, furnished, opened
+from tests.fakes.aruba_cloud.harness import (
+    LOCATION,
+    NODE_POOL,
+    CloudClient,
+    Project,
+    id_of,
+    kaas_properties,
+    project_with_prerequisites,
+)
 
 
-async def running(**quirks: Any) -> tuple[Session, Site, str]:
-    session = await opened()
-    site = await furnished(session)
-    await session.admin("POST", "/quirks", quirks)
-    return session, site, await session.make(site.kaas, "apps", cluster(site.made))
+async def project_with_cluster(**quirks: Any) -> tuple[CloudClient, Project, str]:
+    """Returns the client, the project and the URI of a ready KaaS."""
+    cloud, project = await project_with_prerequisites()
+    await cloud.set_quirks(**quirks)
+    return cloud, project, await cloud.create(project.kaas, "apps", kaas_properties(project.uris))
 
 
-async def put(session: Session, kaas: str, version: str = "1.33.2", **changes: Any) -> int:
-    properties = {"kubernetesVersion": {"value": version}, "nodePools": [POOL], **changes}
-    return (await session.call("PUT", kaas, {"metadata": {"name": "apps"}, "properties": properties})).status_code
+async def put_status(cloud: CloudClient, kaas: str, version: str = "1.33.2", **changes: Any) -> int:
+    properties = {"kubernetesVersion": {"value": version}, "nodePools": [NODE_POOL], **changes}
+    return (await cloud.call("PUT", kaas, {"metadata": {"name": "apps"}, "properties": properties})).status_code
 
 
-async def names(session: Session) -> list[str]:
-    return [row["name"] for row in (await session.admin("GET", "/state"))["resources"]]
+async def resource_names(cloud: CloudClient) -> list[str]:
+    return [row["name"] for row in (await cloud.admin("GET", "/state"))["resources"]]
 
 
-async def download(session: Session, kaas: str) -> str:
-    return b64decode((await session.get(f"{kaas}/download"))["content"]).decode()
+async def download_kubeconfig(cloud: CloudClient, kaas: str) -> str:
+    return b64decode((await cloud.get(f"{kaas}/download"))["content"]).decode()
 
 
 @pytest.mark.parametrize("cascade", [False, True])
-async def test_its_own_subnet_and_group_go_with_it(cascade: bool) -> None:
-    session, site, kaas = await running()
-    await session.admin("POST", f"/resources/{kaas[-24:]}", {"uses": [site["ip"][-24:]]})
-    own = (await session.get(kaas))["properties"]["nodecidr"]["uri"]
-    assert {(await session.call("DELETE", uri)).status_code for uri in (own, site["subnet"], site["ip"])} == {400}
-    assert (await names(session)).count("nodes") == 2
-    await session.call("DELETE", kaas, deleteOnCascade=cascade)
+async def test_a_cluster_is_deleted_with_its_own_subnet_and_security_group(cascade: bool) -> None:
+    cloud, project, kaas = await project_with_cluster()
+    await cloud.admin("POST", f"/resources/{id_of(kaas)}", {"uses": [id_of(project["ip"])]})
+    node_subnet = (await cloud.get(kaas))["properties"]["nodecidr"]["uri"]
+    assert {
+        (await cloud.call("DELETE", uri)).status_code for uri in (node_subnet, project["subnet"], project["ip"])
+    } == {400}
+    assert (await resource_names(cloud)).count("nodes") == 2
+    await cloud.call("DELETE", kaas, deleteOnCascade=cascade)
     await asyncio.sleep(1)
-    assert {"nodes", "face"} & set(await names(session)) == (set() if cascade else {"face"})
+    assert {"nodes", "public-ip"} & set(await resource_names(cloud)) == (set() if cascade else {"public-ip"})
 
 
 @pytest.mark.parametrize(
@@ -49,43 +59,43 @@ async def test_its_own_subnet_and_group_go_with_it(cascade: bool) -> None:
         {"securityGroup": {"name": "web-group"}},
         {"nodeCidr": None},
         {"nodeCidr": {"address": "10.0.1.0/25", "name": "nodes"}},
-        {"nodePools": [POOL, POOL]},
-        {"nodePools": [POOL | {"autoscaling": True, "minCount": 3, "maxCount": 5}]},
+        {"nodePools": [NODE_POOL, NODE_POOL]},
+        {"nodePools": [NODE_POOL | {"autoscaling": True, "minCount": 3, "maxCount": 5}]},
     ],
 )
-async def test_refused_creates(changes: dict[str, Any]) -> None:
-    site = await furnished(await opened())
-    body = {"metadata": {"name": "apps", **PLACE}, "properties": cluster(site.made, **changes)}
-    assert (await site.session.call("POST", site.kaas, body)).status_code == 400
-    assert "nodes" not in await names(site.session)
+async def test_an_invalid_cluster_is_refused(changes: dict[str, Any]) -> None:
+    cloud, project = await project_with_prerequisites()
+    body = {"metadata": {"name": "apps", **LOCATION}, "properties": kaas_properties(project.uris, **changes)}
+    assert (await cloud.call("POST", project.kaas, body)).status_code == 400
+    assert "nodes" not in await resource_names(cloud)
 
 
-async def test_a_version_only_goes_up_and_shows_when_the_update_ends() -> None:
-    session, _, kaas = await running()
-    first = await download(session, kaas)
-    assert await put(session, kaas, nodePools=None) == 500
-    assert await put(session, kaas, "1.32.3") == 400
-    assert await put(session, kaas, "1.34.1") == 200
-    for shown in (("Updating", "1.33.2"), ("Active", "1.34.1")):
-        body = await session.get(kaas)
-        assert (body["status"]["state"], body["properties"]["kubernetesVersion"]["value"]) == shown
+async def test_the_version_can_only_increase_and_is_shown_after_the_update() -> None:
+    cloud, _, kaas = await project_with_cluster()
+    first = await download_kubeconfig(cloud, kaas)
+    assert await put_status(cloud, kaas, nodePools=None) == 500
+    assert await put_status(cloud, kaas, "1.32.3") == 400
+    assert await put_status(cloud, kaas, "1.34.1") == 200
+    for resource in (("Updating", "1.33.2"), ("Active", "1.34.1")):
+        body = await cloud.get(kaas)
+        assert (body["status"]["state"], body["properties"]["kubernetesVersion"]["value"]) == resource
         await asyncio.sleep(1)
-    assert await download(session, kaas) != first
+    assert await download_kubeconfig(cloud, kaas) != first
 
 
-@pytest.mark.parametrize("keeps", [False, True])
-async def test_a_put_undoes_the_autoscaler_and_a_persons_pool(keeps: bool) -> None:
-    session, _, kaas = await running(putKeepsPools=keeps)
-    pools = f"/resources/{kaas[-24:]}/pools"
-    await session.admin("POST", pools, {"name": "main", "nodes": 5})
-    assert [pool["nodes"] for pool in await session.admin("POST", pools, {"name": "extra"})] == [5, 1]
-    await put(session, kaas)
-    assert [pool["nodes"] for pool in await session.admin("GET", pools)] == ([2, 1] if keeps else [2])
+@pytest.mark.parametrize("keeps_pools", [False, True])
+async def test_a_put_overwrites_changes_of_the_autoscaler_and_pools_added_by_hand(keeps_pools: bool) -> None:
+    cloud, _, kaas = await project_with_cluster(putKeepsPools=keeps_pools)
+    pools = f"/resources/{id_of(kaas)}/pools"
+    await cloud.admin("POST", pools, {"name": "main", "nodes": 5})
+    assert [pool["nodes"] for pool in await cloud.admin("POST", pools, {"name": "extra"})] == [5, 1]
+    await put_status(cloud, kaas)
+    assert [pool["nodes"] for pool in await cloud.admin("GET", pools)] == ([2, 1] if keeps_pools else [2])
 
 
-async def test_a_test_chooses_the_kubeconfig() -> None:
-    session, _, kaas = await running()
-    await session.admin("POST", "/kubeconfig", {"content": "for all"})
-    assert await download(session, kaas) == "for all"
-    await session.admin("POST", f"/resources/{kaas[-24:]}/kubeconfig", {"content": "for one"})
-    assert await download(session, kaas) == "for one"
+async def test_the_admin_api_sets_the_kubeconfig() -> None:
+    cloud, _, kaas = await project_with_cluster()
+    await cloud.admin("POST", "/kubeconfig", {"content": "for all"})
+    assert await download_kubeconfig(cloud, kaas) == "for all"
+    await cloud.admin("POST", f"/resources/{id_of(kaas)}/kubeconfig", {"content": "for one"})
+    assert await download_kubeconfig(cloud, kaas) == "for one"

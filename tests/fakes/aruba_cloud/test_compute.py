@@ -7,38 +7,45 @@ from typing import Any
 
 import pytest
 
-from tests.fakes.aruba_cloud.caller import BOOT, DISK, PLACE, Session, Site, furnished, opened, with_server
+from tests.fakes.aruba_cloud.harness import (
+    BOOT_VOLUME,
+    LOCATION,
+    VOLUME,
+    CloudClient,
+    Project,
+    id_of,
+    project_with_prerequisites,
+    project_with_server,
+)
 
 
 def state(body: Any) -> str:
     return str(body["status"]["state"])
 
 
-def linked(body: Any) -> list[str]:
+def linked_uris(body: Any) -> list[str]:
     return [resource["uri"] for resource in body["properties"]["linkedResources"]]
 
 
-async def create(session: Session, site: Site, **changes: Any) -> Any:
-    body = {"metadata": {"name": "web-1", **PLACE}, "properties": site.server(**changes)}
-    return await session.call("POST", f"{site.compute}/cloudServers", body, api_version="1.1")
+async def create_server(cloud: CloudClient, project: Project, **changes: Any) -> Any:
+    body = {"metadata": {"name": "web-1", **LOCATION}, "properties": project.server_properties(**changes)}
+    return await cloud.call("POST", f"{project.compute}/cloudServers", body, api_version="1.1")
 
 
-async def test_a_server_binds_what_it_is_made_from_at_once() -> None:
-    session = await opened()
-    await session.admin("POST", "/quirks", {"serverInterfaces": "noSubnet"})
-    site = await furnished(session)
-    answer = await create(session, site)
-    assert answer.status_code == 201
-    uri = answer.json()["metadata"]["uri"]
-    assert state(answer.json()) == "InCreation"
-    assert answer.json()["properties"]["networkInterfaces"][0]["ips"] == ["203.0.113.1"]
+async def test_a_new_server_uses_its_boot_volume_and_address_at_once() -> None:
+    cloud, project = await project_with_prerequisites(serverInterfaces="noSubnet")
+    response = await create_server(cloud, project)
+    assert response.status_code == 201
+    uri = response.json()["metadata"]["uri"]
+    assert state(response.json()) == "InCreation"
+    assert response.json()["properties"]["networkInterfaces"][0]["ips"] == ["203.0.113.1"]
     for name in ("boot", "ip"):
-        held = await session.get(site[name])
-        assert (state(held), linked(held)) == ("Used", [uri])
+        resource = await cloud.get(project[name])
+        assert (state(resource), linked_uris(resource)) == ("Used", [uri])
     await asyncio.sleep(1)
-    server = await session.get(uri)
+    server = await cloud.get(uri)
     assert state(server) == "Active"
-    assert linked(server) == [site["group"], site["ip"], site["boot"]]
+    assert linked_uris(server) == [project["group"], project["ip"], project["boot"]]
     assert server["properties"]["flavor"] | {"id": ""} == {
         "id": "",
         "name": "CSO2A4",
@@ -68,20 +75,19 @@ async def test_a_server_binds_what_it_is_made_from_at_once() -> None:
         ({"dataCenter": "ITBG-2"}, {"BootVolume"}),
     ],
 )
-async def test_a_wrong_server_is_refused_for_good(changes: dict[str, Any], fields: set[str]) -> None:
-    session = await opened()
-    answer = await create(session, await furnished(session), **changes)
-    assert answer.status_code == 400
-    assert {error["field"] for error in answer.json()["errors"]} == fields
+async def test_an_invalid_server_is_refused_with_field_errors(changes: dict[str, Any], fields: set[str]) -> None:
+    cloud, project = await project_with_prerequisites()
+    response = await create_server(cloud, project, **changes)
+    assert response.status_code == 400
+    assert {error["field"] for error in response.json()["errors"]} == fields
 
 
 async def test_a_create_needs_version_1_1() -> None:
-    session = await opened()
-    site = await furnished(session)
-    body = {"metadata": {"name": "web-1", **PLACE}, "properties": site.server()}
-    answer = await session.call("POST", f"{site.compute}/cloudServers", body, api_version="1.0")
-    assert answer.status_code == 400
-    assert answer.json()["errors"] == [{"field": "api-version", "message": "api-version 1.1 is required"}]
+    cloud, project = await project_with_prerequisites()
+    body = {"metadata": {"name": "web-1", **LOCATION}, "properties": project.server_properties()}
+    response = await cloud.call("POST", f"{project.compute}/cloudServers", body, api_version="1.0")
+    assert response.status_code == 400
+    assert response.json()["errors"] == [{"field": "api-version", "message": "api-version 1.1 is required"}]
 
 
 @pytest.mark.parametrize(
@@ -95,35 +101,32 @@ async def test_a_create_needs_version_1_1() -> None:
         ("boot", "bootVolume not in valid status"),
     ],
 )
-async def test_every_dependency_must_be_settled(name: str, detail: str) -> None:
-    session = await opened()
-    site = await furnished(session)
-    await session.admin("POST", f"/resources/{site[name][-24:]}", {"state": "InCreation"})
-    answer = await create(session, site)
-    assert answer.status_code == 400
-    assert (answer.json()["title"], answer.json()["detail"]) == ("Bad Request", detail)
-    assert "errors" not in answer.json()
+async def test_every_dependency_must_be_ready(name: str, detail: str) -> None:
+    cloud, project = await project_with_prerequisites()
+    await cloud.admin("POST", f"/resources/{id_of(project[name])}", {"state": "InCreation"})
+    response = await create_server(cloud, project)
+    assert response.status_code == 400
+    assert (response.json()["title"], response.json()["detail"]) == ("Bad Request", detail)
+    assert "errors" not in response.json()
 
 
 async def test_a_boot_disk_must_be_free_and_bootable() -> None:
-    session = await opened()
-    site = await with_server(session)
-    await session.admin("POST", "/quirks", {"uniqueNames": False})
-    assert (await create(session, site)).json()["detail"] == "BootVolume in use"
-    refused = await create(session, site, bootVolume=site.ref("data"), elasticIp=None)
+    cloud, project = await project_with_server()
+    await cloud.set_quirks(uniqueNames=False)
+    assert (await create_server(cloud, project)).json()["detail"] == "BootVolume in use"
+    refused = await create_server(cloud, project, bootVolume=project.ref("data"), elasticIp=None)
     assert refused.json()["errors"] == [{"field": "BootVolume", "message": "volume is not bootable"}]
-    other = await session.make(f"{site.storage}/blockStorages", "other", BOOT)
-    refused = await create(session, site, bootVolume={"uri": other})
+    other = await cloud.create(f"{project.storage}/blockStorages", "other", BOOT_VOLUME)
+    refused = await create_server(cloud, project, bootVolume={"uri": other})
     assert refused.json()["detail"] == "elasticIp not in valid status"
 
 
 async def test_windows_needs_two_cpus_or_more_memory() -> None:
-    session = await opened()
-    site = await furnished(session)
-    windows = BOOT | {"image": "WS22-001_W2K22_1_0"}
-    site.made["boot"] = await session.make(f"{site.storage}/blockStorages", "windows", windows)
-    assert (await create(session, site, flavorName="CSO1A2")).json()["errors"][0]["field"] == "FlavorName"
-    assert (await create(session, site, flavorName="CSO1A4")).status_code == 201
+    cloud, project = await project_with_prerequisites()
+    windows = BOOT_VOLUME | {"image": "WS22-001_W2K22_1_0"}
+    project.uris["boot"] = await cloud.create(f"{project.storage}/blockStorages", "windows", windows)
+    assert (await create_server(cloud, project, flavorName="CSO1A2")).json()["errors"][0]["field"] == "FlavorName"
+    assert (await create_server(cloud, project, flavorName="CSO1A4")).status_code == 201
 
 
 def is_refused_as_used(body: dict[str, Any]) -> bool:
@@ -132,131 +135,122 @@ def is_refused_as_used(body: dict[str, Any]) -> bool:
 
 
 async def test_attaching_a_volume_takes_the_server_through_updating() -> None:
-    session = await opened()
-    site = await with_server(session)
-    action = f"{site['server']}/attachDetachDataVolumes"
-    answer = await session.call("POST", action, {"volumesToAttach": [site.ref("data")]})
-    assert (answer.status_code, state(answer.json())) == (202, "Updating")
-    assert state(await session.get(site["data"])) == "Updating"
-    again = await session.call("POST", action, {"volumesToAttach": [site.ref("data")]})
+    cloud, project = await project_with_server()
+    action = f"{project['server']}/attachDetachDataVolumes"
+    response = await cloud.call("POST", action, {"volumesToAttach": [project.ref("data")]})
+    assert (response.status_code, state(response.json())) == (202, "Updating")
+    assert state(await cloud.get(project["data"])) == "Updating"
+    again = await cloud.call("POST", action, {"volumesToAttach": [project.ref("data")]})
     assert again.json()["errors"] == [{"fieldName": "Status", "errorMessage": "Invalid status"}]
     await asyncio.sleep(0.5)
-    server, volume = await session.get(site["server"]), await session.get(site["data"])
+    server, volume = await cloud.get(project["server"]), await cloud.get(project["data"])
     assert (state(server), state(volume)) == ("Active", "Used")
-    assert site["data"] in linked(server)
-    assert linked(volume) == [site["server"]]
-    assert is_refused_as_used((await session.call("DELETE", site["data"])).json())
-    await session.call("POST", action, {"volumesToDetach": [site.ref("data")]})
+    assert project["data"] in linked_uris(server)
+    assert linked_uris(volume) == [project["server"]]
+    assert is_refused_as_used((await cloud.call("DELETE", project["data"])).json())
+    await cloud.call("POST", action, {"volumesToDetach": [project.ref("data")]})
     await asyncio.sleep(0.5)
-    volume = await session.get(site["data"])
-    assert (state(volume), linked(volume)) == ("NotUsed", [])
+    volume = await cloud.get(project["data"])
+    assert (state(volume), linked_uris(volume)) == ("NotUsed", [])
 
 
 async def test_a_volume_of_another_zone_cannot_be_attached() -> None:
-    session = await opened()
-    site = await with_server(session)
-    far = await session.make(f"{site.storage}/blockStorages", "distant", DISK | {"dataCenter": "ITBG-2"})
-    action = f"{site['server']}/attachDetachDataVolumes"
-    answer = await session.call("POST", action, {"volumesToAttach": [{"uri": far}]})
-    assert answer.json()["errors"] == [{"field": "VolumesToAttach", "message": "volume is in another dataCenter"}]
-    boot = await session.call("POST", action, {"volumesToDetach": [site.ref("boot")]})
+    cloud, project = await project_with_server()
+    other_zone = await cloud.create(f"{project.storage}/blockStorages", "distant", VOLUME | {"dataCenter": "ITBG-2"})
+    action = f"{project['server']}/attachDetachDataVolumes"
+    response = await cloud.call("POST", action, {"volumesToAttach": [{"uri": other_zone}]})
+    assert response.json()["errors"] == [{"field": "VolumesToAttach", "message": "volume is in another dataCenter"}]
+    boot = await cloud.call("POST", action, {"volumesToDetach": [project.ref("boot")]})
     assert boot.json()["detail"] == "boot volume can't be detached"
 
 
 async def test_subnets_groups_and_addresses_change_by_actions() -> None:
-    session = await opened()
-    site = await with_server(session)
-    back = await session.make(f"{site['vpc']}/subnets", "back", {"type": "Basic"}, placed=False)
-    extra = await session.make(f"{site['vpc']}/securityGroups", "extra", {}, placed=False)
-    ip = await session.make(f"{site.network}/elasticIps", "mask", {})
+    cloud, project = await project_with_server()
+    back = await cloud.create(f"{project['vpc']}/subnets", "back", {"type": "Basic"}, has_location=False)
+    extra = await cloud.create(f"{project['vpc']}/securityGroups", "extra", {}, has_location=False)
+    ip = await cloud.create(f"{project.network}/elasticIps", "second-ip", {})
     for action, body in (
         (
             "associateDisassociateSubnets",
-            {"subnetsToAssociate": [{"uri": back}], "subnetsToDisassociate": [site.ref("subnet")]},
+            {"subnetsToAssociate": [{"uri": back}], "subnetsToDisassociate": [project.ref("subnet")]},
         ),
         ("associateDisassociateSecurityGroups", {"securityGroupsToAssociate": [{"uri": extra}]}),
         (
             "associateDisassociateElasticIPs",
-            {"elasticIPsToAssociate": [{"uri": ip}], "elasticIPsToDisassociate": [site.ref("ip")]},
+            {"elasticIPsToAssociate": [{"uri": ip}], "elasticIPsToDisassociate": [project.ref("ip")]},
         ),
     ):
-        answer = await session.call("POST", f"{site['server']}/{action}", body)
-        assert answer.status_code == 202, answer.text
+        response = await cloud.call("POST", f"{project['server']}/{action}", body)
+        assert response.status_code == 202, response.text
         await asyncio.sleep(1)
-    await session.admin("POST", "/quirks", {"serverInterfaces": "withSubnet"})
-    server = await session.get(site["server"])
+    await cloud.set_quirks(serverInterfaces="withSubnet")
+    server = await cloud.get(project["server"])
     assert server["properties"]["networkInterfaces"][0]["subnet"] == back
     assert server["properties"]["networkInterfaces"][0]["ips"] == ["192.168.0.10", "203.0.113.2"]
-    assert linked(server) == [site["group"], extra, ip, site["boot"]]
-    assert [state(await session.get(item)) for item in (ip, site["ip"])] == ["Used", "NotUsed"]
-    last = await session.call(
-        "POST", f"{site['server']}/associateDisassociateSubnets", {"subnetsToDisassociate": [{"uri": back}]}
+    assert linked_uris(server) == [project["group"], extra, ip, project["boot"]]
+    assert [state(await cloud.get(item)) for item in (ip, project["ip"])] == ["Used", "NotUsed"]
+    last = await cloud.call(
+        "POST", f"{project['server']}/associateDisassociateSubnets", {"subnetsToDisassociate": [{"uri": back}]}
     )
     assert last.json()["detail"] == "at least one subnet must remain"
 
 
 async def test_power_goes_off_and_on() -> None:
-    session = await opened()
-    site = await with_server(session)
-    assert (await session.call("POST", f"{site['server']}/poweron")).status_code == 400
-    for action, end in (("poweroff", "Stopped"), ("poweron", "Active")):
-        assert state((await session.call("POST", f"{site['server']}/{action}")).json()) == "Updating"
+    cloud, project = await project_with_server()
+    assert (await cloud.call("POST", f"{project['server']}/poweron")).status_code == 400
+    for action, final_state in (("poweroff", "Stopped"), ("poweron", "Active")):
+        assert state((await cloud.call("POST", f"{project['server']}/{action}")).json()) == "Updating"
         await asyncio.sleep(1)
-        assert state(await session.get(site["server"])) == end
+        assert state(await cloud.get(project["server"])) == final_state
 
 
-async def test_holders_are_released_when_the_server_is_really_gone() -> None:
-    session = await opened()
-    site = await with_server(session)
-    answer = await session.call("DELETE", site["server"])
-    assert (answer.status_code, state(answer.json())) == (202, "Deleting")
+async def test_the_resources_of_a_server_are_released_when_its_deletion_has_finished() -> None:
+    cloud, project = await project_with_server()
+    response = await cloud.call("DELETE", project["server"])
+    assert (response.status_code, state(response.json())) == (202, "Deleting")
     for name in ("boot", "ip", "subnet", "group", "key"):
-        assert is_refused_as_used((await session.call("DELETE", site[name])).json())
+        assert is_refused_as_used((await cloud.call("DELETE", project[name])).json())
     await asyncio.sleep(0.7)
-    assert (await session.call("GET", site["server"])).status_code == 404
+    assert (await cloud.call("GET", project["server"])).status_code == 404
     for name in ("boot", "ip"):
-        held = await session.get(site[name])
-        assert (state(held), linked(held)) == ("NotUsed", [])
-    assert (await session.call("DELETE", site["subnet"])).status_code == 202
+        resource = await cloud.get(project[name])
+        assert (state(resource), linked_uris(resource)) == ("NotUsed", [])
+    assert (await cloud.call("DELETE", project["subnet"])).status_code == 202
 
 
-async def test_the_boot_disk_follows_if_asked() -> None:
-    session = await opened()
-    site = await with_server(session)
-    await session.call("DELETE", site["server"], deleteBootVolumeOnCascade="true")
+async def test_the_boot_volume_is_deleted_with_the_server_on_request() -> None:
+    cloud, project = await project_with_server()
+    await cloud.call("DELETE", project["server"], deleteBootVolumeOnCascade="true")
     await asyncio.sleep(0.7)
-    assert state(await session.get(site["boot"])) == "Deleting"
+    assert state(await cloud.get(project["boot"])) == "Deleting"
     await asyncio.sleep(0.5)
-    assert (await session.call("GET", site["boot"])).status_code == 404
+    assert (await cloud.call("GET", project["boot"])).status_code == 404
 
 
 async def test_with_unsafe_defaults_an_omitted_flag_counts_as_true() -> None:
-    session = await opened()
-    site = await with_server(session)
-    await session.admin("POST", "/quirks", {"unsafeDefaults": True})
-    other = await session.make(f"{site.network}/vpcs", "other", {"preset": None})
-    assert (await session.get(other))["properties"]["default"] is True
-    assert len((await session.get(f"{other}/subnets"))["values"]) == 1
-    await session.call("DELETE", site["server"])
+    cloud, project = await project_with_server()
+    await cloud.set_quirks(unsafeDefaults=True)
+    other = await cloud.create(f"{project.network}/vpcs", "other", {"preset": None})
+    assert (await cloud.get(other))["properties"]["default"] is True
+    assert len((await cloud.get(f"{other}/subnets"))["values"]) == 1
+    await cloud.call("DELETE", project["server"])
     await asyncio.sleep(0.7)
-    assert state(await session.get(site["boot"])) == "Deleting"
+    assert state(await cloud.get(project["boot"])) == "Deleting"
 
 
-async def test_neither_servers_nor_keys_can_be_put() -> None:
-    session = await opened()
-    site = await with_server(session)
+async def test_servers_and_key_pairs_cannot_be_updated_with_put() -> None:
+    cloud, project = await project_with_server()
     body = {"metadata": {"name": "web-2", "tags": []}, "properties": {}}
-    answer = await session.call("PUT", site["server"], body)
-    assert (answer.status_code, answer.json()["detail"]) == (400, "BootVolume in use")
-    assert (await session.call("PUT", site["key"], body)).status_code == 405
+    response = await cloud.call("PUT", project["server"], body)
+    assert (response.status_code, response.json()["detail"]) == (400, "BootVolume in use")
+    assert (await cloud.call("PUT", project["key"], body)).status_code == 405
 
 
 async def test_a_key_pair_is_there_at_once_and_shows_its_value() -> None:
-    session = await opened()
-    site = await furnished(session)
-    body: dict[str, Any] = {"metadata": {"name": "key-2", **PLACE}, "properties": {"value": "ssh-rsa AAAA you"}}
-    answer = await session.call("POST", f"{site.compute}/keyPairs", body)
-    assert (state(answer.json()), answer.json()["properties"]["value"]) == ("Active", "ssh-rsa AAAA you")
-    assert "ownerId" not in answer.json()["metadata"]
+    cloud, project = await project_with_prerequisites()
+    body: dict[str, Any] = {"metadata": {"name": "key-2", **LOCATION}, "properties": {"value": "ssh-rsa AAAA you"}}
+    response = await cloud.call("POST", f"{project.compute}/keyPairs", body)
+    assert (state(response.json()), response.json()["properties"]["value"]) == ("Active", "ssh-rsa AAAA you")
+    assert "ownerId" not in response.json()["metadata"]
     body["metadata"]["name"], body["properties"]["value"] = "key-3", "my key"
-    assert (await session.call("POST", f"{site.compute}/keyPairs", body)).json()["errors"][0]["field"] == "Value"
+    assert (await cloud.call("POST", f"{project.compute}/keyPairs", body)).json()["errors"][0]["field"] == "Value"

@@ -31,5 +31,5 @@ def test_the_next_run(text: str, due: str | None) -> None:
 
 @pytest.mark.parametrize("text", ["", "* * * *", "60 * * * *", "* 9-1 * * *", "*/0 * * * *", "* * * mon *"])
 def test_an_invalid_expression(text: str) -> None:
-    with pytest.raises(ValueError):  # noqa: PT011 - the caller words the refusal
+    with pytest.raises(ValueError):  # noqa: PT011 - the caller writes the message
         parse(text)

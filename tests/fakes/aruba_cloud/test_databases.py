@@ -7,41 +7,49 @@ from typing import Any
 
 import pytest
 
-from tests.fakes.aruba_cloud.caller import STRONG, Session, Site, encoded, furnished, opened, service
+from tests.fakes.aruba_cloud.harness import (
+    STRONG_PASSWORD,
+    CloudClient,
+    Project,
+    base64_text,
+    dbaas_properties,
+    id_of,
+    project_with_prerequisites,
+)
 
-USER = {"username": "shop", "password": encoded(STRONG)}
+USER = {"username": "shop", "password": base64_text(STRONG_PASSWORD)}
 GRANT = {"user": {"username": "shop"}, "role": {"name": "liteadmin"}}
 
 
-async def running(**quirks: Any) -> tuple[Session, Site, str]:
-    session = await opened()
-    site = await furnished(session)
-    await session.admin("POST", "/quirks", quirks)
-    properties = service(site.made)
-    properties["networking"]["elasticIpUri"] = site["ip"]
-    return session, site, await session.make(site.dbaas, "store", properties)
+async def project_with_dbaas(**quirks: Any) -> tuple[CloudClient, Project, str]:
+    """Returns the client, the project and the URI of a ready DBaaS."""
+    cloud, project = await project_with_prerequisites()
+    await cloud.set_quirks(**quirks)
+    properties = dbaas_properties(project.uris)
+    properties["networking"]["elasticIpUri"] = project["ip"]
+    return cloud, project, await cloud.create(project.dbaas, "store", properties)
 
 
-async def fill(session: Session, dbaas: str) -> dict[str, str]:
+async def create_contents(cloud: CloudClient, dbaas: str) -> dict[str, str]:
     """Creates a database, a user and a grant. Returns the IDs of the admin API by kind."""
     for path, body in (("databases", {"name": "shop"}), ("users", USER), ("databases/shop/grants", GRANT)):
-        assert (await session.call("POST", f"{dbaas}/{path}", body)).status_code == 201
-    return {row["kind"]: row["id"] for row in (await session.admin("GET", "/state"))["resources"]}
+        assert (await cloud.call("POST", f"{dbaas}/{path}", body)).status_code == 201
+    return {row["kind"]: row["id"] for row in (await cloud.admin("GET", "/state"))["resources"]}
 
 
-async def test_a_service_holds_its_network_and_takes_its_contents_with_it() -> None:
-    session, site, dbaas = await running()
-    await fill(session, dbaas)
-    listed = [value["metadata"]["uri"] for value in (await session.get(f"{site.project}/resources"))["values"]]
+async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_its_contents() -> None:
+    cloud, project, dbaas = await project_with_dbaas()
+    await create_contents(cloud, dbaas)
+    listed = [value["metadata"]["uri"] for value in (await cloud.get(f"{project.uri}/resources"))["values"]]
     assert [uri for uri in listed if "Aruba.Database" in uri] == [dbaas]
-    assert (await session.get(dbaas))["properties"]["privateIpAddress"].startswith("10.0.1.")
+    assert (await cloud.get(dbaas))["properties"]["privateIpAddress"].startswith("10.0.1.")
     for status in (400, 202):
-        assert {(await session.call("DELETE", site[name])).status_code for name in ("subnet", "group", "ip")} == {
+        assert {(await cloud.call("DELETE", project[name])).status_code for name in ("subnet", "group", "ip")} == {
             status
         }
-        await session.call("DELETE", dbaas)
+        await cloud.call("DELETE", dbaas)
         await asyncio.sleep(1)
-    assert not [row for row in (await session.admin("GET", "/state"))["resources"] if "DBaaS" in row["kind"]]
+    assert not [row for row in (await cloud.admin("GET", "/state"))["resources"] if "DBaaS" in row["kind"]]
 
 
 @pytest.mark.parametrize(
@@ -58,10 +66,10 @@ async def test_a_service_holds_its_network_and_takes_its_contents_with_it() -> N
         ({"sameSizeRefused": True}, {}, 200),
     ],
 )
-async def test_what_a_put_needs(quirks: dict[str, Any], changes: dict[str, Any], status: int) -> None:
-    session, site, dbaas = await running(**quirks)
-    body = {"metadata": {"name": "store"}, "properties": service(site.made, **changes)}
-    assert (await session.call("PUT", dbaas, body)).status_code == status
+async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes: dict[str, Any], status: int) -> None:
+    cloud, project, dbaas = await project_with_dbaas(**quirks)
+    body = {"metadata": {"name": "store"}, "properties": dbaas_properties(project.uris, **changes)}
+    assert (await cloud.call("PUT", dbaas, body)).status_code == status
 
 
 @pytest.mark.parametrize(
@@ -78,40 +86,42 @@ async def test_what_a_put_needs(quirks: dict[str, Any], changes: dict[str, Any],
         ({}, "DELETE", "databases/shop", None, 409),
         ({}, "DELETE", "users/shop", None, 409),
         ({"grantsGoAlong": True}, "DELETE", "users/shop", None, 204),
-        ({}, "PUT", "users/shop/password", {"password": STRONG}, 400),
-        ({}, "PUT", "users/shop/password", {"password": encoded("Zz9#" * 4)}, 204),
-        ({}, "PUT", "users/shop/password", {"password": encoded("Zz9#" * 6)}, 400),
-        ({}, "PUT", "users/shop/password", {"password": encoded("Zz9#" * 8)}, 400),
-        ({}, "PUT", "users/shop/password", {"password": encoded("Zz9z" * 3)}, 400),
-        ({"longestPassword": 32}, "PUT", "users/shop/password", {"password": encoded("Zz9#" * 8)}, 204),
-        ({"plainPasswords": True}, "PUT", "users/shop/password", {"password": STRONG}, 204),
+        ({}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 400),
+        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 4)}, 204),
+        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 6)}, 400),
+        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 8)}, 400),
+        ({}, "PUT", "users/shop/password", {"password": base64_text("Zz9z" * 3)}, 400),
+        ({"longestPassword": 32}, "PUT", "users/shop/password", {"password": base64_text("Zz9#" * 8)}, 204),
+        ({"plainPasswords": True}, "PUT", "users/shop/password", {"password": STRONG_PASSWORD}, 204),
         ({"noPasswordCall": 405}, "PUT", "users/shop/password", USER, 405),
         ({"usersLag": 60.0}, "POST", "users", USER | {"username": "other"}, 400),
         ({"usersLag": 0.1}, "POST", "users", USER | {"username": "other"}, 201),
     ],
 )
-async def test_answers(quirks: dict[str, Any], method: str, path: str, body: Any, status: int) -> None:
-    session, _, dbaas = await running()
-    await fill(session, dbaas)
-    await session.admin("POST", "/quirks", quirks)
-    assert (await session.call(method, f"{dbaas}/{path}", body)).status_code == status
+async def test_requests_for_databases_users_and_grants_get_the_status_of_the_quirk(
+    quirks: dict[str, Any], method: str, path: str, body: Any, status: int
+) -> None:
+    cloud, _, dbaas = await project_with_dbaas()
+    await create_contents(cloud, dbaas)
+    await cloud.set_quirks(**quirks)
+    assert (await cloud.call(method, f"{dbaas}/{path}", body)).status_code == status
 
 
 @pytest.mark.parametrize("quotes", [False, True])
 async def test_only_an_accepted_password_counts(quotes: bool) -> None:
-    session, _, dbaas = await running(refusalQuotesPassword=quotes)
-    user = (await fill(session, dbaas))["DBaaSUser"]
-    await session.call("PUT", f"{dbaas}/users/shop/password", {"password": encoded(STRONG * 2)})
-    refusal = await session.call("PUT", f"{dbaas}/users/shop/password", {"password": encoded("feeble")})
+    cloud, _, dbaas = await project_with_dbaas(refusalQuotesPassword=quotes)
+    user = (await create_contents(cloud, dbaas))["DBaaSUser"]
+    await cloud.call("PUT", f"{dbaas}/users/shop/password", {"password": base64_text(STRONG_PASSWORD * 2)})
+    refusal = await cloud.call("PUT", f"{dbaas}/users/shop/password", {"password": base64_text("feeble")})
     assert ("feeble" in refusal.text) is quotes
-    assert await session.admin("GET", f"/resources/{user}/password") == {"password": STRONG * 2}
+    assert await cloud.admin("GET", f"/resources/{user}/password") == {"password": STRONG_PASSWORD * 2}
 
 
-async def test_a_person_drops_a_user_and_creates_it_again() -> None:
-    session, site, dbaas = await running()
-    ids, before = await fill(session, dbaas), await session.get(f"{dbaas}/users/shop")
-    await session.admin("DELETE", f"/resources/{ids['DBaaSUser']}")
+async def test_a_user_that_is_dropped_and_created_again_has_no_grants() -> None:
+    cloud, project, dbaas = await project_with_dbaas()
+    ids, before = await create_contents(cloud, dbaas), await cloud.get(f"{dbaas}/users/shop")
+    await cloud.admin("DELETE", f"/resources/{ids['DBaaSUser']}")
     await asyncio.sleep(1)
-    await session.admin("POST", "/resources", {"kind": "DBaaSUser", "projectId": site.project[-24:], "name": "shop"})
-    assert (await session.get(f"{dbaas}/users/shop"))["creationDate"] > before["creationDate"]
-    assert (await session.get(f"{dbaas}/databases/shop/grants"))["values"] == []
+    await cloud.admin("POST", "/resources", {"kind": "DBaaSUser", "projectId": id_of(project.uri), "name": "shop"})
+    assert (await cloud.get(f"{dbaas}/users/shop"))["creationDate"] > before["creationDate"]
+    assert (await cloud.get(f"{dbaas}/databases/shop/grants"))["values"] == []

@@ -9,105 +9,104 @@ import pytest
 
 from hooks.common.http import ReadError
 from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
-from tests.fakes.aruba_cloud.caller import Session, opened
+from tests.fakes.aruba_cloud.harness import CloudClient, logged_in_client
 
 PROJECT = {"metadata": {"name": "demo"}}
 
 
-async def fault(session: Session, then: Any, **others: Any) -> None:
-    await session.admin(
-        "POST", "/faults", [{"match": {"method": "POST", "path": "^/projects$"}, "then": then, **others}]
-    )
+async def add_project_fault(cloud: CloudClient, then: Any, **others: Any) -> None:
+    """Adds a fault to the creation of projects. `then` is its effect."""
+    await cloud.admin("POST", "/faults", [{"match": {"method": "POST", "path": "^/projects$"}, "then": then, **others}])
 
 
-async def made(session: Session) -> int:
-    return len((await session.admin("GET", "/state"))["resources"])
+async def count_resources(cloud: CloudClient) -> int:
+    return len((await cloud.admin("GET", "/state"))["resources"])
 
 
-async def test_a_foreign_answer_comes_instead_of_the_work() -> None:
-    session = await opened()
+async def test_a_fault_returns_its_response_and_the_request_is_not_processed() -> None:
+    cloud = await logged_in_client()
     then = {"status": 429, "body": {"slow": "down"}, "headers": {"Retry-After": "7"}}
-    await fault(session, then, times=1, after=1)
-    assert (await session.call("POST", "/projects", PROJECT)).status_code == 201
-    answer = await session.call("POST", "/projects", PROJECT)
-    assert (answer.status_code, answer.json(), answer.headers["retry-after"]) == (429, {"slow": "down"}, "7")
-    assert await made(session) == 1
-    assert (await session.call("POST", "/projects", PROJECT | {"metadata": {"name": "other"}})).status_code == 201
-    assert (await session.admin("GET", "/faults"))[0]["struck"] == 1
+    await add_project_fault(cloud, then, times=1, after=1)
+    assert (await cloud.call("POST", "/projects", PROJECT)).status_code == 201
+    response = await cloud.call("POST", "/projects", PROJECT)
+    assert (response.status_code, response.json(), response.headers["retry-after"]) == (429, {"slow": "down"}, "7")
+    assert await count_resources(cloud) == 1
+    assert (await cloud.call("POST", "/projects", PROJECT | {"metadata": {"name": "other"}})).status_code == 201
+    assert (await cloud.admin("GET", "/faults"))[0]["struck"] == 1
 
 
-async def test_work_may_be_done_all_the_same() -> None:
-    session = await opened()
-    await fault(session, {"status": 502, "text": "<html>", "work": True})
-    answer = await session.call("POST", "/projects", PROJECT)
-    assert (answer.status_code, answer.text, answer.headers["content-type"]) == (
+async def test_a_fault_can_let_the_request_be_processed() -> None:
+    cloud = await logged_in_client()
+    await add_project_fault(cloud, {"status": 502, "text": "<html>", "work": True})
+    response = await cloud.call("POST", "/projects", PROJECT)
+    assert (response.status_code, response.text, response.headers["content-type"]) == (
         502,
         "<html>",
         "text/html; charset=utf-8",
     )
-    assert await made(session) == 1
+    assert await count_resources(cloud) == 1
 
 
 async def test_a_status_alone_has_no_body() -> None:
-    session = await opened()
-    await fault(session, {"status": 503})
-    answer = await session.call("POST", "/projects", PROJECT)
-    assert (answer.status_code, answer.content) == (503, b"")
+    cloud = await logged_in_client()
+    await add_project_fault(cloud, {"status": 503})
+    response = await cloud.call("POST", "/projects", PROJECT)
+    assert (response.status_code, response.content) == (503, b"")
 
 
-@pytest.mark.parametrize(("drop", "left"), [("before", 0), ("after", 1)])
-async def test_a_cut_connection(drop: str, left: int) -> None:
-    session = await opened()
-    await fault(session, {"drop": drop}, times=1)
+@pytest.mark.parametrize(("drop", "project_count"), [("before", 0), ("after", 1)])
+async def test_a_connection_is_dropped_before_or_after_processing(drop: str, project_count: int) -> None:
+    cloud = await logged_in_client()
+    await add_project_fault(cloud, {"drop": drop}, times=1)
     with pytest.raises(ReadError):
-        await session.call("POST", "/projects", PROJECT)
-    assert await made(session) == left
-    [*_, call] = (await session.client.get(f"{ADMIN_PATH}/calls")).json()
+        await cloud.call("POST", "/projects", PROJECT)
+    assert await count_resources(cloud) == project_count
+    [*_, call] = (await cloud.client.get(f"{ADMIN_PATH}/calls")).json()
     assert (call["method"], call["status"], call["ms"]) == ("POST", None, 0.0)
 
 
-async def test_a_delay_alone_only_slows() -> None:
-    session = await opened()
-    await fault(session, {"delay": 2.5})
-    task = asyncio.create_task(session.call("POST", "/projects", PROJECT))
+async def test_a_delay_postpones_the_processing() -> None:
+    cloud = await logged_in_client()
+    await add_project_fault(cloud, {"delay": 2.5})
+    task = asyncio.create_task(cloud.call("POST", "/projects", PROJECT))
     await asyncio.sleep(2.4)
-    assert await made(session) == 0, "the work comes after the delay"
-    assert (await session.client.get(f"{ADMIN_PATH}/calls?since=1")).json()[0]["status"] is None
+    assert await count_resources(cloud) == 0, "the request is processed after the delay"
+    assert (await cloud.client.get(f"{ADMIN_PATH}/calls?since=1")).json()[0]["status"] is None
     assert (await task).status_code == 201
-    [call] = (await session.client.get(f"{ADMIN_PATH}/calls?since=1")).json()
+    [call] = (await cloud.client.get(f"{ADMIN_PATH}/calls?since=1")).json()
     assert (call["status"], call["ms"]) == (201, 2500.0)
 
 
 async def test_a_delay_follows_the_simulated_clock() -> None:
-    session = await opened()
-    await fault(session, {"delay": 2})
-    await session.admin("POST", "/clock", {"mode": "manual"})
-    task = asyncio.create_task(session.call("POST", "/projects", PROJECT))
+    cloud = await logged_in_client()
+    await add_project_fault(cloud, {"delay": 2})
+    await cloud.admin("POST", "/clock", {"mode": "manual"})
+    task = asyncio.create_task(cloud.call("POST", "/projects", PROJECT))
     await asyncio.sleep(4)
     assert not task.done()
-    await session.admin("POST", "/clock", {"advance": 2})
+    await cloud.admin("POST", "/clock", {"advance": 2})
     assert (await task).status_code == 201
 
 
 async def test_the_first_match_wins_and_passes_on_when_used_up() -> None:
-    session = await opened()
-    await fault(session, {"status": 500}, times=1)
-    await session.admin("POST", "/faults", [{"then": {"status": 501}}])
-    statuses = [(await session.call("POST", "/projects", PROJECT)).status_code for _ in range(3)]
+    cloud = await logged_in_client()
+    await add_project_fault(cloud, {"status": 500}, times=1)
+    await cloud.admin("POST", "/faults", [{"then": {"status": 501}}])
+    statuses = [(await cloud.call("POST", "/projects", PROJECT)).status_code for _ in range(3)]
     assert statuses == [500, 501, 501]
-    await session.admin("DELETE", "/faults")
-    assert (await session.call("POST", "/projects", PROJECT)).status_code == 201
+    await cloud.admin("DELETE", "/faults")
+    assert (await cloud.call("POST", "/projects", PROJECT)).status_code == 201
 
 
-async def test_the_token_endpoint_is_struck_too_and_the_admin_api_never() -> None:
-    session = await opened()
-    await session.admin("POST", "/faults", [{"match": {"path": "realms|_simulator"}, "then": {"status": 503}}])
-    assert (await session.client.post(token_path(), data={})).status_code == 503
-    assert await made(session) == 0
+async def test_faults_affect_the_token_endpoint_but_not_the_admin_api() -> None:
+    cloud = await logged_in_client()
+    await cloud.admin("POST", "/faults", [{"match": {"path": "realms|_simulator"}, "then": {"status": 503}}])
+    assert (await cloud.client.post(token_path(), data={})).status_code == 503
+    assert await count_resources(cloud) == 0
 
 
 @pytest.mark.parametrize(
-    ("body", "named"),
+    ("body", "expected_text"),
     [
         ([{"match": {"path": "("}, "then": {}}], "no regular expression"),
         ([{"then": {"drop": "later"}}], "0.then.drop"),
@@ -115,8 +114,8 @@ async def test_the_token_endpoint_is_struck_too_and_the_admin_api_never() -> Non
         ({"then": {}}, "valid array"),
     ],
 )
-async def test_a_wrong_fault_is_named(body: Any, named: str) -> None:
-    session = await opened()
-    answer = await session.client.post(f"{ADMIN_PATH}/faults", json=body)
-    assert answer.status_code == 400
-    assert named in answer.json()["error"]
+async def test_the_error_for_an_invalid_fault_names_the_field(body: Any, expected_text: str) -> None:
+    cloud = await logged_in_client()
+    response = await cloud.client.post(f"{ADMIN_PATH}/faults", json=body)
+    assert response.status_code == 400
+    assert expected_text in response.json()["error"]

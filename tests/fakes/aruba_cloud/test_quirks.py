@@ -1,4 +1,7 @@
-"""Defaults that follow reports from the live cloud, and the quirks for what those leave open (api §14)."""
+"""The quirks: settings of the simulator for behaviour of the real cloud that is not known for certain.
+
+The defaults follow reports from the live cloud (api §14).
+"""
 
 from __future__ import annotations
 
@@ -8,30 +11,30 @@ from typing import Any
 
 import pytest
 
-from tests.fakes.aruba_cloud.caller import PLACE, Session, Site, furnished, opened, with_server
+from tests.fakes.aruba_cloud.harness import (
+    LOCATION,
+    CloudClient,
+    Project,
+    project_with_prerequisites,
+    project_with_server,
+)
 
 ANYWHERE = {"direction": "Egress", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}
 
 
-async def under(**quirks: Any) -> Session:
-    session = await opened()
-    await session.admin("POST", "/quirks", quirks)
-    return session
+async def properties_of(cloud: CloudClient, uri: str) -> Any:
+    return (await cloud.get(uri))["properties"]
 
 
-async def shown(session: Session, uri: str) -> Any:
-    return (await session.get(uri))["properties"]
-
-
-def links(site: Site, properties: Any) -> list[str] | None:
-    names = {uri: name for name, uri in site.made.items()}
+def linked_names(project: Project, properties: Any) -> list[str] | None:
+    names = {uri: name for name, uri in project.uris.items()}
     found = properties["linkedResources"]
     return None if found is None else [names[item["uri"]] for item in found]
 
 
-async def post(session: Session, path: str, properties: dict[str, Any], name: str = "second") -> Any:
-    body = {"metadata": {"name": name, **PLACE}, "properties": properties}
-    return await session.call("POST", path, body, api_version="1.1")
+async def post(cloud: CloudClient, path: str, properties: dict[str, Any], name: str = "second") -> Any:
+    body = {"metadata": {"name": name, **LOCATION}, "properties": properties}
+    return await cloud.call("POST", path, body, api_version="1.1")
 
 
 @pytest.mark.parametrize(
@@ -44,95 +47,105 @@ async def post(session: Session, path: str, properties: dict[str, Any], name: st
         ("null", None),
     ],
 )
-async def test_what_the_links_of_a_server_lack(quirk: str, expected: Any) -> None:
-    site = await with_server(session := await under(serverLinks=quirk))
-    assert links(site, await shown(session, site["server"])) == expected
+async def test_the_linked_resources_of_a_server_may_be_incomplete(quirk: str, expected: Any) -> None:
+    cloud, project = await project_with_server(serverLinks=quirk)
+    assert linked_names(project, await properties_of(cloud, project["server"])) == expected
 
 
 @pytest.mark.parametrize(("quirk", "expected"), [("empty", []), ("null", None)])
-async def test_neither_side_may_show_the_other(quirk: str, expected: Any) -> None:
-    site = await with_server(session := await under(serverInterfaces=quirk, backLinks=quirk))
-    assert (await shown(session, site["server"]))["networkInterfaces"] == expected
-    assert [links(site, await shown(session, site[name])) for name in ("subnet", "group", "ip", "boot")] == [
-        expected
-    ] * 4
+async def test_a_server_and_its_resources_may_both_omit_their_links(quirk: str, expected: Any) -> None:
+    cloud, project = await project_with_server(serverInterfaces=quirk, backLinks=quirk)
+    assert (await properties_of(cloud, project["server"]))["networkInterfaces"] == expected
+    assert [
+        linked_names(project, await properties_of(cloud, project[name])) for name in ("subnet", "group", "ip", "boot")
+    ] == [expected] * 4
 
 
 async def test_a_list_may_show_less_than_a_get() -> None:
-    site = await with_server(session := await under(thinServerList=True, listsOmitTags=True))
-    [row] = (await session.get(f"{site.compute}/cloudServers"))["values"]
-    whole = await session.get(site["server"])
-    assert (row["metadata"]["tags"], links(site, row["properties"])) == (None, None)
-    assert (whole["metadata"]["tags"], links(site, whole["properties"])) == (["demo-tag"], ["group", "ip", "boot"])
+    cloud, project = await project_with_server(thinServerList=True, listsOmitTags=True)
+    [row] = (await cloud.get(f"{project.compute}/cloudServers"))["values"]
+    server = await cloud.get(project["server"])
+    assert (row["metadata"]["tags"], linked_names(project, row["properties"])) == (None, None)
+    assert (server["metadata"]["tags"], linked_names(project, server["properties"])) == (
+        ["demo-tag"],
+        ["group", "ip", "boot"],
+    )
 
 
-@pytest.mark.parametrize(("keeps", "expected"), [(False, "192.168.0.0/24"), (True, "192.168.99.0/24")])
-async def test_the_platform_chooses_the_range_of_a_basic_subnet(keeps: bool, expected: str) -> None:
-    site = await furnished(session := await under(basicKeepsRange=keeps))
-    asked = {"type": "Basic", "network": {"address": "192.168.99.0/24"}}
-    assert (await post(session, f"{site['vpc']}/subnets", asked)).json()["properties"]["network"]["address"] == expected
+@pytest.mark.parametrize(("keeps_range", "expected"), [(False, "192.168.0.0/24"), (True, "192.168.99.0/24")])
+async def test_the_platform_chooses_the_range_of_a_basic_subnet(keeps_range: bool, expected: str) -> None:
+    cloud, project = await project_with_prerequisites(basicKeepsRange=keeps_range)
+    requested = {"type": "Basic", "network": {"address": "192.168.99.0/24"}}
+    assert (await post(cloud, f"{project['vpc']}/subnets", requested)).json()["properties"]["network"][
+        "address"
+    ] == expected
 
 
 @pytest.mark.parametrize(("quirk", "expected"), [(None, ["*", None]), ("null", [None, None]), ("*", ["*", "*"])])
 async def test_the_port_of_rules_that_have_none(quirk: str | None, expected: Any) -> None:
-    site = await furnished(session := await under(portlessRules=quirk))
-    path = f"{site['group']}/securityRules"
-    answers = [await post(session, path, ANYWHERE | {"protocol": name}, f"for-{name}") for name in ("ANY", "ICMP")]
-    assert [answer.json()["properties"]["port"] for answer in answers] == expected
+    cloud, project = await project_with_prerequisites(portlessRules=quirk)
+    path = f"{project['group']}/securityRules"
+    responses = [await post(cloud, path, ANYWHERE | {"protocol": name}, f"for-{name}") for name in ("ANY", "ICMP")]
+    assert [response.json()["properties"]["port"] for response in responses] == expected
 
 
-async def test_backups() -> None:
-    site = await furnished(session := await under(incrementalNeedsFull=True, retentionLimit=7, volumeLinksCopies=True))
-    path, source = f"{site.storage}/backups", {"sourceVolume": site.ref("data")}
-    early = await post(session, path, source | {"type": "Incremental"})
+async def test_quirks_restrict_backups_and_delete_them_with_their_volume() -> None:
+    cloud, project = await project_with_prerequisites(
+        incrementalNeedsFull=True, retentionLimit=7, volumeLinksCopies=True
+    )
+    path, source = f"{project.storage}/backups", {"sourceVolume": project.ref("data")}
+    early = await post(cloud, path, source | {"type": "Incremental"})
     assert early.json()["errors"] == [{"field": "Type", "message": "invalid"}]
-    assert (await post(session, path, source | {"retentionDays": 8})).status_code == 400
-    site.made["full"] = await session.make(path, "full", source | {"billingPeriod": "Monthly"})
-    assert links(site, await shown(session, site["data"])) == ["full"]
-    assert (await post(session, path, source | {"type": "Incremental"})).status_code == 201
-    await session.admin("POST", "/quirks", {"volumeTakesBackups": True})
-    await session.call("DELETE", site["data"])
+    assert (await post(cloud, path, source | {"retentionDays": 8})).status_code == 400
+    project.uris["full"] = await cloud.create(path, "full", source | {"billingPeriod": "Monthly"})
+    assert linked_names(project, await properties_of(cloud, project["data"])) == ["full"]
+    assert (await post(cloud, path, source | {"type": "Incremental"})).status_code == 201
+    await cloud.set_quirks(volumeTakesBackups=True)
+    await cloud.call("DELETE", project["data"])
     await asyncio.sleep(1)
-    assert (await session.get(path))["values"] == []
+    assert (await cloud.get(path))["values"] == []
 
 
 @pytest.mark.parametrize(("quirk", "status"), [(None, 404), (400, 400), (403, 403), ("Deleted", 200)])
-async def test_a_deleted_resource(quirk: Any, status: int) -> None:
-    site = await furnished(session := await under(deletedRead=quirk, deletedListed=True, secondDelete=204))
-    await session.call("DELETE", site["ip"])
+async def test_the_status_for_a_deleted_resource_depends_on_the_quirk(quirk: Any, status: int) -> None:
+    cloud, project = await project_with_prerequisites(deletedRead=quirk, deletedListed=True, secondDelete=204)
+    await cloud.call("DELETE", project["ip"])
     await asyncio.sleep(1)
-    assert (await session.call("GET", site["ip"])).status_code == status
-    assert (await session.call("DELETE", site["ip"])).status_code == 204
-    assert [row["status"]["state"] for row in (await session.get(f"{site.network}/elasticIps"))["values"]] == [
+    assert (await cloud.call("GET", project["ip"])).status_code == status
+    assert (await cloud.call("DELETE", project["ip"])).status_code == 204
+    assert [row["status"]["state"] for row in (await cloud.get(f"{project.network}/elasticIps"))["values"]] == [
         "Deleted"
     ]
 
 
-@pytest.mark.parametrize(("plain", "end"), [(False, "Stopped"), (True, "Active")])
-async def test_a_new_server_may_look_active_and_cloud_init_can_stop_it(plain: bool, end: str) -> None:
-    site = await furnished(session := await under(earlyActive=True, plainUserData=plain))
+@pytest.mark.parametrize(("plain_user_data", "final_state"), [(False, "Stopped"), (True, "Active")])
+async def test_a_new_server_may_look_active_and_cloud_init_can_stop_it(plain_user_data: bool, final_state: str) -> None:
+    cloud, project = await project_with_prerequisites(earlyActive=True, plainUserData=plain_user_data)
     data = b64encode(b"#cloud-config\npower_state: {mode: poweroff}\n").decode()
-    uri = (await post(session, f"{site.compute}/cloudServers", site.server(userData=data))).json()["metadata"]["uri"]
-    assert [(await session.get(uri))["status"]["state"] for _ in range(2)] == ["Active", "InCreation"]
+    uri = (await post(cloud, f"{project.compute}/cloudServers", project.server_properties(userData=data))).json()[
+        "metadata"
+    ]["uri"]
+    assert [(await cloud.get(uri))["status"]["state"] for _ in range(2)] == ["Active", "InCreation"]
     await asyncio.sleep(1)
-    assert (await session.get(uri))["status"]["state"] == end
+    assert (await cloud.get(uri))["status"]["state"] == final_state
 
 
-async def test_refusals_that_some_accounts_may_get() -> None:
-    site = await with_server(session := await under(refuseSecondAssociate=True))
-    assert (await post(session, f"{site.network}/elasticIps", {}, "face")).status_code == 400
-    again = {"subnetsToAssociate": [site.ref("subnet")]}
-    assert (await session.call("POST", f"{site['server']}/associateDisassociateSubnets", again)).status_code == 400
-    catalog = await session.get("/providers/Aruba.Compute/catalog/cloudServerFlavors")
+async def test_a_duplicate_name_and_a_second_association_may_be_refused() -> None:
+    cloud, project = await project_with_server(refuseSecondAssociate=True)
+    assert (await post(cloud, f"{project.network}/elasticIps", {}, "public-ip")).status_code == 400
+    again = {"subnetsToAssociate": [project.ref("subnet")]}
+    assert (await cloud.call("POST", f"{project['server']}/associateDisassociateSubnets", again)).status_code == 400
+    catalog = await cloud.get("/providers/Aruba.Compute/catalog/cloudServerFlavors")
     assert {"name": "CSO1I1", "cpu": 1, "ram": 1} in catalog["values"]
 
 
 async def test_the_first_resources_may_become_defaults_and_a_server_may_take_its_volume() -> None:
-    session = await under(firstSubnetDefault=True, firstGroupDefault=True, serverTakesVolumes="boot")
-    site = await with_server(session)
-    assert [(await shown(session, site[name]))["default"] for name in ("subnet", "group")] == [True, True]
-    await session.call("DELETE", site["server"], deleteBootVolumeOnCascade="false")
+    cloud, project = await project_with_server(
+        firstSubnetDefault=True, firstGroupDefault=True, serverTakesVolumes="boot"
+    )
+    assert [(await properties_of(cloud, project[name]))["default"] for name in ("subnet", "group")] == [True, True]
+    await cloud.call("DELETE", project["server"], deleteBootVolumeOnCascade="false")
     for _ in range(2):
         await asyncio.sleep(1)
-        answer = await session.call("GET", site["boot"])
-    assert answer.status_code == 404
+        response = await cloud.call("GET", project["boot"])
+    assert response.status_code == 404

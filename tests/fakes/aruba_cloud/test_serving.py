@@ -27,7 +27,7 @@ sys.exit(simulator.run(parser.parse_args()))
 
 
 @asynccontextmanager
-async def running(*arguments: str) -> AsyncIterator[asyncio.subprocess.Process]:
+async def running_simulator(*arguments: str) -> AsyncIterator[asyncio.subprocess.Process]:
     process = await asyncio.create_subprocess_exec(
         sys.executable, "-c", COMMAND, *arguments, stderr=asyncio.subprocess.PIPE
     )
@@ -39,7 +39,7 @@ async def running(*arguments: str) -> AsyncIterator[asyncio.subprocess.Process]:
             await process.communicate()
 
 
-async def ready(process: asyncio.subprocess.Process) -> None:
+async def until_listening(process: asyncio.subprocess.Process) -> None:
     """Waits for the log line that reports readiness. The ready file exists by then."""
     assert process.stderr is not None
     async with asyncio.timeout(20):
@@ -47,40 +47,40 @@ async def ready(process: asyncio.subprocess.Process) -> None:
             assert process.returncode is None
 
 
-def read(file: Path) -> dict[str, Any]:
-    assert list(file.parent.iterdir()) == [file], "no draft is left beside it"
+def read_ready_file(file: Path) -> dict[str, Any]:
+    assert list(file.parent.iterdir()) == [file], "no temporary file is left"
     return dict(json.loads(file.read_text()))
 
 
 @pytest.mark.real_time
 async def test_the_command_serves_cuts_connections_and_stops(tmp_path: Path) -> None:
     file = tmp_path / "ready.json"
-    async with running("--port", "0", "--ready-file", str(file)) as process, AsyncClient() as client:
-        await ready(process)
-        urls = read(file)
+    async with running_simulator("--port", "0", "--ready-file", str(file)) as process, AsyncClient() as client:
+        await until_listening(process)
+        urls = read_ready_file(file)
         assert set(urls) == {"cloud", "token", "admin", "pid"}
         assert urls["pid"] == process.pid
         form = {"grant_type": "client_credentials", "client_id": "aruba-local", "client_secret": "aruba-local-secret"}
         token = (await client.post(urls["token"], data=form)).json()["access_token"]
         client.headers["authorization"] = f"Bearer {token}"
-        for drop, left in (("before", 0), ("after", 1)):
+        for drop, project_count in (("before", 0), ("after", 1)):
             rule = {"match": {"method": "POST"}, "times": 1, "then": {"drop": drop}}
             await client.post(f"{urls['admin']}/faults", json=[rule])
             with pytest.raises(TransportError):
                 await client.post(f"{urls['cloud']}/projects", json={"metadata": {"name": "demo"}})
-            assert (await client.get(f"{urls['cloud']}/projects")).json()["total"] == left
+            assert (await client.get(f"{urls['cloud']}/projects")).json()["total"] == project_count
         os.kill(process.pid, signal.SIGTERM)
         async with asyncio.timeout(5):
             _, log = await process.communicate()
         assert process.returncode == 0
         lines = [json.loads(line) for line in log.decode().splitlines()]
-        assert {line["level"] for line in lines} == {"info"}, "a cut connection is no failure of ours"
+        assert {line["level"] for line in lines} == {"info"}, "a dropped connection is not logged as an error"
         assert "Shutting down" in [line["message"] for line in lines]
 
 
 @pytest.mark.real_time
 async def test_unusable_timings_are_named(tmp_path: Path) -> None:
-    async with running("--timings", str(tmp_path / "none.yaml")) as process:
+    async with running_simulator("--timings", str(tmp_path / "none.yaml")) as process:
         _, log = await process.communicate()
     assert process.returncode == 2
     assert b"none.yaml" in log

@@ -14,65 +14,75 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from tests.fakes.contract.oracle import Violation
+from tests.fakes.contract.openapi import Violation
 
 
 @dataclass(frozen=True)
-class Departure:
-    """An accepted difference. `operation` and `what` are regular expressions for the members of a violation."""
+class KnownDifference:
+    """An accepted difference. `operation` and `problem` are regular expressions for the fields of a violation."""
 
     operation: str
     status: int
-    what: str
+    problem: str
     reason: str
 
     def covers(self, violation: Violation) -> bool:
         return (
             violation.status == self.status
             and re.fullmatch(self.operation, violation.operation) is not None
-            and re.fullmatch(self.what, violation.what) is not None
+            and re.fullmatch(self.problem, violation.problem) is not None
         )
 
 
 UNDECLARED = "undeclared status"
 
-DEPARTURES = (
-    Departure(".*", 401, UNDECLARED, "any call may answer 401; the files list it for a few (api §8, §12)"),
-    Departure(".*", 403, UNDECLARED, "a project of another client; listed for three deletes only (api §12)"),
-    Departure(
+KNOWN_DIFFERENCES = (
+    KnownDifference(".*", 401, UNDECLARED, "any call may return 401; the files list it for a few (api §8, §12)"),
+    KnownDifference(".*", 403, UNDECLARED, "a project of another client; listed for three deletes only (api §12)"),
+    KnownDifference(
         "(POST|GET) .*", 404, UNDECLARED, "the parent in the path does not exist; not declared for most calls (api §12)"
     ),
-    Departure(
+    KnownDifference(
         "GET .*/(elasticIps|securityGroups|securityRules|cloudServers|databases|users|grants|kms|keys|kmip)",
         400,
         UNDECLARED,
         "an unreadable offset, limit or filter; declared for the other lists",
     ),
-    Departure("POST .*/associateDisassociateElasticIPs", 400, UNDECLARED, "the one action without a 400 (api §8.9)"),
-    Departure("GET .*/keyPairs", 200, ": additionalProperties", "the list is declared as one key pair (api §12)"),
-    Departure("PUT .*/keyPairs/.*", 405, "undeclared call", "a key pair has no PUT (api §8.6)"),
-    Departure("PUT .*/cloudServers/.*", 400, "undeclared call", "a PUT that reaches the cloud is refused (api §8.9)"),
-    Departure("PUT .*/cloudServers/.*", 404, "undeclared call", "as for any server that does not exist"),
-    Departure("PUT .*/elasticIps/.*", 200, "undeclared body", "the answer is declared without a body (api §8.7)"),
-    Departure(
+    KnownDifference(
+        "POST .*/associateDisassociateElasticIPs", 400, UNDECLARED, "the one action without a 400 (api §8.9)"
+    ),
+    KnownDifference("GET .*/keyPairs", 200, ": additionalProperties", "the list is declared as one key pair (api §12)"),
+    KnownDifference("PUT .*/keyPairs/.*", 405, "undeclared call", "a key pair has no PUT (api §8.6)"),
+    KnownDifference(
+        "PUT .*/cloudServers/.*", 400, "undeclared call", "a PUT that reaches the cloud is refused (api §8.9)"
+    ),
+    KnownDifference("PUT .*/cloudServers/.*", 404, "undeclared call", "as for any server that does not exist"),
+    KnownDifference(
+        "PUT .*/elasticIps/.*", 200, "undeclared body", "the response is declared without a body (api §8.7)"
+    ),
+    KnownDifference(
         ".*/securityRules.*",
         200,
         r"(values/)?properties/target/kind: enum",
         "`Ip` comes back as `IP` (api §3.2)",
     ),
-    Departure("POST .*/securityRules", 201, "properties/target/kind: enum", "likewise"),
-    Departure("PUT .*/securityRules/.*", 200, "properties/port: type", "the PUT's port is an object (api §8.5)"),
-    Departure("DELETE .*/(databases|users)/[^/]*", 409, UNDECLARED, "it still has grants (api §8.14)"),
-    Departure("PUT .*/kaas/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
-    Departure("PUT .*/kaas/{id}", 500, "undeclared body", "likewise for a request without pools (api §14)"),
-    Departure("PUT .*/registries/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
-    Departure("DELETE .*/kms/.*", 400, UNDECLARED, "it still has keys, or is changing (api §8.20)"),
-    Departure("POST .*/vpcPeeringRoutes", 201, "undeclared body", "a live run received an ID (api §8.16)"),
-    Departure("PUT .*/vpcPeeringRoutes/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
-    Departure("GET .*Database/backups/.*", 200, "undeclared call", "Aruba's SDK reads a backup by ID (api §8.19)"),
-    Departure("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
+    KnownDifference("POST .*/securityRules", 201, "properties/target/kind: enum", "`Ip` comes back as `IP`"),
+    KnownDifference("PUT .*/securityRules/.*", 200, "properties/port: type", "the PUT's port is an object (api §8.5)"),
+    KnownDifference("DELETE .*/(databases|users)/[^/]*", 409, UNDECLARED, "it still has grants (api §8.14)"),
+    KnownDifference("PUT .*/kaas/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
+    KnownDifference("PUT .*/kaas/{id}", 500, "undeclared body", "the response to a request without pools (api §14)"),
+    KnownDifference("PUT .*/registries/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"),
+    KnownDifference("DELETE .*/kms/.*", 400, UNDECLARED, "it still has keys, or is changing (api §8.20)"),
+    KnownDifference("POST .*/vpcPeeringRoutes", 201, "undeclared body", "a live run received an ID (api §8.16)"),
+    KnownDifference(
+        "PUT .*/vpcPeeringRoutes/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"
+    ),
+    KnownDifference(
+        "GET .*Database/backups/.*", 200, "undeclared call", "Aruba's SDK reads a backup by ID (api §8.19)"
+    ),
+    KnownDifference("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
 )
 
 
-def excuse(violation: Violation) -> Departure | None:
-    return next((departure for departure in DEPARTURES if departure.covers(violation)), None)
+def known_difference(violation: Violation) -> KnownDifference | None:
+    return next((difference for difference in KNOWN_DIFFERENCES if difference.covers(violation)), None)

@@ -18,21 +18,22 @@ from schemathesis.core import NOT_SET
 from schemathesis.core.result import Ok
 
 from hooks.common.http import Response
-from tests.fakes.aruba_cloud.caller import Session
-from tests.fakes.contract.exceptions import excuse
-from tests.fakes.contract.operations import add_job_and_backup
-from tests.fakes.contract.oracle import FILES, judge, load
-from tests.fakes.contract.session import add_keys_and_registry, add_services, build
+from tests.fakes.aruba_cloud.harness import CloudClient, id_of
+from tests.fakes.contract.exceptions import known_difference
+from tests.fakes.contract.jobs_and_backups import add_job_and_backup
+from tests.fakes.contract.openapi import FILES, find_violations, load
+from tests.fakes.contract.scenario import add_keys_and_registry, add_services, create_resources
 from tests.support.time import virtual_loop
 
 EXAMPLES = 15
-SHARES = 8
+SHARDS = 8
 """The operations are divided among this many tests, since the files cannot be read while tests are collected."""
 IN_PROJECTS = re.compile(r"/projects.*")
-OTHERS = re.compile(
+EXCLUDED_PATHS = re.compile(
     r"loadBalancers|vpcPeerings|vpnTunnels|restores|resetAdminPassword|tach$|(Id}|Name})/backups"
     r"|Database/backups/{id}/|plannings|executions|backupPolic"
 )
+"""The paths whose operations are not fuzzed."""
 
 
 @pytest.fixture(scope="module")
@@ -41,23 +42,23 @@ def operations() -> list[Any]:
     for name in FILES:
         schema = schemathesis.openapi.from_dict(load(name))
         found += [result.ok() for result in schema.get_all_operations() if isinstance(result, Ok)]
-    return [item for item in found if IN_PROJECTS.match(item.path) and not OTHERS.search(item.path)]
+    return [item for item in found if IN_PROJECTS.match(item.path) and not EXCLUDED_PATHS.search(item.path)]
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("share", range(SHARES))
-def test_only_declared_answers(share: int, operations: list[Any]) -> None:
-    for operation in operations[share::SHARES]:
+@pytest.mark.parametrize("shard", range(SHARDS))
+def test_every_response_is_declared_or_a_known_difference(shard: int, operations: list[Any]) -> None:
+    for operation in operations[shard::SHARDS]:
         _fuzz(operation)
 
 
-def test_nothing_is_left_out(operations: list[Any]) -> None:
+def test_all_implemented_operations_are_fuzzed(operations: list[Any]) -> None:
     assert len(operations) == 119
 
 
 def _fuzz(operation: Any) -> None:
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        session, made = runner.run(_furnished())
+        cloud, uris = runner.run(_cloud_with_every_kind())
 
         @settings(
             max_examples=EXAMPLES,
@@ -68,50 +69,52 @@ def _fuzz(operation: Any) -> None:
             suppress_health_check=list(HealthCheck),
         )
         @given(case=operation.as_strategy(), real=st.booleans())
-        def fuzz(case: Any, real: bool) -> None:
-            answer = runner.run(_send(session, case, _ids(operation.path, made) if real else {}))
-            found = judge(operation.method.upper(), answer.request.url.path, answer.status_code, answer.content)
-            assert [violation for violation in found if excuse(violation) is None] == [], operation.label
+        def fuzz(case: Any, use_existing_ids: bool) -> None:
+            response = runner.run(_send(cloud, case, _ids(operation.path, uris) if use_existing_ids else {}))
+            found = find_violations(
+                operation.method.upper(), response.request.url.path, response.status_code, response.content
+            )
+            assert [violation for violation in found if known_difference(violation) is None] == [], operation.label
 
         fuzz()
 
 
-async def _furnished() -> tuple[Session, dict[str, str]]:
-    session = Session()
-    await session.login("one", "secret-1")
-    made = await add_services(session, await build(session))
-    return session, made | await add_keys_and_registry(session, made) | await add_job_and_backup(session, made)
+async def _cloud_with_every_kind() -> tuple[CloudClient, dict[str, str]]:
+    cloud = CloudClient()
+    await cloud.login("one", "secret-1")
+    uris = await add_services(cloud, await create_resources(cloud))
+    return cloud, uris | await add_keys_and_registry(cloud, uris) | await add_job_and_backup(cloud, uris)
 
 
-def _ids(path: str, made: Mapping[str, str]) -> dict[str, str]:
+def _ids(path: str, uris: Mapping[str, str]) -> dict[str, str]:
     """Returns the IDs of existing resources for the placeholders of a path."""
-    owner = path.rstrip("/").rpartition("/{")[0].rpartition("/")[2]
-    leaf = {
+    collection = path.rstrip("/").rpartition("/{")[0].rpartition("/")[2]
+    resource_by_collection = {
         "vpcs": "vpc",
         "subnets": "subnet",
         "securityGroups": "group",
         "securityRules": "rule0",
         "backups": "backup",
     }
-    leaf |= {"elasticIps": "ip", "keyPairs": "key", "blockStorages": "data", "snapshots": "snapshot"}
-    leaf |= {"dbaas": "dbaas", "kaas": "kaas", "registries": "registry"}
+    resource_by_collection |= {"elasticIps": "ip", "keyPairs": "key", "blockStorages": "data", "snapshots": "snapshot"}
+    resource_by_collection |= {"dbaas": "dbaas", "kaas": "kaas", "registries": "registry"}
     names = {"projectId": "project", "vpcId": "vpc", "securityGroupId": "group", "keyPairId": "key"}
     names |= {
         "cloudServerId": "server",
         "dbaasId": "dbaas",
-        "id": "kaas" if "/kaas/" in path else leaf.get(owner, "project"),
+        "id": "kaas" if "/kaas/" in path else resource_by_collection.get(collection, "project"),
     }
     if "/kms/" in path:
         names |= {"id": "kms", "keyId": "keys", "kmipId": "kmip"}
     names |= {"jobId": "job"} | ({"id": "dump"} if "Database/backups" in path else {})
-    flat = {"databaseName": "shop", "name": "shop", "username": "shop", "nodePoolName": "main"}
-    return flat | {name: made[kind][-24:] for name, kind in names.items()}
+    fixed_names = {"databaseName": "shop", "name": "shop", "username": "shop", "nodePoolName": "main"}
+    return fixed_names | {name: id_of(uris[kind]) for name, kind in names.items()}
 
 
-async def _send(session: Session, case: Any, ids: Mapping[str, str]) -> Response:
+async def _send(cloud: CloudClient, case: Any, ids: Mapping[str, str]) -> Response:
     await asyncio.sleep(1)
     case.path_parameters = {name: ids.get(name, value) for name, value in (case.path_parameters or {}).items()}
     body = None if case.body is NOT_SET else case.body
     content = {} if body is None else {"json": body}
     query = {name: str(value) for name, value in (case.query or {}).items()}
-    return await session.client.request(case.method, case.formatted_path, params=query, **content)
+    return await cloud.client.request(case.method, case.formatted_path, params=query, **content)

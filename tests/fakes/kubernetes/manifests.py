@@ -7,9 +7,9 @@ from typing import Any
 
 from hooks.common.http import AsyncClient, Response
 
-PODS = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "main", "image": "web:1"}]}}
-SELECTED = {"selector": {"matchLabels": {"app": "web"}}, "template": PODS}
-PLACES = {
+POD_TEMPLATE = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "main", "image": "web:1"}]}}
+WORKLOAD_SPEC = {"selector": {"matchLabels": {"app": "web"}}, "template": POD_TEMPLATE}
+RESOURCES = {
     "Pod": ("v1", "pods"),
     "Service": ("v1", "services"),
     "PersistentVolumeClaim": ("v1", "persistentvolumeclaims"),
@@ -23,14 +23,14 @@ PLACES = {
 
 
 def path(kind: str, name: str = "") -> str:
-    version, plural = PLACES[kind]
+    version, plural = RESOURCES[kind]
     root = f"/apis/{version}" if "/" in version else f"/api/{version}"
     return "/".join([root, "namespaces/default", plural, *([name] if name else [])])
 
 
 def manifest(kind: str, spec: dict[str, Any], name: str = "web", ready_after: str = "") -> dict[str, Any]:
-    notes = {"annotations": {"simulated/ready-after": ready_after}} if ready_after else {}
-    return {"apiVersion": PLACES[kind][0], "kind": kind, "metadata": {"name": name, **notes}, "spec": spec}
+    annotations = {"annotations": {"simulated/ready-after": ready_after}} if ready_after else {}
+    return {"apiVersion": RESOURCES[kind][0], "kind": kind, "metadata": {"name": name, **annotations}, "spec": spec}
 
 
 async def apply(client: AsyncClient, body: dict[str, Any], manager: str = "test") -> Response:

@@ -18,11 +18,12 @@ import yaml
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.fakes.kubernetes.widgets import crd
+from tests.support.waiting import until
 
 KUBECTL = Path(sys.prefix) / "bin" / "kubectl"
 
 
-class Ran(NamedTuple):
+class Result(NamedTuple):
     code: int
     out: str
     err: str
@@ -48,22 +49,20 @@ class Kubectl:
             KUBECTL, *args, stdin=pipe, stdout=pipe, stderr=pipe, env=environment
         )
 
-    async def run(self, *args: str, stdin: Any = "", **env: str) -> Ran:
+    async def run(self, *args: str, stdin: Any = "", **env: str) -> Result:
         process = await self.start(*args, **env)
         text = stdin if isinstance(stdin, str) else yaml.safe_dump(stdin)
         out, err = await asyncio.wait_for(process.communicate(text.encode()), 90)
-        return Ran(process.returncode or 0, out.decode(), err.decode())
+        return Result(process.returncode or 0, out.decode(), err.decode())
 
     async def ok(self, *args: str, stdin: Any = "", **env: str) -> str:
-        ran = await self.run(*args, stdin=stdin, **env)
-        assert ran.code == 0, ran
-        return ran.out
+        result = await self.run(*args, stdin=stdin, **env)
+        assert result.code == 0, result
+        return result.out
 
-    async def until(self, *args: str) -> str:
+    async def until_output(self, *args: str) -> str:
         """Repeats a command until it prints something."""
-        while not (out := await self.ok(*args)):
-            pass
-        return out
+        return await until(lambda: self.ok(*args))
 
     async def json(self, *args: str) -> Any:
         return json.loads(await self.ok(*args, "-o", "json"))

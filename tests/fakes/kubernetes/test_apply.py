@@ -7,12 +7,10 @@ import json
 
 import pytest
 
-from tests.fakes.kubernetes.widgets import WIDGETS, make, merge, serving, widget
-
-ONE = f"{WIDGETS}/one"
+from tests.fakes.kubernetes.widgets import WIDGET, WIDGETS, create_widget, merge_patch, widget, widget_api
 
 
-async def apply(client, manager, body, path=ONE, **params):
+async def apply(client, manager, body, path=WIDGET, **params):
     headers = {"content-type": "application/apply-patch+yaml"}
     return await client.patch(
         path, content=json.dumps(body), headers=headers, params={"fieldManager": manager, **params}
@@ -20,17 +18,18 @@ async def apply(client, manager, body, path=ONE, **params):
 
 
 def owners(obj):
+    """Returns the managed fields by manager, operation and subresource."""
     entries = obj["metadata"].get("managedFields", [])
     return {
         (entry["manager"], entry["operation"], entry.get("subresource", "")): entry["fieldsV1"] for entry in entries
     }
 
 
-async def test_the_first_apply_creates_and_owns_what_it_says():
-    async with serving() as client:
-        answer = await apply(client, "a", widget(metadata={"labels": {"x": "1"}}, ports=[{"name": "p", "port": 1}]))
-        assert answer.status_code == 201
-        assert owners(answer.json()) == {
+async def test_the_first_apply_creates_the_object_and_owns_its_fields():
+    async with widget_api() as client:
+        response = await apply(client, "a", widget(metadata={"labels": {"x": "1"}}, ports=[{"name": "p", "port": 1}]))
+        assert response.status_code == 201
+        assert owners(response.json()) == {
             ("a", "Apply", ""): {
                 "f:metadata": {"f:labels": {"f:x": {}}},
                 "f:spec": {
@@ -42,7 +41,7 @@ async def test_the_first_apply_creates_and_owns_what_it_says():
 
 
 async def test_the_same_apply_again_changes_nothing():
-    async with serving() as client:
+    async with widget_api() as client:
         first = (await apply(client, "a", widget(sizeGB=5))).json()
         await asyncio.sleep(10)
         again = await apply(client, "a", widget(sizeGB=5))
@@ -51,7 +50,7 @@ async def test_the_same_apply_again_changes_nothing():
 
 
 async def test_another_value_for_an_owned_field_is_a_conflict_until_forced():
-    async with serving() as client:
+    async with widget_api() as client:
         await apply(client, "a", widget(sizeGB=5))
         refused = await apply(client, "b", widget(sizeGB=6))
         assert refused.status_code == 409
@@ -66,7 +65,7 @@ async def test_another_value_for_an_owned_field_is_a_conflict_until_forced():
 
 
 async def test_several_conflicts_are_listed_by_owner():
-    async with serving() as client:
+    async with widget_api() as client:
         await apply(client, "a", widget(sizeGB=5, code="aa"))
         refused = await apply(client, "b", widget(sizeGB=6, code="bb"))
         assert refused.json()["message"] == (
@@ -75,39 +74,39 @@ async def test_several_conflicts_are_listed_by_owner():
 
 
 async def test_the_same_value_is_shared():
-    async with serving() as client:
+    async with widget_api() as client:
         await apply(client, "a", widget(sizeGB=5))
         shared = (await apply(client, "b", widget(sizeGB=5))).json()
         assert set(owners(shared)) == {("a", "Apply", ""), ("b", "Apply", "")}
-        left = (await apply(client, "a", widget())).json()
-        assert left["spec"]["sizeGB"] == 5
+        remaining = (await apply(client, "a", widget())).json()
+        assert remaining["spec"]["sizeGB"] == 5
 
 
 async def test_what_is_no_longer_applied_is_removed_unless_another_owns_it():
-    async with serving() as client:
+    async with widget_api() as client:
         ports = [{"name": "p", "port": 1}, {"name": "q", "port": 2}]
         await apply(client, "a", widget(code="aa", ports=ports, tags=["x", "y"], metadata={"labels": {"l": "1"}}))
         await apply(client, "b", widget(ports=[{"name": "q"}]))
-        left = (await apply(client, "a", widget(tags=["y"]))).json()
-        assert left["spec"] == {
+        remaining = (await apply(client, "a", widget(tags=["y"]))).json()
+        assert remaining["spec"] == {
             "region": "it",
             "sizeGB": 10,
             "hint": "none",
             "tags": ["y"],
             "ports": [{"name": "q"}],
         }
-        assert "labels" not in left["metadata"]
+        assert "labels" not in remaining["metadata"]
 
 
 async def test_an_empty_map_that_gets_entries_stays():
-    async with serving() as client:
+    async with widget_api() as client:
         await apply(client, "a", widget(labels={}))
         filled = (await apply(client, "a", widget(labels={"x": "1"}))).json()
         assert filled["spec"]["labels"] == {"x": "1"}
 
 
 async def test_an_applied_null_is_refused():
-    async with serving() as client:
+    async with widget_api() as client:
         null = "spec.labels in body must be of type object"
         assert null in (await apply(client, "a", widget(labels=None))).text
         await apply(client, "a", widget(labels={"x": "1"}))
@@ -117,9 +116,9 @@ async def test_an_applied_null_is_refused():
 
 
 async def test_an_update_takes_what_it_changes_and_conflicts_name_its_time():
-    async with serving() as client:
+    async with widget_api() as client:
         await apply(client, "a", widget(sizeGB=5))
-        edited = (await merge(client, ONE, {"spec": {"sizeGB": 8}}, fieldManager="edit")).json()
+        edited = (await merge_patch(client, WIDGET, {"spec": {"sizeGB": 8}}, fieldManager="edit")).json()
         assert owners(edited) == {
             ("a", "Apply", ""): {"f:spec": {"f:region": {}}},
             ("edit", "Update", ""): {"f:spec": {"f:sizeGB": {}}},
@@ -131,27 +130,27 @@ async def test_an_update_takes_what_it_changes_and_conflicts_name_its_time():
         )
 
 
-async def test_who_takes_a_field_away_owns_it_no_longer():
-    async with serving() as client:
+async def test_a_manager_no_longer_owns_a_field_that_it_removed():
+    async with widget_api() as client:
         await apply(client, "a", widget())
-        await merge(client, ONE, {"spec": {"code": "ab", "sizeGB": 8}}, fieldManager="edit")
-        edited = (await merge(client, ONE, {"spec": {"code": None}}, fieldManager="edit")).json()
+        await merge_patch(client, WIDGET, {"spec": {"code": "ab", "sizeGB": 8}}, fieldManager="edit")
+        edited = (await merge_patch(client, WIDGET, {"spec": {"code": None}}, fieldManager="edit")).json()
         assert owners(edited)["edit", "Update", ""] == {"f:spec": {"f:sizeGB": {}}}
 
 
 async def test_the_main_resource_never_owns_status():
-    async with serving() as client:
+    async with widget_api() as client:
         await apply(client, "a", {**widget(), "status": {"phase": "Active"}})
         again = (await apply(client, "a", {**widget(), "status": {"phase": "Active"}})).json()
         assert "status" not in again
         assert owners(again)["a", "Apply", ""] == {"f:spec": {"f:region": {}}}
 
 
-async def test_status_is_owned_through_its_own_part():
-    async with serving() as client:
-        await make(client)
-        await merge(client, f"{ONE}/status", {"status": {"phase": "Active"}}, fieldManager="controller")
-        applied = await apply(client, "s", {**widget(), "status": {"resourceID": "r"}}, path=f"{ONE}/status")
+async def test_status_is_owned_through_its_subresource():
+    async with widget_api() as client:
+        await create_widget(client)
+        await merge_patch(client, f"{WIDGET}/status", {"status": {"phase": "Active"}}, fieldManager="controller")
+        applied = await apply(client, "s", {**widget(), "status": {"resourceID": "r"}}, path=f"{WIDGET}/status")
         assert applied.json()["status"] == {"phase": "Active", "resourceID": "r"}
         found = owners(applied.json())
         assert found["controller", "Update", "status"] == {"f:status": {"f:phase": {}}}
@@ -159,7 +158,7 @@ async def test_status_is_owned_through_its_own_part():
 
 
 async def test_apply_is_validated_and_keeps_rules():
-    async with serving() as client:
+    async with widget_api() as client:
         await apply(client, "a", widget())
         other = widget()
         other["spec"]["region"] = "de"
@@ -169,36 +168,36 @@ async def test_apply_is_validated_and_keeps_rules():
 
 
 async def test_apply_needs_a_manager_and_the_right_name():
-    async with serving() as client:
+    async with widget_api() as client:
         headers = {"content-type": "application/apply-patch+yaml"}
-        nameless = await client.patch(ONE, content=json.dumps(widget()), headers=headers)
+        nameless = await client.patch(WIDGET, content=json.dumps(widget()), headers=headers)
         assert nameless.status_code == 422
         assert (await apply(client, "a", widget("two"))).status_code == 400
-        assert (await apply(client, "a", widget(), path=f"{ONE}/status")).status_code == 404
+        assert (await apply(client, "a", widget(), path=f"{WIDGET}/status")).status_code == 404
 
 
 async def test_managed_fields_can_be_reset():
-    async with serving() as client:
-        await make(client)
-        cleared = (await merge(client, ONE, {"metadata": {"managedFields": [{}]}})).json()
+    async with widget_api() as client:
+        await create_widget(client)
+        cleared = (await merge_patch(client, WIDGET, {"metadata": {"managedFields": [{}]}})).json()
         assert "managedFields" not in cleared["metadata"]
 
 
 async def test_an_apply_that_names_a_version_creates_or_conflicts():
-    async with serving() as client:
+    async with widget_api() as client:
         for name, version in (("one", "1"), ("two", "4711")):
-            made = await apply(
+            created = await apply(
                 client, "a", widget(name, {"resourceVersion": version}), f"{WIDGETS}/{name}", force="true"
             )
-            assert made.status_code == 201
-            assert made.json()["metadata"]["resourceVersion"] != version
+            assert created.status_code == 201
+            assert created.json()["metadata"]["resourceVersion"] != version
         again = await apply(client, "a", widget(metadata={"resourceVersion": "1"}), force="true")
         assert (again.status_code, again.json()["reason"]) == (409, "Conflict")
         assert "the object has been modified" in again.json()["message"]
 
 
 async def test_an_apply_with_a_uid_never_creates():
-    async with serving() as client:
+    async with widget_api() as client:
         refused = await apply(client, "a", widget(metadata={"uid": "u-1"}))
         assert refused.status_code == 409
         assert "no existing object was found" in refused.json()["message"]
@@ -222,16 +221,16 @@ async def test_an_apply_with_a_uid_never_creates():
     ],
 )
 async def test_an_apply_must_fit_the_types_of_the_schema(spec, text):
-    async with serving() as client:
+    async with widget_api() as client:
         refused = await apply(client, "a", widget(**spec))
         assert refused.status_code == 500
         about = "(default/one; toys.example.com/v1, Kind=Widget)"
         assert f"failed to create typed patch object {about}: {text}" in refused.json()["message"]
-        assert (await client.get(ONE)).status_code == 404
+        assert (await client.get(WIDGET)).status_code == 404
 
 
-async def test_what_the_schema_leaves_open_can_be_anything():
-    async with serving() as client:
+async def test_fields_that_the_schema_leaves_open_accept_any_value():
+    async with widget_api() as client:
         spec = {"free": {"a": [{"b": 1}]}, "labels": {"x": "y"}, "port": "http", "note": None}
         assert (await apply(client, "a", widget(**spec))).status_code == 201
 
@@ -246,10 +245,10 @@ async def test_an_apply_is_read_as_yaml_like_kubernetes_does():
           share: 1e-05
           free: {on: y, time: 12:30, day: 2026-01-01, mode: 0644, version: 1.2.3, half: .5, none: ~}
     """
-    async with serving() as client:
+    async with widget_api() as client:
         headers = {"content-type": "application/apply-patch+yaml"}
-        answer = await client.patch(ONE, content=body, headers=headers, params={"fieldManager": "a"})
-        spec = answer.json()["spec"]
+        response = await client.patch(WIDGET, content=body, headers=headers, params={"fieldManager": "a"})
+        spec = response.json()["spec"]
         assert spec["share"] == 1e-05
         assert spec["free"] == {
             "true": True,
@@ -263,17 +262,17 @@ async def test_an_apply_is_read_as_yaml_like_kubernetes_does():
 
 
 async def test_managed_fields_are_rewritten_by_a_json_patch():
-    async with serving() as client:
-        made = await make(client)
-        entry = {**made["metadata"]["managedFields"][0], "manager": "mine", "operation": "Apply"}
-        test = {"op": "test", "path": "/metadata/resourceVersion", "value": made["metadata"]["resourceVersion"]}
+    async with widget_api() as client:
+        created = await create_widget(client)
+        entry = {**created["metadata"]["managedFields"][0], "manager": "mine", "operation": "Apply"}
+        test = {"op": "test", "path": "/metadata/resourceVersion", "value": created["metadata"]["resourceVersion"]}
         change = [test, {"op": "replace", "path": "/metadata/managedFields", "value": [entry]}]
         headers = {"content-type": "application/json-patch+json"}
-        patched = await client.patch(ONE, content=json.dumps(change), headers=headers)
+        patched = await client.patch(WIDGET, content=json.dumps(change), headers=headers)
         assert list(owners(patched.json())) == [("mine", "Apply", "")]
-        left = {**widget(), "spec": {"region": "it"}}
-        applied = (await apply(client, "mine", left)).json()
+        remaining = {**widget(), "spec": {"region": "it"}}
+        applied = (await apply(client, "mine", remaining)).json()
         assert list(owners(applied)) == [("mine", "Apply", "")]
-        again = await client.patch(ONE, content=json.dumps(change), headers=headers)
+        again = await client.patch(WIDGET, content=json.dumps(change), headers=headers)
         assert again.status_code == 422
         assert again.json()["message"].startswith("the server rejected our request due to an error in our request")

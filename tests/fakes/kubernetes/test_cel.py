@@ -7,7 +7,7 @@ import pytest
 from hooks.fakes.kubernetes.schema.schema import Schema
 
 
-def spec(rule, **field):
+def schema_with_rule(rule, **field):
     """Returns a schema with one field and one rule."""
     return Schema(
         {
@@ -17,8 +17,8 @@ def spec(rule, **field):
     )
 
 
-def verdict(schema, new, old=None):
-    return [str(fault) for fault in schema.validate({"f": new}, {"f": old} if old is not None else None)]
+def validation_errors(schema, new, old=None):
+    return [str(error) for error in schema.validate({"f": new}, {"f": old} if old is not None else None)]
 
 
 @pytest.mark.parametrize(
@@ -55,26 +55,26 @@ def verdict(schema, new, old=None):
         ),
     ],
 )
-def test_a_rule_says_yes_or_no(rule, field, good, bad):
-    schema = spec(rule, **field)
-    assert verdict(schema, good) == []
-    assert verdict(schema, bad) == [f'f: Invalid value: "{field["type"]}": no']
+def test_a_rule_accepts_or_rejects_a_value(rule, field, good, bad):
+    schema = schema_with_rule(rule, **field)
+    assert validation_errors(schema, good) == []
+    assert validation_errors(schema, bad) == [f'f: Invalid value: "{field["type"]}": no']
 
 
 def test_a_transition_rule_needs_an_old_value():
-    schema = spec("self == oldSelf", type="string")
-    assert verdict(schema, "a") == []
-    assert verdict(schema, "a", "a") == []
-    assert verdict(schema, "a", "b") == ['f: Invalid value: "string": no']
+    schema = schema_with_rule("self == oldSelf", type="string")
+    assert validation_errors(schema, "a") == []
+    assert validation_errors(schema, "a", "a") == []
+    assert validation_errors(schema, "a", "b") == ['f: Invalid value: "string": no']
 
 
 def test_with_an_optional_old_self_it_runs_always():
     rule = {"rule": "oldSelf.hasValue() ? oldSelf.value() == self : self == 'new'", "optionalOldSelf": True}
     schema = Schema({"type": "object", "properties": {"f": {"type": "string", "x-kubernetes-validations": [rule]}}})
-    assert verdict(schema, "new") == []
-    assert len(verdict(schema, "old")) == 1
-    assert verdict(schema, "old", "old") == []
-    assert len(verdict(schema, "other", "old")) == 1
+    assert validation_errors(schema, "new") == []
+    assert len(validation_errors(schema, "old")) == 1
+    assert validation_errors(schema, "old", "old") == []
+    assert len(validation_errors(schema, "other", "old")) == 1
 
 
 def test_items_of_a_keyed_list_have_their_own_old_self():
@@ -86,15 +86,15 @@ def test_items_of_a_keyed_list_have_their_own_old_self():
     keyed = {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"]}
     schema = Schema({"type": "object", "properties": {"f": {"type": "array", "items": item, **keyed}}})
     old = [{"name": "a", "n": 5}, {"name": "b", "n": 1}]
-    assert verdict(schema, [{"name": "b", "n": 2}, {"name": "c", "n": 0}, {"name": "a", "n": 5}], old) == []
-    assert verdict(schema, [{"name": "b", "n": 0}], old) == ['f[0]: Invalid value: "object": no']
+    assert validation_errors(schema, [{"name": "b", "n": 2}, {"name": "c", "n": 0}, {"name": "a", "n": 5}], old) == []
+    assert validation_errors(schema, [{"name": "b", "n": 0}], old) == ['f[0]: Invalid value: "object": no']
 
 
 def test_a_rule_without_a_message_is_quoted():
     schema = Schema(
         {"type": "object", "properties": {"f": {"type": "integer", "x-kubernetes-validations": [{"rule": "self > 1"}]}}}
     )
-    assert verdict(schema, 0) == ['f: Invalid value: "integer": failed rule: self > 1']
+    assert validation_errors(schema, 0) == ['f: Invalid value: "integer": failed rule: self > 1']
 
 
 def test_rules_of_untouched_values_do_not_block():

@@ -1,4 +1,4 @@
-"""The built-in kinds: how they are found, which lists merge, what cannot change, and what kubectl prints."""
+"""The built-in kinds: their discovery, merged lists, immutable fields and printer columns."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from copy import deepcopy
 
 import pytest
 
-from tests.fakes.kubernetes.manifests import PODS, SELECTED, apply, manifest, path
-from tests.fakes.kubernetes.widgets import CRDS, crd, merge, serving
+from tests.fakes.kubernetes.manifests import POD_TEMPLATE, WORKLOAD_SPEC, apply, manifest, path
+from tests.fakes.kubernetes.widgets import CRDS, crd, merge_patch, widget_api
 
 KINDS = """
 v1 Pod po pods, v1 Service svc services, v1 Endpoints ep endpoints, v1 PersistentVolumeClaim pvc persistentvolumeclaims,
@@ -26,6 +26,7 @@ admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration - validatingwebho
 admissionregistration.k8s.io/v1 MutatingWebhookConfiguration - mutatingwebhookconfigurations,
 apiregistration.k8s.io/v1 APIService - apiservices
 """
+"""For each kind: its API version, name, short name (or a dash) and plural."""
 CLUSTER_WIDE = set(
     "PersistentVolume ClusterRole ClusterRoleBinding IngressClass PriorityClass StorageClass RuntimeClass"
     " ValidatingWebhookConfiguration MutatingWebhookConfiguration APIService".split()
@@ -33,7 +34,7 @@ CLUSTER_WIDE = set(
 
 
 async def test_the_kinds_that_charts_use_are_served():
-    async with serving() as client:
+    async with widget_api() as client:
         accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
         groups = [*(await client.get("/api", headers=accept)).json()["items"]]
         groups += (await client.get("/apis", headers=accept)).json()["items"]
@@ -54,8 +55,8 @@ async def test_the_kinds_that_charts_use_are_served():
 
 class TestMerging:
     async def test_two_managers_share_the_lists_of_a_pod_template(self):
-        async with serving() as client:
-            body = manifest("Deployment", deepcopy(SELECTED))
+        async with widget_api() as client:
+            body = manifest("Deployment", deepcopy(WORKLOAD_SPEC))
             container = body["spec"]["template"]["spec"]["containers"][0]
             container |= {"env": [{"name": "A", "value": "1"}], "ports": [{"containerPort": 80}], "args": ["a", "b"]}
             assert (await apply(client, body)).status_code == 201
@@ -73,24 +74,24 @@ class TestMerging:
             assert len(again["containers"]) == 2
 
     async def test_the_same_deployment_again_changes_nothing(self):
-        async with serving() as client:
-            body = manifest("Deployment", SELECTED)
+        async with widget_api() as client:
+            body = manifest("Deployment", WORKLOAD_SPEC)
             await apply(client, body)
             before = (await client.get(path("Deployment", "web"))).json()
             await asyncio.sleep(5)
             assert (await apply(client, body)).json() == before
 
     async def test_types_are_checked_where_people_make_mistakes(self):
-        async with serving() as client:
-            body = manifest("Deployment", deepcopy(SELECTED))
+        async with widget_api() as client:
+            body = manifest("Deployment", deepcopy(WORKLOAD_SPEC))
             body["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "PORT", "value": 80}]
             message = (await apply(client, body)).json()["message"]
             assert '.spec.template.spec.containers[name="main"].env[name="PORT"].value: expected string' in message
-            message = (await apply(client, manifest("Deployment", {**SELECTED, "replica": 2}))).json()["message"]
+            message = (await apply(client, manifest("Deployment", {**WORKLOAD_SPEC, "replica": 2}))).json()["message"]
             assert message.endswith("apps/v1, Kind=Deployment): .spec.replica: field not declared in schema")
 
     async def test_a_workload_needs_a_template(self):
-        async with serving() as client:
+        async with widget_api() as client:
             refused = await client.post(path("Job"), json=manifest("Job", {}))
             assert refused.status_code == 422
             assert "spec.template: Required value" in refused.json()["message"]
@@ -105,35 +106,37 @@ class TestFixedFields:
             ("StatefulSet", {"spec": {"serviceName": "x"}}, "spec.serviceName"),
         ],
     )
-    async def test_what_kubernetes_never_changes(self, kind, change, field):
-        async with serving() as client:
-            assert (await apply(client, manifest(kind, SELECTED))).status_code == 201
-            refused = await merge(client, path(kind, "web"), change)
+    async def test_immutable_fields_cannot_be_changed(self, kind, change, field):
+        async with widget_api() as client:
+            assert (await apply(client, manifest(kind, WORKLOAD_SPEC))).status_code == 201
+            refused = await merge_patch(client, path(kind, "web"), change)
             assert refused.status_code == 422
             assert f"{field}: Invalid value" in refused.json()["message"]
             assert "field is immutable" in refused.json()["message"]
-            assert (await merge(client, path(kind, "web"), {"metadata": {"labels": {"a": "b"}}})).status_code == 200
+            assert (
+                await merge_patch(client, path(kind, "web"), {"metadata": {"labels": {"a": "b"}}})
+            ).status_code == 200
 
 
 async def test_a_service_keeps_its_address():
-    async with serving() as client:
-        made = (await client.post(path("Service"), json=manifest("Service", {"ports": [{"port": 80}]}))).json()
-        assert made["spec"]["type"] == "ClusterIP"
-        assert made["spec"]["clusterIP"].startswith("10.96.")
+    async with widget_api() as client:
+        created = (await client.post(path("Service"), json=manifest("Service", {"ports": [{"port": 80}]}))).json()
+        assert created["spec"]["type"] == "ClusterIP"
+        assert created["spec"]["clusterIP"].startswith("10.96.")
         replaced = await client.put(path("Service", "web"), json=manifest("Service", {"ports": [{"port": 81}]}))
-        assert replaced.json()["spec"]["clusterIP"] == made["spec"]["clusterIP"]
+        assert replaced.json()["spec"]["clusterIP"] == created["spec"]["clusterIP"]
         headless = manifest("Service", {"clusterIP": "None"}, "headless")
         assert (await client.post(path("Service"), json=headless)).json()["spec"]["clusterIP"] == "None"
 
 
 async def test_a_status_in_a_manifest_is_ignored():
-    async with serving() as client:
+    async with widget_api() as client:
         body = {**manifest("Service", {}), "status": {"loadBalancer": {"ingress": [{"ip": "1.2.3.4"}]}}}
         assert "status" not in (await client.post(path("Service"), json=body)).json()
 
 
 async def test_an_invalid_pattern_in_a_crd_is_refused():
-    async with serving() as client:
+    async with widget_api() as client:
         body = crd(properties={"spec": {"type": "object", "properties": {"a": {"type": "string", "pattern": "("}}}})
         assert (await client.put(f"{CRDS}/{body['metadata']['name']}", json=body)).status_code == 422
 
@@ -141,12 +144,12 @@ async def test_an_invalid_pattern_in_a_crd_is_refused():
 @pytest.mark.parametrize(
     ("kind", "spec", "columns"),
     [
-        ("Pod", PODS["spec"], {"Ready": "1/1", "Status": "Running", "Restarts": 0}),
-        ("Deployment", {**SELECTED, "replicas": 2}, {"Ready": "2/2", "Up-to-date": 2, "Available": 2}),
-        ("StatefulSet", SELECTED, {"Ready": "1/1"}),
-        ("DaemonSet", SELECTED, {"Desired": 1, "Current": 1, "Ready": 1, "Up-to-date": 1, "Available": 1}),
-        ("ReplicaSet", SELECTED, {"Desired": 1, "Current": 1, "Ready": 1}),
-        ("Job", {"template": PODS}, {"Status": "Complete", "Completions": "1/1", "Duration": "0s"}),
+        ("Pod", POD_TEMPLATE["spec"], {"Ready": "1/1", "Status": "Running", "Restarts": 0}),
+        ("Deployment", {**WORKLOAD_SPEC, "replicas": 2}, {"Ready": "2/2", "Up-to-date": 2, "Available": 2}),
+        ("StatefulSet", WORKLOAD_SPEC, {"Ready": "1/1"}),
+        ("DaemonSet", WORKLOAD_SPEC, {"Desired": 1, "Current": 1, "Ready": 1, "Up-to-date": 1, "Available": 1}),
+        ("ReplicaSet", WORKLOAD_SPEC, {"Desired": 1, "Current": 1, "Ready": 1}),
+        ("Job", {"template": POD_TEMPLATE}, {"Status": "Complete", "Completions": "1/1", "Duration": "0s"}),
         ("Service", {"ports": [{"port": 80}, {"port": 443}]}, {"Type": "ClusterIP", "Port(s)": "80,443"}),
         (
             "PersistentVolumeClaim",
@@ -156,7 +159,7 @@ async def test_an_invalid_pattern_in_a_crd_is_refused():
     ],
 )
 async def test_kubectl_prints_the_usual_columns(kind, spec, columns):
-    async with serving() as client:
+    async with widget_api() as client:
         assert (await apply(client, manifest(kind, spec))).status_code == 201
         accept = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}
         table = (await client.get(path(kind), headers=accept)).json()
@@ -167,7 +170,7 @@ async def test_kubectl_prints_the_usual_columns(kind, spec, columns):
 
 
 async def test_the_entries_of_a_config_map_are_counted():
-    async with serving() as client:
+    async with widget_api() as client:
         body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "two"}, "data": {"a": "1", "b": "2"}}
         assert (await client.post("/api/v1/namespaces/default/configmaps", json=body)).status_code == 201
         accept = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}

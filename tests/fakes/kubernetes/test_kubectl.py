@@ -7,15 +7,14 @@ import json
 
 import pytest
 
-from tests.fakes.kubernetes.manifests import SELECTED, manifest
+from tests.fakes.kubernetes.manifests import WORKLOAD_SPEC, manifest
 from tests.fakes.kubernetes.real_kubectl import kubectl
-from tests.fakes.kubernetes.widgets import GROUP, crd, widget
+from tests.fakes.kubernetes.widgets import GROUP, WITH_FINALIZER, crd, widget
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sweep]
-HOLD = {"finalizers": ["toys.example.com/hold"]}
 
 
-async def test_apply_is_created_unchanged_configured(tmp_path):
+async def test_apply_reports_created_unchanged_and_configured(tmp_path):
     async with kubectl(tmp_path) as tool:
         assert await tool.ok("apply", "-f", "-", stdin=widget()) == f"widget.{GROUP}/one created\n"
         assert await tool.ok("apply", "-f", "-", stdin=widget()) == f"widget.{GROUP}/one unchanged\n"
@@ -27,8 +26,10 @@ async def test_apply_is_created_unchanged_configured(tmp_path):
             "* <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; "
             "correct the existing errors to complete validation\n"
         )
-        moved = await tool.run("apply", "-f", "-", stdin={**widget(sizeGB=40), "spec": {"region": "de", "sizeGB": 40}})
-        assert moved.err == (
+        changed_region = await tool.run(
+            "apply", "-f", "-", stdin={**widget(sizeGB=40), "spec": {"region": "de", "sizeGB": 40}}
+        )
+        assert changed_region.err == (
             'The Widget "one" is invalid: spec.region: Invalid value: "string": region cannot change\n'
         )
         misspelt = await tool.run("apply", "-f", "-", stdin=widget(sizeGb=1))
@@ -110,7 +111,7 @@ async def test_generated_names(tmp_path):
 
 async def test_waiting_for_conditions_fields_and_deletion(tmp_path):
     async with kubectl(tmp_path) as tool:
-        await tool.ok("create", "-f", "-", stdin=widget(metadata=HOLD))
+        await tool.ok("create", "-f", "-", stdin=widget(metadata=WITH_FINALIZER))
         waits = [
             asyncio.create_task(tool.ok("wait", "wd", "one", wanted, "--timeout=60s"))
             for wanted in ("--for=condition=Ready", "--for=jsonpath={.status.phase}=Active")
@@ -120,7 +121,7 @@ async def test_waiting_for_conditions_fields_and_deletion(tmp_path):
         assert await asyncio.gather(*waits) == [f"widget.{GROUP}/one condition met\n"] * 2
         deletion = asyncio.create_task(tool.ok("delete", "wd", "one"))
         gone = asyncio.create_task(tool.ok("wait", "wd", "one", "--for=delete", "--timeout=60s"))
-        await tool.until("get", "wd", "one", "-o", "jsonpath={.metadata.deletionTimestamp}")
+        await tool.until_output("get", "wd", "one", "-o", "jsonpath={.metadata.deletionTimestamp}")
         assert not deletion.done()
         await tool.ok("patch", "wd", "one", "--type=merge", "-p", '{"metadata":{"finalizers":null}}')
         assert "deleted" in await deletion
@@ -172,19 +173,19 @@ async def test_describe_and_events(tmp_path):
 
 async def test_namespaces_and_typed_kinds(tmp_path):
     async with kubectl(tmp_path) as tool:
-        assert await tool.ok("create", "namespace", "far") == "namespace/far created\n"
-        assert "far           Active" in await tool.ok("get", "ns")
-        await tool.ok("-n", "far", "create", "configmap", "c", "--from-literal=a=b")
-        await tool.ok("-n", "far", "create", "secret", "generic", "s", "--from-literal=a=b")
-        await tool.ok("-n", "far", "create", "serviceaccount", "bob")
-        await tool.ok("-n", "far", "patch", "configmap", "c", "-p", '{"data":{"x":"y"}}')
-        assert (await tool.json("-n", "far", "get", "cm", "c"))["data"] == {"a": "b", "x": "y"}
-        await tool.ok("-n", "far", "apply", "-f", "-", stdin=widget(metadata=HOLD))
-        deletion = asyncio.create_task(tool.ok("delete", "namespace", "far"))
-        await tool.until("get", "ns", "far", "-o", "jsonpath={.metadata.deletionTimestamp}")
-        assert "Terminating" in await tool.ok("get", "ns", "far")
-        await tool.ok("-n", "far", "patch", "wd", "one", "--type=merge", "-p", '{"metadata":{"finalizers":null}}')
-        assert await deletion == 'namespace "far" deleted\n'
+        assert await tool.ok("create", "namespace", "other") == "namespace/other created\n"
+        assert "other         Active" in await tool.ok("get", "ns")
+        await tool.ok("-n", "other", "create", "configmap", "c", "--from-literal=a=b")
+        await tool.ok("-n", "other", "create", "secret", "generic", "s", "--from-literal=a=b")
+        await tool.ok("-n", "other", "create", "serviceaccount", "bob")
+        await tool.ok("-n", "other", "patch", "configmap", "c", "-p", '{"data":{"x":"y"}}')
+        assert (await tool.json("-n", "other", "get", "cm", "c"))["data"] == {"a": "b", "x": "y"}
+        await tool.ok("-n", "other", "apply", "-f", "-", stdin=widget(metadata=WITH_FINALIZER))
+        deletion = asyncio.create_task(tool.ok("delete", "namespace", "other"))
+        await tool.until_output("get", "ns", "other", "-o", "jsonpath={.metadata.deletionTimestamp}")
+        assert "Terminating" in await tool.ok("get", "ns", "other")
+        await tool.ok("-n", "other", "patch", "wd", "one", "--type=merge", "-p", '{"metadata":{"finalizers":null}}')
+        assert await deletion == 'namespace "other" deleted\n'
 
 
 async def test_deleting_many_and_the_definition(tmp_path):
@@ -199,7 +200,7 @@ async def test_deleting_many_and_the_definition(tmp_path):
         assert "No resources found" in (await tool.run("get", "wd")).err
 
 
-async def test_what_the_api_says_of_itself(tmp_path):
+async def test_version_api_resources_and_explain_work(tmp_path):
     async with kubectl(tmp_path) as tool:
         assert "Server Version: v1.36.3" in await tool.ok("version")
         resources = [line.split() for line in (await tool.ok("api-resources")).splitlines()]
@@ -213,7 +214,7 @@ async def test_what_the_api_says_of_itself(tmp_path):
 
 async def test_a_deployment_from_apply_to_the_next_version(tmp_path):
     async with kubectl(tmp_path) as tool:
-        body = manifest("Deployment", {**SELECTED, "replicas": 2}, ready_after="300ms")
+        body = manifest("Deployment", {**WORKLOAD_SPEC, "replicas": 2}, ready_after="300ms")
         assert await tool.ok("apply", "-f", "-", stdin=body) == "deployment.apps/web created\n"
         await tool.ok("rollout", "status", "deploy/web", "--timeout=30s")
         assert (await tool.ok("get", "deploy")).split()[:9] == [

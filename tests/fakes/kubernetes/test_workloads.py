@@ -10,8 +10,8 @@ from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
-from tests.fakes.kubernetes.manifests import PODS, SELECTED, apply, manifest, path
-from tests.fakes.kubernetes.widgets import merge, serving, watching
+from tests.fakes.kubernetes.manifests import POD_TEMPLATE, WORKLOAD_SPEC, apply, manifest, path
+from tests.fakes.kubernetes.widgets import merge_patch, watching, widget_api
 from tests.support.time import LoopClock
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
@@ -26,8 +26,8 @@ def conditions(status):
 
 
 async def test_a_deployment_is_ready_at_once():
-    async with serving() as client:
-        await apply(client, manifest("Deployment", {**SELECTED, "replicas": 3}))
+    async with widget_api() as client:
+        await apply(client, manifest("Deployment", {**WORKLOAD_SPEC, "replicas": 3}))
         status = await status_of(client, "Deployment")
         assert conditions(status) == {
             "Available": ("True", "MinimumReplicasAvailable"),
@@ -43,8 +43,8 @@ async def test_a_deployment_is_ready_at_once():
 
 
 async def test_a_deployment_is_ready_after_a_while_and_again_after_each_change():
-    async with serving() as client:
-        await apply(client, manifest("Deployment", SELECTED, ready_after="1m30s"))
+    async with widget_api() as client:
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="1m30s"))
         for generation in (1, 2):
             status = await status_of(client, "Deployment")
             assert (status["observedGeneration"], status["unavailableReplicas"]) == (generation, 1)
@@ -55,14 +55,14 @@ async def test_a_deployment_is_ready_after_a_while_and_again_after_each_change()
             await asyncio.sleep(2)
             status = await status_of(client, "Deployment")
             assert (status["observedGeneration"], status["readyReplicas"]) == (generation, 1)
-            await merge(client, path("Deployment", "web"), {"spec": {"minReadySeconds": 5}})
+            await merge_patch(client, path("Deployment", "web"), {"spec": {"minReadySeconds": 5}})
 
 
 async def test_a_change_restarts_the_waiting():
-    async with serving() as client:
-        await apply(client, manifest("Deployment", SELECTED, ready_after="10s"))
+    async with widget_api() as client:
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="10s"))
         await asyncio.sleep(9)
-        await merge(client, path("Deployment", "web"), {"spec": {"replicas": 2}})
+        await merge_patch(client, path("Deployment", "web"), {"spec": {"replicas": 2}})
         await asyncio.sleep(9)
         assert "readyReplicas" not in await status_of(client, "Deployment")
         await asyncio.sleep(2)
@@ -70,22 +70,22 @@ async def test_a_change_restarts_the_waiting():
 
 
 async def test_a_label_restarts_nothing_and_times_stay():
-    async with serving() as client:
-        await apply(client, manifest("Deployment", SELECTED))
+    async with widget_api() as client:
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC))
         before = await status_of(client, "Deployment")
         await asyncio.sleep(60)
-        await merge(client, path("Deployment", "web"), {"metadata": {"labels": {"a": "b"}}})
+        await merge_patch(client, path("Deployment", "web"), {"metadata": {"labels": {"a": "b"}}})
         assert await status_of(client, "Deployment") == before
-        await merge(client, path("Deployment", "web"), {"spec": {"replicas": 2}})
+        await merge_patch(client, path("Deployment", "web"), {"spec": {"replicas": 2}})
         assert (await status_of(client, "Deployment"))["conditions"] == before["conditions"]
 
 
-async def test_never_ends_when_the_annotation_does():
-    async with serving() as client:
-        await apply(client, manifest("Deployment", SELECTED, ready_after="never"))
+async def test_a_deployment_that_is_never_ready_becomes_ready_without_the_annotation():
+    async with widget_api() as client:
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="never"))
         await asyncio.sleep(100_000)
         assert "readyReplicas" not in await status_of(client, "Deployment")
-        await apply(client, manifest("Deployment", SELECTED))
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC))
         assert (await status_of(client, "Deployment"))["readyReplicas"] == 1
 
 
@@ -94,20 +94,32 @@ async def test_never_ends_when_the_annotation_does():
     [
         (
             "StatefulSet",
-            SELECTED,
+            WORKLOAD_SPEC,
             {"replicas": 1, "updatedReplicas": 1},
             {"readyReplicas": 1},
             {"availableReplicas": 0},
         ),
-        ("DaemonSet", SELECTED, {"numberReady": 0}, {"numberReady": 1, "numberAvailable": 1}, {"numberUnavailable": 1}),
-        ("ReplicaSet", SELECTED, {"replicas": 1}, {"readyReplicas": 1, "fullyLabeledReplicas": 1}, {"replicas": 1}),
-        ("Job", {"template": PODS}, {"active": 1}, {"succeeded": 1}, {"failed": 7}),
-        ("Pod", PODS["spec"], {"phase": "Pending"}, {"phase": "Running"}, {"phase": "Running"}),
+        (
+            "DaemonSet",
+            WORKLOAD_SPEC,
+            {"numberReady": 0},
+            {"numberReady": 1, "numberAvailable": 1},
+            {"numberUnavailable": 1},
+        ),
+        (
+            "ReplicaSet",
+            WORKLOAD_SPEC,
+            {"replicas": 1},
+            {"readyReplicas": 1, "fullyLabeledReplicas": 1},
+            {"replicas": 1},
+        ),
+        ("Job", {"template": POD_TEMPLATE}, {"active": 1}, {"succeeded": 1}, {"failed": 7}),
+        ("Pod", POD_TEMPLATE["spec"], {"phase": "Pending"}, {"phase": "Running"}, {"phase": "Running"}),
         ("PersistentVolumeClaim", CLAIM, {"phase": "Pending"}, {"phase": "Bound"}, {"phase": "Pending"}),
     ],
 )
 async def test_each_kind_waits_is_ready_or_fails(kind, spec, waiting, ready, failed):
-    async with serving() as client:
+    async with widget_api() as client:
         await apply(client, manifest(kind, spec, ready_after="2s"))
         assert waiting.items() <= (await status_of(client, kind)).items()
         await asyncio.sleep(3)
@@ -118,18 +130,18 @@ async def test_each_kind_waits_is_ready_or_fails(kind, spec, waiting, ready, fai
 
 
 async def test_a_failed_deployment_and_a_failed_job_say_so():
-    async with serving() as client:
-        await apply(client, manifest("Deployment", SELECTED, ready_after="failed"))
-        await apply(client, manifest("Job", {"template": PODS}, ready_after="failed"))
+    async with widget_api() as client:
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="failed"))
+        await apply(client, manifest("Job", {"template": POD_TEMPLATE}, ready_after="failed"))
         assert conditions(await status_of(client, "Deployment"))["Progressing"] == ("False", "ProgressDeadlineExceeded")
         assert conditions(await status_of(client, "Job"))["Failed"] == ("True", "BackoffLimitExceeded")
 
 
 async def test_a_job_runs_from_start_to_end_unless_it_is_suspended():
-    async with serving() as client:
-        await apply(client, manifest("Job", {"template": PODS, "suspend": True}, ready_after="30s"))
+    async with widget_api() as client:
+        await apply(client, manifest("Job", {"template": POD_TEMPLATE, "suspend": True}, ready_after="30s"))
         assert conditions(await status_of(client, "Job")) == {"Suspended": ("True", "JobSuspended")}
-        await merge(client, path("Job", "web"), {"spec": {"suspend": False}})
+        await merge_patch(client, path("Job", "web"), {"spec": {"suspend": False}})
         assert (await status_of(client, "Job"))["startTime"] == "2026-07-01T08:00:00Z"
         await asyncio.sleep(30.5)
         status = await status_of(client, "Job")
@@ -138,33 +150,35 @@ async def test_a_job_runs_from_start_to_end_unless_it_is_suspended():
 
 
 async def test_an_api_service_becomes_available():
-    async with serving() as client:
+    async with widget_api() as client:
         body = {"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService", "metadata": {"name": "v1.x.io"}}
-        place = "/apis/apiregistration.k8s.io/v1/apiservices"
-        await client.post(place, json={**body, "spec": {"group": "x.io", "version": "v1"}})
-        assert conditions((await client.get(f"{place}/v1.x.io")).json()["status"]) == {"Available": ("True", "Passed")}
+        collection = "/apis/apiregistration.k8s.io/v1/apiservices"
+        await client.post(collection, json={**body, "spec": {"group": "x.io", "version": "v1"}})
+        assert conditions((await client.get(f"{collection}/v1.x.io")).json()["status"]) == {
+            "Available": ("True", "Passed")
+        }
 
 
 async def test_a_wrong_setting_is_refused():
-    async with serving() as client:
-        refused = await apply(client, manifest("Deployment", SELECTED, ready_after="soon"))
+    async with widget_api() as client:
+        refused = await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="soon"))
         assert refused.status_code == 422
         assert 'Invalid value: "soon": use a duration such as 2s, never or failed' in refused.json()["message"]
 
 
-async def test_a_deleted_workload_stays_away_and_its_successor_waits_anew():
-    async with serving() as client:
-        await apply(client, manifest("Deployment", SELECTED, ready_after="10s"))
+async def test_a_recreated_workload_waits_its_full_time():
+    async with widget_api() as client:
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="10s"))
         await client.delete(path("Deployment", "web"))
         await asyncio.sleep(5)
-        await apply(client, manifest("Deployment", SELECTED, ready_after="10s"))
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="10s"))
         await asyncio.sleep(6)
         assert "readyReplicas" not in await status_of(client, "Deployment")
 
 
 async def test_watches_see_the_workload_before_it_is_ready():
-    async with serving() as client, watching(client, path("Deployment")) as watcher:
-        await apply(client, manifest("Deployment", SELECTED))
+    async with widget_api() as client, watching(client, path("Deployment")) as watcher:
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC))
         first, second = await watcher.next(), await watcher.next()
         assert (first["type"], "status" in first["object"]) == ("ADDED", False)
         assert (second["type"], second["object"]["status"]["readyReplicas"]) == ("MODIFIED", 1)
@@ -174,7 +188,7 @@ async def test_closing_the_api_ends_what_is_pending():
     api = KubernetesApi(LoopClock(), seeded_random(1))
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s") as client:
         before = asyncio.all_tasks()
-        await apply(client, manifest("Deployment", SELECTED, ready_after="1h"))
+        await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="1h"))
         assert len(asyncio.all_tasks() - before) == 1
         await api.aclose()
         assert asyncio.all_tasks() == before

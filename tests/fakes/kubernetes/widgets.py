@@ -15,6 +15,9 @@ from tests.support.time import LoopClock
 
 GROUP = "toys.example.com"
 WIDGETS = f"/apis/{GROUP}/v1/namespaces/default/widgets"
+WIDGET = f"{WIDGETS}/one"
+"""The path of the Widget that `create_widget` creates by default."""
+WITH_FINALIZER = {"finalizers": ["toys.example.com/hold"]}
 CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 MERGE = {"content-type": "application/merge-patch+json"}
 
@@ -72,7 +75,7 @@ STATUS: dict[str, Any] = {
 }
 ROOT_RULE = {
     "rule": "!has(oldSelf.status) || !has(oldSelf.status.resourceID) || self.spec.sizeGB >= oldSelf.spec.sizeGB",
-    "message": "a made widget only grows",
+    "message": "the size of an existing widget cannot decrease",
     "fieldPath": ".spec.sizeGB",
 }
 COLUMNS = [
@@ -124,23 +127,25 @@ def widget(name: str = "one", metadata: dict[str, Any] | None = None, **spec: An
 
 
 @asynccontextmanager
-async def serving(history: int = 4096) -> AsyncIterator[AsyncClient]:
-    """Returns a client of a new API that serves widgets."""
+async def widget_api(history: int = 4096) -> AsyncIterator[AsyncClient]:
+    """Starts an API that serves Widgets, and yields its client. The API keeps `history` changes for watches."""
     api = KubernetesApi(LoopClock(), seeded_random(7), history=history)
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
-        made = await client.post(CRDS, json=crd())
-        assert made.status_code == 201, made.text
+        created = await client.post(CRDS, json=crd())
+        assert created.status_code == 201, created.text
         yield client
         await api.aclose()
 
 
-async def make(client: AsyncClient, name: str = "one", metadata: dict[str, Any] | None = None, **spec: Any) -> Any:
-    answer = await client.post(WIDGETS, json=widget(name, metadata, **spec))
-    assert answer.status_code == 201, answer.text
-    return answer.json()
+async def create_widget(
+    client: AsyncClient, name: str = "one", metadata: dict[str, Any] | None = None, **spec: Any
+) -> Any:
+    response = await client.post(WIDGETS, json=widget(name, metadata, **spec))
+    assert response.status_code == 201, response.text
+    return response.json()
 
 
-async def merge(client: AsyncClient, path: str, change: Any, **params: str) -> Response:
+async def merge_patch(client: AsyncClient, path: str, change: Any, **params: str) -> Response:
     return await client.patch(path, content=json.dumps(change), headers=MERGE, params=params)
 
 
@@ -156,6 +161,6 @@ class Watcher:
 
 @asynccontextmanager
 async def watching(client: AsyncClient, path: str = WIDGETS, **params: Any) -> AsyncIterator[Watcher]:
-    async with client.stream("GET", path, params={"watch": "true", **params}) as answer:
-        assert answer.status_code == 200
-        yield Watcher(answer.aiter_lines())
+    async with client.stream("GET", path, params={"watch": "true", **params}) as response:
+        assert response.status_code == 200
+        yield Watcher(response.aiter_lines())

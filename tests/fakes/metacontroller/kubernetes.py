@@ -26,20 +26,20 @@ def status(code, reason):
 
 
 class FakeKubernetes:
-    """`objects` is keyed by (plural, namespace, name); `requests` lists (method, path).
+    """Stores `objects` by (plural, namespace, name), and records `requests` as (method, path).
 
-    Each entry of `refuse` makes one request fail: (method, end of the path, status).
+    Each entry of `failures` makes one request fail: (method, end of the path, status).
     """
 
     def __init__(self, subresources=("status",)):
         self.version = 100
         self.objects = {}
         self.history = deque()
-        self.oldest = 0
-        self.news = asyncio.Condition()
+        self.oldest_version = 0
+        self.changed = asyncio.Condition()
         self.requests = []
-        self.refuse = []
-        self.undefined = set()
+        self.failures = []
+        self.missing_crds = set()
         self.before_put = None
         self.watches = 0
         self.subresources = subresources
@@ -50,9 +50,9 @@ class FakeKubernetes:
                 Route("/api/v1", self.discover),
                 Route("/apis/net.example.com/v1", self.discover),
                 *[
-                    Route(root + space + path, self.serve, methods=["GET", "PUT", "POST", "PATCH"])
+                    Route(root + prefix + path, self.serve, methods=["GET", "PUT", "POST", "PATCH"])
                     for root in ("/apis/net.example.com/v1", "/api/v1")
-                    for space, path in (
+                    for prefix, path in (
                         ("/namespaces/{namespace}", item + "/status"),
                         ("/namespaces/{namespace}", item),
                         ("/namespaces/{namespace}", "/{plural}"),
@@ -64,7 +64,7 @@ class FakeKubernetes:
         )
 
     async def definition(self, request: Request) -> Response:
-        if request.path_params["name"] in self.undefined:
+        if request.path_params["name"] in self.missing_crds:
             return status(404, "NotFound")
         served = {"name": "v1", "subresources": {name: {} for name in self.subresources}}
         return JSONResponse({"spec": {"versions": [served]}})
@@ -82,24 +82,24 @@ class FakeKubernetes:
         )
 
     async def serve(self, request: Request) -> Response:
-        at = request.path_params
+        params = request.path_params
         self.requests.append((request.method, request.url.path))
-        for refusal in self.refuse:
+        for refusal in self.failures:
             method, suffix, code = refusal
             if request.method == method and request.url.path.endswith(suffix):
-                self.refuse.remove(refusal)
+                self.failures.remove(refusal)
                 return status(code, "refused")
-        key = (at["plural"], at.get("namespace", ""), at.get("name", ""))
+        key = (params["plural"], params.get("namespace", ""), params.get("name", ""))
         if request.method == "POST":
             item = await request.json()
-            return JSONResponse(await self.put(at["plural"], item))
+            return JSONResponse(await self.put(params["plural"], item))
         if request.method in ("PUT", "PATCH"):
             return await self.write(request, key)
-        if at.get("name"):
+        if params.get("name"):
             return JSONResponse(self.objects[key]) if key in self.objects else status(404, "NotFound")
         if request.query_params.get("watch"):
-            return self.watch(at["plural"], int(request.query_params["resourceVersion"]))
-        items = [item for (plural, _, _), item in self.objects.items() if plural == at["plural"]]
+            return self.watch(params["plural"], int(request.query_params["resourceVersion"]))
+        items = [item for (plural, _, _), item in self.objects.items() if plural == params["plural"]]
         return JSONResponse({"metadata": {"resourceVersion": str(self.version)}, "items": items})
 
     async def write(self, request: Request, key) -> Response:
@@ -134,10 +134,10 @@ class FakeKubernetes:
         meta["resourceVersion"] = str(self.version)
         if meta.get("deletionTimestamp") and not meta.get("finalizers"):
             self.objects.pop(key, None)
-            await self.announce(plural, "DELETED", item)
+            await self.send_watch_event(plural, "DELETED", item)
             return item
         self.objects[key] = item
-        await self.announce(plural, "MODIFIED" if live else "ADDED", item)
+        await self.send_watch_event(plural, "MODIFIED" if live else "ADDED", item)
         return item
 
     async def change(self, plural, namespace, name, **parts):
@@ -152,30 +152,30 @@ class FakeKubernetes:
         stamp = {"deletionTimestamp": "2026-07-01T08:00:00Z", "generation": generation}
         return await self.change(plural, namespace, name, metadata=stamp)
 
-    async def announce(self, plural, kind, item):
+    async def send_watch_event(self, plural, kind, item):
         self.history.append((self.version, plural, {"type": kind, "object": item}))
-        async with self.news:
-            self.news.notify_all()
+        async with self.changed:
+            self.changed.notify_all()
 
-    def forget(self):
+    def compact_history(self):
         """Discards the history. Watches that start from an older version get error 410."""
-        self.oldest = self.version
+        self.oldest_version = self.version
         self.history.clear()
 
     def watch(self, plural, since) -> Response:
-        if since < self.oldest:
+        if since < self.oldest_version:
             return status(410, "Expired")
         self.watches += 1
 
         async def lines():
-            at = since
+            current = since
             while True:
-                last, at = at, self.version
-                for version, whose, event in list(self.history):
-                    if version > last and whose == plural:
+                last, current = current, self.version
+                for version, event_plural, event in list(self.history):
+                    if version > last and event_plural == plural:
                         yield json.dumps(event, ensure_ascii=False) + "\n"
-                async with self.news:
-                    while self.version == at:
-                        await self.news.wait()
+                async with self.changed:
+                    while self.version == current:
+                        await self.changed.wait()
 
         return StreamingResponse(lines(), media_type="application/json")

@@ -10,7 +10,7 @@ import yaml
 
 from hooks.fakes.metacontroller import UnsupportedError
 from hooks.fakes.metacontroller.composite import Composite
-from tests.fakes.metacontroller.world import composite
+from tests.fakes.metacontroller.harness import composite
 
 
 def with_webhook(**webhook):
@@ -37,28 +37,26 @@ def test_a_service_becomes_a_url():
     assert with_webhook(service=service, path="/sync", url="http://x/").url == "http://x/"
 
 
-def test_names():
-    """mc §3.7."""
-    read = Composite.parse(composite())
-    assert read.finalizer == "metacontroller.io/compositecontroller-vpcs.net.example.com"
-    assert read.crd_name == "vpcs.net.example.com"
+def test_the_names_of_the_finalizer_and_the_crd_follow_from_the_controller():
+    parsed = Composite.parse(composite())
+    assert parsed.finalizer == "metacontroller.io/compositecontroller-vpcs.net.example.com"
+    assert parsed.crd_name == "vpcs.net.example.com"
 
 
-def test_the_generated_controllers_are_all_taken():
+def test_all_generated_controllers_are_supported():
     """Local mode runs the same CompositeControllers as a cluster."""
     text = Path("metacontroller/compositecontrollers.yaml").read_text(encoding="utf-8")
-    read = [Composite.parse(raw) for raw in yaml.safe_load_all(text)]
-    assert len(read) >= 9
-    assert all(sorted(item.webhooks) == ["customize", "finalize", "sync"] for item in read)
+    parsed = [Composite.parse(raw) for raw in yaml.safe_load_all(text)]
+    assert len(parsed) >= 9
+    assert all(sorted(item.webhooks) == ["customize", "finalize", "sync"] for item in parsed)
 
 
 def test_a_resync_is_at_least_a_second():
-    """mc §1.1."""
     assert Composite.parse(composite(resyncPeriodSeconds=0)).resync == 1
 
 
 @pytest.mark.parametrize(
-    ("change", "says"),
+    ("change", "message"),
     [
         (lambda spec: spec.update(childResources=[{"apiVersion": "v1", "resource": "secrets"}]), "childResources"),
         (lambda spec: spec.pop("generateSelector"), "generateSelector must be true"),
@@ -77,8 +75,8 @@ def test_a_resync_is_at_least_a_second():
         (lambda spec: spec["hooks"]["sync"].update(webhook={}), "set url, or both service and path"),
     ],
 )
-def test_what_is_refused(change, says):
+def test_unsupported_settings_are_refused(change, message):
     raw = copy.deepcopy(composite())
     change(raw["spec"])
-    with pytest.raises(UnsupportedError, match=r"vpcs.net.example.com: .*" + says):
+    with pytest.raises(UnsupportedError, match=r"vpcs.net.example.com: .*" + message):
         Composite.parse(raw)

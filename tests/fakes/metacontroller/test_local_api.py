@@ -8,12 +8,12 @@ from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.loopback import Loopback
-from tests.fakes.metacontroller.world import DONE, World, composite
+from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite
 from tests.support.time import LoopClock
 
 ROOT = "/apis/net.example.com/v1"
-FREE = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
-OURS = "metacontroller.io/compositecontroller-vpcs.net.example.com"
+ANY_OBJECT = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+FINALIZER = "metacontroller.io/compositecontroller-vpcs.net.example.com"
 
 
 def definition(plural, kind):
@@ -22,7 +22,7 @@ def definition(plural, kind):
         "served": True,
         "storage": True,
         "subresources": {"status": {}},
-        "schema": {"openAPIV3Schema": {"type": "object", "properties": {"spec": FREE, "status": FREE}}},
+        "schema": {"openAPIV3Schema": {"type": "object", "properties": {"spec": ANY_OBJECT, "status": ANY_OBJECT}}},
     }
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
@@ -37,7 +37,7 @@ def definition(plural, kind):
     }
 
 
-class Cluster:
+class LocalApi:
     """A local API with two kinds and two Namespaces. Its client raises an error for failed requests."""
 
     def __init__(self):
@@ -59,9 +59,9 @@ class Cluster:
 
     async def call(self, method, path, body=None, expected=(200, 201)):
         media = "application/merge-patch+json" if method == "PATCH" else "application/json"
-        answer = await self.client.request(method, path, json=body, headers={"content-type": media})
-        assert answer.status_code in expected, answer.text
-        return answer.json()
+        response = await self.client.request(method, path, json=body, headers={"content-type": media})
+        assert response.status_code in expected, response.text
+        return response.json()
 
     async def create(self, plural, namespace, name):
         kind = {"vpcs": "Vpc", "subnets": "Subnet"}[plural]
@@ -69,86 +69,82 @@ class Cluster:
         return await self.call("POST", f"{ROOT}/namespaces/{namespace}/{plural}", body)
 
 
-async def test_a_whole_life():
-    """mc §3.3, §3.5, §3.7."""
-    async with Cluster() as cluster:
-        world = World(composite(), kubernetes=cluster)
+async def test_an_object_is_synced_updated_and_finalized():
+    async with LocalApi() as api:
+        harness = MetacontrollerHarness(composite(), kubernetes=api)
 
-        async def hook(which, body):
-            return DONE | ({"finalized": True} if which == "finalize" else {})
+        async def hook(hook_name, body):
+            return ACTIVE_RESPONSE | ({"finalized": True} if hook_name == "finalize" else {})
 
-        world.hook = hook
-        async with world.running():
-            await cluster.create("vpcs", "a", "one")
+        harness.hook = hook
+        async with harness.running():
+            await api.create("vpcs", "a", "one")
             await asyncio.sleep(5)
-            live = await cluster.call("GET", f"{ROOT}/namespaces/a/vpcs/one")
-            assert live["metadata"]["finalizers"] == [OURS]
+            live = await api.call("GET", f"{ROOT}/namespaces/a/vpcs/one")
+            assert live["metadata"]["finalizers"] == [FINALIZER]
             assert live["status"] == {"phase": "Active", "observedGeneration": 1}
-            assert 2 <= len(world.of("sync")) <= 3
-            calls = len(world.calls)
-            await cluster.call("PATCH", f"{ROOT}/namespaces/a/vpcs/one", {"spec": {"size": 2}})
+            assert 2 <= len(harness.calls_to("sync")) <= 3
+            calls = len(harness.calls)
+            await api.call("PATCH", f"{ROOT}/namespaces/a/vpcs/one", {"spec": {"size": 2}})
             await asyncio.sleep(5)
-            assert len(world.calls) == calls + 2  # the change, and the status write of the first call
-            await cluster.call("DELETE", f"{ROOT}/namespaces/a/vpcs/one")
+            assert len(harness.calls) == calls + 2  # the change, and the status write of the first call
+            await api.call("DELETE", f"{ROOT}/namespaces/a/vpcs/one")
             await asyncio.sleep(5)
-            await cluster.call("GET", f"{ROOT}/namespaces/a/vpcs/one", expected=(404,))
-        assert [body["finalizing"] for _, body in world.of("finalize")] == [True]
-        listed = await cluster.call("GET", "/api/v1/namespaces/a/events")
+            await api.call("GET", f"{ROOT}/namespaces/a/vpcs/one", expected=(404,))
+        assert [body["finalizing"] for _, body in harness.calls_to("finalize")] == [True]
+        listed = await api.call("GET", "/api/v1/namespaces/a/events")
         assert listed["items"] == []
 
 
 async def test_an_object_in_another_namespace_wakes_its_parent():
-    """mc §4.4."""
-    async with Cluster() as cluster:
-        world = World(composite("subnets", hooks=("sync", "customize")), kubernetes=cluster)
-        rule = {"apiVersion": "net.example.com/v1", "resource": "vpcs", "namespace": "b", "names": ["far"]}
+    async with LocalApi() as api:
+        harness = MetacontrollerHarness(composite("subnets", hooks=("sync", "customize")), kubernetes=api)
+        rule = {"apiVersion": "net.example.com/v1", "resource": "vpcs", "namespace": "b", "names": ["other"]}
         own = {"apiVersion": "v1", "resource": "namespaces", "names": ["a"]}
 
-        async def hook(which, body):
-            return {"relatedResources": [rule, own]} if which == "customize" else DONE
+        async def hook(hook_name, body):
+            return {"relatedResources": [rule, own]} if hook_name == "customize" else ACTIVE_RESPONSE
 
-        world.hook = hook
-        async with world.running():
-            await cluster.create("subnets", "a", "s")
+        harness.hook = hook
+        async with harness.running():
+            await api.create("subnets", "a", "s")
             await asyncio.sleep(5)
-            assert world.of("sync")[-1][1]["related"]["Vpc.net.example.com/v1"] == {}
-            assert list(world.of("sync")[-1][1]["related"]["Namespace.v1"]) == ["a"]
-            calls = len(world.of("sync"))
-            await cluster.create("vpcs", "b", "far")
+            assert harness.sync_requests()[-1]["related"]["Vpc.net.example.com/v1"] == {}
+            assert list(harness.sync_requests()[-1]["related"]["Namespace.v1"]) == ["a"]
+            calls = len(harness.calls_to("sync"))
+            await api.create("vpcs", "b", "other")
             await asyncio.sleep(0.03)
-            assert len(world.of("sync")) == calls + 1
-            found = world.of("sync")[-1][1]["related"]["Vpc.net.example.com/v1"]
-            assert found["b/far"]["kind"] == "Vpc"
-        assert len(world.of("customize")) == 1
+            assert len(harness.calls_to("sync")) == calls + 1
+            found = harness.sync_requests()[-1]["related"]["Vpc.net.example.com/v1"]
+            assert found["b/other"]["kind"] == "Vpc"
+        assert len(harness.calls_to("customize")) == 1
 
 
 async def test_a_failing_hook_shows_as_one_counted_event():
-    """mc §2.6, §5.2."""
-    async with Cluster() as cluster:
-        world = World(composite(hooks=("sync",)), kubernetes=cluster)
-        await cluster.create("vpcs", "a", "one")
+    async with LocalApi() as api:
+        harness = MetacontrollerHarness(composite(hooks=("sync",)), kubernetes=api)
+        await api.create("vpcs", "a", "one")
 
-        async def hook(which, body):
+        async def hook(hook_name, body):
             return b"<html>"
 
-        world.hook = hook
-        async with world.running():
+        harness.hook = hook
+        async with harness.running():
             await asyncio.sleep(0.5)
-        (event,) = (await cluster.call("GET", "/api/v1/namespaces/a/events"))["items"]
+        (event,) = (await api.call("GET", "/api/v1/namespaces/a/events"))["items"]
         assert event["reason"] == "SyncError"
         assert event["count"] == 7
         assert event["involvedObject"]["name"] == "one"
 
 
 async def test_a_restart_of_the_engine_finds_everything_again():
-    """mc §3.1."""
-    async with Cluster() as cluster:
-        world = World(composite(), kubernetes=cluster)
+    async with LocalApi() as api:
+        harness = MetacontrollerHarness(composite(), kubernetes=api)
         for n in range(3):
-            await cluster.create("vpcs", "a", f"v{n}")
-        async with world.running():
+            await api.create("vpcs", "a", f"v{n}")
+        async with harness.running():
             await asyncio.sleep(5)
-        before = len(world.calls)
-        async with world.running():
+        before = len(harness.calls)
+        async with harness.running():
             await asyncio.sleep(5)
-        assert len(world.calls) == before + 3
+        assert len(harness.calls) == before + 3

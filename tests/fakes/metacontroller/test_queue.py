@@ -6,11 +6,11 @@ import asyncio
 
 from hooks.fakes.metacontroller.queue import WorkQueue
 from hooks.fakes.metacontroller.token_bucket import TokenBucket
-from tests.fakes.metacontroller.world import now
+from tests.fakes.metacontroller.harness import now
 from tests.support.time import LoopClock
 
 
-async def arrivals(queue, count):
+async def take_keys(queue, count):
     """Returns the next keys with their times in seconds, and marks each as done."""
     found = []
     for _ in range(count):
@@ -20,7 +20,7 @@ async def arrivals(queue, count):
     return found
 
 
-async def idle(queue, seconds=5000):
+async def next_key_or_none(queue, seconds=5000):
     try:
         async with asyncio.timeout(seconds):
             return await queue.get()
@@ -29,12 +29,11 @@ async def idle(queue, seconds=5000):
 
 
 async def test_adds_before_processing_collapse_into_one():
-    """mc §3.2."""
     queue = WorkQueue(LoopClock())
     for key in ("a", "b", "a", "a"):
         queue.add(key)
-    assert [key for key, _ in await arrivals(queue, 2)] == ["a", "b"]
-    assert await idle(queue) is None
+    assert [key for key, _ in await take_keys(queue, 2)] == ["a", "b"]
+    assert await next_key_or_none(queue) is None
 
 
 async def test_adds_during_processing_make_the_key_come_back_once_it_is_done():
@@ -44,10 +43,10 @@ async def test_adds_during_processing_make_the_key_come_back_once_it_is_done():
     assert await queue.get() == "a"
     queue.add("a")
     queue.add("a")
-    assert await idle(queue) is None
+    assert await next_key_or_none(queue) is None
     queue.done("a")
-    assert await arrivals(queue, 1)
-    assert await idle(queue) is None
+    assert await take_keys(queue, 1)
+    assert await next_key_or_none(queue) is None
 
 
 async def test_of_several_delays_the_earliest_wins_and_only_it_fires():
@@ -56,8 +55,8 @@ async def test_of_several_delays_the_earliest_wins_and_only_it_fires():
     queue.add_after("a", 60)
     queue.add_after("a", 30)
     queue.add_after("a", 45)
-    assert await arrivals(queue, 1) == [("a", 30)]
-    assert await idle(queue) is None
+    assert await take_keys(queue, 1) == [("a", 30)]
+    assert await next_key_or_none(queue) is None
 
 
 async def test_a_pending_delay_survives_an_earlier_add():
@@ -65,42 +64,40 @@ async def test_a_pending_delay_survives_an_earlier_add():
     queue = WorkQueue(LoopClock())
     queue.add_after("a", 30)
     queue.add("a")
-    assert await arrivals(queue, 2) == [("a", 0), ("a", 30)]
+    assert await take_keys(queue, 2) == [("a", 0), ("a", 30)]
 
 
-async def test_a_delay_of_nothing_is_an_add():
+async def test_a_delay_of_zero_adds_the_key_at_once():
     """mc §2.6: a webhook can cause a hot loop in this way."""
     queue = WorkQueue(LoopClock())
     queue.add_after("a", 0)
     queue.add_after("b", -3)
-    assert await arrivals(queue, 2) == [("a", 0), ("b", 0)]
+    assert await take_keys(queue, 2) == [("a", 0), ("b", 0)]
 
 
 async def test_the_back_off_doubles_from_5_ms_to_1000_s_and_starts_anew_after_a_success():
-    """mc §2.6."""
     queue = WorkQueue(LoopClock())
     waits = []
     for _ in range(20):
         before = now()
         queue.retry("a")
-        await arrivals(queue, 1)
+        await take_keys(queue, 1)
         waits.append(round(now() - before, 3))
     assert waits[:6] == [0.005, 0.01, 0.02, 0.04, 0.08, 0.16]
     assert waits[14:] == [81.92, 163.84, 327.68, 655.36, 1000, 1000]
     queue.forget("a")
     before = now()
     queue.retry("a")
-    await arrivals(queue, 1)
+    await take_keys(queue, 1)
     assert round(now() - before, 3) == 0.005
 
 
 async def test_about_fifteen_tries_in_the_first_three_minutes():
-    """mc §2.6."""
     queue = WorkQueue(LoopClock())
     tries = 0
     while now() < 180:
         queue.retry("a")
-        await arrivals(queue, 1)
+        await take_keys(queue, 1)
         tries += 1
     assert tries == 16
 
@@ -110,7 +107,7 @@ async def test_retries_of_one_controller_share_a_bucket():
     queue = WorkQueue(LoopClock())
     for n in range(120):
         queue.retry(str(n))
-    times = [at for _, at in await arrivals(queue, 120)]
+    times = [at for _, at in await take_keys(queue, 120)]
     assert times[:100] == [0.005] * 100
     assert times[100:103] == [0.1, 0.2, 0.3]
     assert times[-1] == 2.0
@@ -121,7 +118,7 @@ async def test_closing_leaves_no_timer():
     queue.add_after("a", 30)
     await queue.close()
     assert asyncio.all_tasks() == {asyncio.current_task()}
-    assert await idle(queue) is None
+    assert await next_key_or_none(queue) is None
 
 
 def test_a_bucket_gives_its_burst_and_then_one_an_interval():

@@ -9,42 +9,44 @@ from starlette.responses import Response
 
 from hooks.fakes.metacontroller.errors import UnsupportedError, WebhookError
 from hooks.fakes.metacontroller.reply import parse_composite_reply, parse_customize_reply
-from tests.fakes.metacontroller.world import DONE, World, composite, now, vpc
+from tests.fakes.metacontroller.harness import ACTIVE_RESPONSE, MetacontrollerHarness, composite, now, vpc
 
 
-async def answering(*answers, plural="vpcs", **options):
-    """Returns a world with one object. The webhook repeats the last response."""
-    world = World(composite(hooks=("sync",)), **options)
-    await world.kube.put("vpcs", vpc())
-    waiting = list(answers)
+async def harness_with_responses(*responses, **options):
+    """Returns a harness with one object. The webhook gives these responses, and repeats the last one."""
+    harness = MetacontrollerHarness(composite(hooks=("sync",)), **options)
+    await harness.kube.put("vpcs", vpc())
+    waiting = list(responses)
 
-    async def hook(which, body):
+    async def hook(hook_name, body):
         return waiting.pop(0) if len(waiting) > 1 else waiting[0]
 
-    world.hook = hook
-    return world
+    harness.hook = hook
+    return harness
 
 
-def times(world):
-    return [round(at, 3) for at, _ in world.of("sync")]
+def sync_times(harness):
+    return [round(at, 3) for at, _ in harness.calls_to("sync")]
 
 
 @pytest.mark.parametrize("code", [201, 202, 204, 304, 400, 404, 412, 500, 503])
 async def test_only_200_is_success(code):
     """mc §2.1, §2.6: other codes cause an Event and backoff, and nothing is written."""
     body = b"" if code in (204, 304) else b'{"status": {"phase": "No"}, "resyncAfterSeconds": 1}'
-    world = await answering(Response(body, code), DONE)
-    async with world.running():
+    harness = await harness_with_responses(Response(body, code), ACTIVE_RESPONSE)
+    async with harness.running():
         await asyncio.sleep(0.004)
-        assert "status" not in world.live()
-        assert len(world.calls) == 1
+        assert "status" not in harness.stored()
+        assert len(harness.calls) == 1
         await asyncio.sleep(10)
-    assert times(world)[1] == 0.005
-    assert len(world.calls) == 3  # the retry, and the call that its status write causes; a failed call starts no timer
-    (event,) = world.events()
+    assert sync_times(harness)[1] == 0.005
+    assert (
+        len(harness.calls) == 3
+    )  # the retry, and the call that its status write causes; a failed call starts no timer
+    (event,) = harness.events()
     assert (event["type"], event["reason"], event["count"]) == ("Warning", "SyncError", 1)
     assert event["source"] == {"component": "metacontroller"}
-    assert event["involvedObject"]["uid"] == world.live()["metadata"]["uid"]
+    assert event["involvedObject"]["uid"] == harness.stored()["metadata"]["uid"]
     assert event["involvedObject"]["kind"] == "Vpc"
     assert event["metadata"]["namespace"] == "a"
     assert event["message"] == (
@@ -54,13 +56,14 @@ async def test_only_200_is_success(code):
 
 
 async def test_a_redirect_is_followed():
-    """mc §2.1."""
-    world = await answering(Response(b"", 307, {"Location": "http://hooks/vpcs/elsewhere"}), DONE)
-    async with world.running():
+    harness = await harness_with_responses(
+        Response(b"", 307, {"Location": "http://hooks/vpcs/elsewhere"}), ACTIVE_RESPONSE
+    )
+    async with harness.running():
         await asyncio.sleep(1)
-    assert [which for _, which, _ in world.calls[:2]] == ["sync", "elsewhere"]
-    assert world.calls[0][2] == world.calls[1][2]
-    assert world.live()["status"]["phase"] == "Active"
+    assert [hook_name for _, hook_name, _ in harness.calls[:2]] == ["sync", "elsewhere"]
+    assert harness.calls[0][2] == harness.calls[1][2]
+    assert harness.stored()["status"]["phase"] == "Active"
 
 
 @pytest.mark.parametrize(
@@ -76,98 +79,107 @@ async def test_a_redirect_is_followed():
         (None, 0),
     ],
 )
-async def test_429_is_asked_again_when_it_says(header, second):
+async def test_429_is_retried_after_the_time_in_retry_after(header, second):
     """mc §2.6: an integer or a date; other values mean at once. No Event, and nothing is written."""
     busy = Response(b"{}", 429, {} if header is None else {"Retry-After": header})
-    world = await answering(busy, DONE)
-    async with world.running():
+    harness = await harness_with_responses(busy, ACTIVE_RESPONSE)
+    async with harness.running():
         await asyncio.sleep(20)
-    assert times(world)[:2] == [0, second]
-    assert world.events() == []
+    assert sync_times(harness)[:2] == [0, second]
+    assert harness.events() == []
 
 
 async def test_a_date_is_rounded_up():
     """mc §2.6: never earlier than requested."""
-    world = await answering(Response(b"", 429, {"Retry-After": "Wed, 01 Jul 2026 08:00:07 GMT"}), DONE)
+    harness = await harness_with_responses(
+        Response(b"", 429, {"Retry-After": "Wed, 01 Jul 2026 08:00:07 GMT"}), ACTIVE_RESPONSE
+    )
     await asyncio.sleep(0.25)
-    async with world.running():
+    async with harness.running():
         await asyncio.sleep(20)
-    assert times(world)[:2] == [0.25, 7.25]
+    assert sync_times(harness)[:2] == [0.25, 7.25]
 
 
 async def test_429_leaves_the_back_off_as_it_was():
     """mc §2.6: it neither grows nor resets."""
-    no = Response(b"", 500)
-    world = await answering(no, no, Response(b"", 429, {"Retry-After": "2"}), no, DONE)
-    async with world.running():
+    failure = Response(b"", 500)
+    harness = await harness_with_responses(
+        failure, failure, Response(b"", 429, {"Retry-After": "2"}), failure, ACTIVE_RESPONSE
+    )
+    async with harness.running():
         await asyncio.sleep(20)
-    assert times(world)[:5] == [0, 0.005, 0.015, 2.015, 2.035]
+    assert sync_times(harness)[:5] == [0, 0.005, 0.015, 2.015, 2.035]
 
 
 async def test_a_shorter_429_replaces_a_longer_resync():
     """mc §3.6: one timer per key; the earliest time wins."""
-    world = await answering(
-        DONE | {"resyncAfterSeconds": 30}, Response(b"", 429, {"Retry-After": "5"}), DONE | {"resyncAfterSeconds": 100}
+    harness = await harness_with_responses(
+        ACTIVE_RESPONSE | {"resyncAfterSeconds": 30},
+        Response(b"", 429, {"Retry-After": "5"}),
+        ACTIVE_RESPONSE | {"resyncAfterSeconds": 100},
     )
-    async with world.running():
+    async with harness.running():
         await asyncio.sleep(60)
-    assert times(world) == [0, 0, 5]
+    assert sync_times(harness) == [0, 0, 5]
 
 
 async def test_resync_after_seconds_comes_as_asked():
     """mc §3.6: fractions count; zero and negative values are ignored."""
-    world = await answering(DONE | {"resyncAfterSeconds": 2.5}, DONE | {"resyncAfterSeconds": -1})
-    world.kube.objects["vpcs", "a", "one"]["status"] = DONE["status"] | {"observedGeneration": 1}
-    async with world.running():
+    harness = await harness_with_responses(
+        ACTIVE_RESPONSE | {"resyncAfterSeconds": 2.5}, ACTIVE_RESPONSE | {"resyncAfterSeconds": -1}
+    )
+    harness.kube.objects["vpcs", "a", "one"]["status"] = ACTIVE_RESPONSE["status"] | {"observedGeneration": 1}
+    async with harness.running():
         await asyncio.sleep(60)
-    assert times(world) == [0, 2.5]
+    assert sync_times(harness) == [0, 2.5]
 
 
 async def test_a_success_starts_the_back_off_anew():
-    """mc §2.6."""
-    no = Response(b"", 500)
-    world = await answering(no, no, no, DONE, DONE, no, DONE)
-    async with world.running():
+    failure = Response(b"", 500)
+    harness = await harness_with_responses(
+        failure, failure, failure, ACTIVE_RESPONSE, ACTIVE_RESPONSE, failure, ACTIVE_RESPONSE
+    )
+    async with harness.running():
         await asyncio.sleep(5)
-        await world.kube.change("vpcs", "a", "one", metadata={"labels": {"x": "y"}})
+        await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"x": "y"}})
         await asyncio.sleep(5)
-    assert times(world) == [0, 0.005, 0.015, 0.035, 0.035, 5, 5.005]
+    assert sync_times(harness) == [0, 0.005, 0.015, 0.035, 0.035, 5, 5.005]
 
 
-async def test_a_failed_call_never_grows_into_silence():
+async def test_failures_double_the_backoff_and_an_event_skips_it():
     """mc §2.6: each failure doubles the backoff of this object only."""
-    world = await answering(Response(b"", 500))
-    async with world.running():
+    harness = await harness_with_responses(Response(b"", 500))
+    async with harness.running():
         await asyncio.sleep(1)
-        assert times(world) == [0, 0.005, 0.015, 0.035, 0.075, 0.155, 0.315, 0.635]
-        await world.kube.change("vpcs", "a", "one", metadata={"labels": {"x": "y"}})
+        assert sync_times(harness) == [0, 0.005, 0.015, 0.035, 0.075, 0.155, 0.315, 0.635]
+        await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"x": "y"}})
         await asyncio.sleep(0.1)
-        assert times(world)[-1] == 1.0  # an event skips the backoff
+        assert sync_times(harness)[-1] == 1.0  # an event skips the backoff
 
 
 async def test_a_time_out_covers_the_whole_call_and_leaves_the_handler_running():
     """mc §1.3, §2.6: the retry runs beside the first call."""
-    world = await answering(DONE)
+    harness = await harness_with_responses(ACTIVE_RESPONSE)
     done = []
 
-    async def hook(which, body):
+    async def hook(hook_name, body):
         started = now()
         if started < 1:
             await asyncio.sleep(30)
         done.append((started, now()))
-        return DONE
+        return ACTIVE_RESPONSE
 
-    world.hook = hook
-    async with world.running():
+    harness.hook = hook
+    async with harness.running():
         await asyncio.sleep(19.9)
-        assert len(world.calls) == 1
+        assert len(harness.calls) == 1
         await asyncio.sleep(40)
-    assert [round(at, 3) for at in times(world)][:2] == [0, 20.005]
+    assert [round(at, 3) for at in sync_times(harness)][:2] == [0, 20.005]
     assert (0, 30) in [(round(a), round(b)) for a, b in done]
-    assert "no answer from http://hooks/vpcs/sync in 20 s" in world.events()[0]["message"]
+    assert "no answer from http://hooks/vpcs/sync in 20 s" in harness.events()[0]["message"]
 
 
-async def test_a_body_that_dribbles_is_cut_at_the_same_total():
+async def test_a_slow_body_is_cut_off_by_the_same_timeout():
     """mc §1.3: the timeout includes reading the body."""
 
     async def slowly():
@@ -177,42 +189,41 @@ async def test_a_body_that_dribbles_is_cut_at_the_same_total():
 
     from starlette.responses import StreamingResponse
 
-    world = await answering(StreamingResponse(slowly()), DONE)
-    async with world.running():
+    harness = await harness_with_responses(StreamingResponse(slowly()), ACTIVE_RESPONSE)
+    async with harness.running():
         await asyncio.sleep(25)
-    assert times(world)[:2] == [0, 20.005]
+    assert sync_times(harness)[:2] == [0, 20.005]
 
 
-async def test_a_text_that_is_no_utf_8_fails_its_own_pass_only():
-    """JSON can contain half of a surrogate pair, which cannot be encoded. Only this pass fails."""
-    world = await answering(b'{"status": {"message": "\\ud83d"}, "children": []}', DONE)
-    async with world.running():
+async def test_a_text_that_is_no_utf_8_fails_only_its_own_sync():
+    """JSON can contain half of a surrogate pair, which cannot be encoded. Only this sync fails."""
+    harness = await harness_with_responses(b'{"status": {"message": "\\ud83d"}, "children": []}', ACTIVE_RESPONSE)
+    async with harness.running():
         await asyncio.sleep(1)
-    assert len(world.events()) == 1
-    assert world.live()["status"]["phase"] == "Active"
+    assert len(harness.events()) == 1
+    assert harness.stored()["status"]["phase"] == "Active"
 
 
 async def test_nobody_listening_is_a_failure_like_any_other():
-    """mc §2.6, §3.8."""
-    world = await answering(DONE)
-    world.net.hosts.pop("hooks")
-    async with world.running():
+    harness = await harness_with_responses(ACTIVE_RESPONSE)
+    harness.net.hosts.pop("hooks")
+    async with harness.running():
         await asyncio.sleep(0.5)
-    assert world.events()[0]["count"] == 7
-    assert "status" not in world.live()
+    assert harness.events()[0]["count"] == 7
+    assert "status" not in harness.stored()
 
 
 async def test_events_of_one_object_are_bounded():
     """mc §5.2: 25 at once, then one every five minutes."""
-    world = await answering(Response(b"", 500))
-    await world.kube.put("vpcs", vpc("two"))
-    async with world.running():
+    harness = await harness_with_responses(Response(b"", 500))
+    await harness.kube.put("vpcs", vpc("two"))
+    async with harness.running():
         for n in range(40):
             await asyncio.sleep(1)
-            await world.kube.change("vpcs", "a", "one", metadata={"labels": {"n": str(n)}})
+            await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"n": str(n)}})
         await asyncio.sleep(1)
-        assert max(event["count"] for event in world.events()) == 25
-    assert sorted(event["involvedObject"]["name"] for event in world.events()) == ["one", "two"]
+        assert max(event["count"] for event in harness.events()) == 25
+    assert sorted(event["involvedObject"]["name"] for event in harness.events()) == ["one", "two"]
 
 
 DECODED = [
@@ -266,15 +277,14 @@ def test_replies_that_do_not_decode(raw):
         parse_composite_reply(raw)
 
 
-def test_a_null_child_is_named_as_what_kills_metacontroller():
-    """mc §2.5."""
+def test_a_null_child_is_reported_as_a_crash_of_the_real_metacontroller():
     with pytest.raises(WebhookError, match=r"children\[0\] is null, which crashes the real"):
         parse_composite_reply(b'{"children": [null]}')
     with pytest.raises(WebhookError, match=r"relatedResources\[0\] is null, which crashes the real"):
         parse_customize_reply(b'{"relatedResources": [null]}')
 
 
-def test_children_are_refused_loudly():
+def test_child_resources_are_refused():
     with pytest.raises(UnsupportedError, match="does not support child resources"):
         parse_composite_reply(b'{"children": [{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "x"}}]}')
 
@@ -304,7 +314,6 @@ def test_rules_that_do_not_decode(rule):
 
 @pytest.mark.parametrize("raw", [b"[]", b'[{"apiVersion": "v1"}]', b'{"related": []}', b'{"relatedResources": {}}'])
 def test_a_bare_list_is_no_customize_reply(raw):
-    """mc §2.4."""
     with pytest.raises(WebhookError):
         parse_customize_reply(raw)
 

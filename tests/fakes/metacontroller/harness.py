@@ -17,7 +17,7 @@ from hooks.fakes.metacontroller import Metacontroller
 from tests.fakes.metacontroller.kubernetes import FakeKubernetes
 from tests.support.time import LoopClock
 
-DONE = {"status": {"phase": "Active"}, "children": []}
+ACTIVE_RESPONSE = {"status": {"phase": "Active"}, "children": []}
 
 
 def now():
@@ -25,6 +25,7 @@ def now():
 
 
 def composite(plural="vpcs", hooks=("sync", "finalize"), parent=None, **spec):
+    """Returns a CompositeController whose webhooks the harness serves."""
     return {
         "metadata": {"name": f"{plural}.net.example.com", "uid": "cc"},
         "spec": {
@@ -39,10 +40,11 @@ def composite(plural="vpcs", hooks=("sync", "finalize"), parent=None, **spec):
     }
 
 
-class World:
-    """`hook` handles all webhook calls: `async def hook(which, body)` returns a dict, raw bytes or a Response.
+class MetacontrollerHarness:
+    """Runs the local Metacontroller. A test sets `hook`, which handles all webhook calls.
 
-    `calls` lists (seconds since the start, "sync"|"finalize"|"customize", request body).
+    `async def hook(hook_name, body)` returns a dict, raw bytes or a Response. `calls` lists the seconds since the
+    start, the hook's name and the request body of each call.
     """
 
     def __init__(self, *controllers, kubernetes=None, **options):
@@ -50,30 +52,32 @@ class World:
         self.calls = []
         self.controllers = controllers or (composite(),)
         self.options = options
-        self.engine = None
+        self.metacontroller = None
         app = Starlette(routes=[Route("/{plural}/{hook}", self._serve, methods=["POST"])])
         self.net = Loopback({"kube": self.kube.app, "hooks": app})
 
-    async def hook(self, which, body):
-        return DONE
+    async def hook(self, hook_name, body):
+        return ACTIVE_RESPONSE
 
     async def _serve(self, request: Request) -> Response:
         body = await request.json()
-        which = request.path_params["hook"]
-        self.calls.append((now(), which, body))
-        answer = await self.hook(which, body)
-        if isinstance(answer, Response):
-            return answer
-        return Response(answer, 200) if isinstance(answer, bytes) else JSONResponse(answer)
+        hook_name = request.path_params["hook"]
+        self.calls.append((now(), hook_name, body))
+        response = await self.hook(hook_name, body)
+        if isinstance(response, Response):
+            return response
+        return Response(response, 200) if isinstance(response, bytes) else JSONResponse(response)
 
     @contextlib.asynccontextmanager
     async def running(self):
         kube = LeanClient(transport=self.net, base_url="http://kube")
         hooks = LeanClient(transport=self.net)
-        self.engine = Metacontroller(self.controllers, kube=kube, hooks=hooks, clock=LoopClock(), **self.options)
+        self.metacontroller = Metacontroller(
+            self.controllers, kube=kube, hooks=hooks, clock=LoopClock(), **self.options
+        )
         async with kube, hooks:
-            task = asyncio.create_task(self.engine.run())
-            await asyncio.wait_for(self.engine.started(), 60)
+            task = asyncio.create_task(self.metacontroller.run())
+            await asyncio.wait_for(self.metacontroller.started(), 60)
             if task.done():
                 await task
             try:
@@ -84,20 +88,25 @@ class World:
                 with contextlib.suppress(asyncio.CancelledError):
                     await task
 
-    def of(self, which, name=None):
+    def calls_to(self, hook_name, name=None):
+        """Returns the time and the request body of each call to a hook, optionally only for the parent `name`."""
         return [
             (at, body)
             for at, hook, body in self.calls
-            if hook == which and name in (None, body["parent"]["metadata"]["name"])
+            if hook == hook_name and name in (None, body["parent"]["metadata"]["name"])
         ]
 
-    def live(self, plural="vpcs", namespace="a", name="one"):
+    def sync_requests(self):
+        return [body for _, body in self.calls_to("sync")]
+
+    def stored(self, plural="vpcs", namespace="a", name="one"):
         return self.kube.objects.get((plural, namespace, name))
 
     def events(self):
         return [item for (plural, _, _), item in self.kube.objects.items() if plural == "events"]
 
     def puts(self, suffix=""):
+        """Returns the paths of the PUT requests that end with `suffix`."""
         return [path for method, path in self.kube.requests if method == "PUT" and path.endswith(suffix)]
 
 
@@ -108,6 +117,3 @@ def vpc(name="one", namespace="a", **more):
 
 def dumps(value):
     return json.dumps(value).encode()
-
-
-__all__ = ["DONE", "World", "composite", "dumps", "now", "vpc"]

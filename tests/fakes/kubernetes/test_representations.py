@@ -9,17 +9,16 @@ import pytest
 
 from hooks.fakes.kubernetes.kinds.ages import format_age, human_duration
 from hooks.fakes.kubernetes.kinds.jsonpath import compile_path
-from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGETS, make, merge, serving
+from tests.fakes.kubernetes.widgets import CRDS, GROUP, WIDGET, WIDGETS, create_widget, merge_patch, widget_api
 
-ONE = f"{WIDGETS}/one"
 TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
 
 
 async def test_a_table_shows_the_printer_columns():
-    async with serving() as client:
-        await make(client, sizeGB=7)
+    async with widget_api() as client:
+        await create_widget(client, sizeGB=7)
         status = {"phase": "Active", "conditions": [{"type": "Ready", "status": "True"}]}
-        await merge(client, f"{ONE}/status", {"status": status})
+        await merge_patch(client, f"{WIDGET}/status", {"status": status})
         await asyncio.sleep(125)
         table = (await client.get(WIDGETS, headers=TABLE)).json()
         assert (table["kind"], table["apiVersion"]) == ("Table", "meta.k8s.io/v1")
@@ -30,35 +29,35 @@ async def test_a_table_shows_the_printer_columns():
         assert table["metadata"]["resourceVersion"]
         whole = (await client.get(WIDGETS, headers=TABLE, params={"includeObject": "Object"})).json()
         assert whole["rows"][0]["object"]["spec"]["sizeGB"] == 7
-        one = (await client.get(ONE, headers=TABLE)).json()
+        one = (await client.get(WIDGET, headers=TABLE)).json()
         assert one["rows"][0]["cells"][0] == "one"
 
 
 async def test_a_watch_can_be_of_tables():
-    async with serving() as client:
-        await make(client)
-        async with client.stream("GET", WIDGETS, params={"watch": "1"}, headers=TABLE) as answer:
-            line = await anext(answer.aiter_lines())
+    async with widget_api() as client:
+        await create_widget(client)
+        async with client.stream("GET", WIDGETS, params={"watch": "1"}, headers=TABLE) as response:
+            line = await anext(response.aiter_lines())
             assert '"kind":"Table"' in line
             assert '"cells":["one","it",10,null,null,"0s"]' in line
 
 
-async def test_bare_metadata():
-    async with serving() as client:
-        made = await make(client)
+async def test_a_list_can_contain_only_metadata():
+    async with widget_api() as client:
+        created = await create_widget(client)
         accept = {"accept": "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io"}
         listed = (await client.get(WIDGETS, headers=accept)).json()
         assert listed["kind"] == "PartialObjectMetadataList"
         assert listed["items"] == [
-            {"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": made["metadata"]}
+            {"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": created["metadata"]}
         ]
 
 
 async def test_lists_of_metadata_are_selected_and_paged():
-    async with serving() as client:
+    async with widget_api() as client:
         for name in ("a", "b", "c"):
-            await make(client, name, {"labels": {"side": "left"}})
-        await make(client, "d")
+            await create_widget(client, name, {"labels": {"side": "left"}})
+        await create_widget(client, "d")
         accept = {"accept": "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json"}
         query = {"labelSelector": "side=left", "limit": "2"}
         first = (await client.get(WIDGETS, headers=accept, params=query)).json()
@@ -72,8 +71,8 @@ async def test_lists_of_metadata_are_selected_and_paged():
         assert none["items"] is None
 
 
-async def test_only_json_and_yaml_are_spoken():
-    async with serving() as client:
+async def test_other_media_types_than_json_and_yaml_are_refused():
+    async with widget_api() as client:
         both = "application/vnd.kubernetes.protobuf,application/json"
         assert (await client.get(WIDGETS, headers={"accept": both})).status_code == 200
         alone = await client.get(WIDGETS, headers={"accept": "application/cbor"})
@@ -82,7 +81,7 @@ async def test_only_json_and_yaml_are_spoken():
 
 class TestDiscovery:
     async def test_a_custom_kind_is_found_as_soon_as_it_is_defined(self):
-        async with serving() as client:
+        async with widget_api() as client:
             found = (await client.get(f"/apis/{GROUP}/v1")).json()
             entry, status = found["resources"]
             assert entry == {
@@ -100,18 +99,18 @@ class TestDiscovery:
             assert (await client.get(f"/apis/{GROUP}")).json()["preferredVersion"]["version"] == "v1"
 
     async def test_the_aggregated_form_says_the_same_in_one_answer(self):
-        async with serving() as client:
+        async with widget_api() as client:
             accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
-            answer = await client.get("/apis", headers=accept)
-            assert answer.headers["content-type"] == accept["accept"]
-            groups = {item["metadata"]["name"]: item for item in answer.json()["items"]}
+            response = await client.get("/apis", headers=accept)
+            assert response.headers["content-type"] == accept["accept"]
+            groups = {item["metadata"]["name"]: item for item in response.json()["items"]}
             widgets = groups[GROUP]["versions"][0]["resources"][0]
             assert (widgets["resource"], widgets["scope"], widgets["shortNames"]) == ("widgets", "Namespaced", ["wd"])
             core = (await client.get("/api", headers=accept)).json()["items"]
             assert [item["versions"][0]["version"] for item in core] == ["v1"]
 
     async def test_the_aggregated_form_is_sent_again_only_if_it_changed(self):
-        async with serving() as client:
+        async with widget_api() as client:
             accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
             for path in ("/api", "/apis"):
                 first = await client.get(path, headers=accept)
@@ -124,18 +123,18 @@ class TestDiscovery:
             assert GROUP not in changed.text
 
     async def test_what_is_not_there_is_404(self):
-        async with serving() as client:
+        async with widget_api() as client:
             for path in ("/apis/nope", "/apis/nope/v1", "/api/v2", "/openapi/v2", "/metrics"):
                 assert (await client.get(path)).status_code == 404, path
 
     async def test_version_and_health(self):
-        async with serving() as client:
+        async with widget_api() as client:
             assert (await client.get("/version")).json()["gitVersion"] == "v1.36.3"
             for path in ("/healthz", "/livez", "/readyz"):
                 assert (await client.get(path)).text == "ok"
 
     async def test_schemas_carry_kinds_and_name_the_validation_parameter(self):
-        async with serving() as client:
+        async with widget_api() as client:
             index = (await client.get("/openapi/v3")).json()["paths"]
             document = (await client.get(index[f"apis/{GROUP}/v1"]["serverRelativeURL"])).json()
             kind = {"group": GROUP, "version": "v1", "kind": "Widget"}
@@ -167,11 +166,11 @@ class TestDiscovery:
         (9 * 365 * 86400, "9y"),
     ],
 )
-def test_ages(seconds, text):
+def test_ages_are_formatted_as_kubectl_does(seconds, text):
     assert human_duration(seconds) == text
 
 
-def test_an_age_of_nothing_is_unknown():
+def test_the_age_of_a_missing_time_is_unknown():
     assert format_age(None, datetime(2026, 1, 1, tzinfo=UTC)) == "<unknown>"
 
 
@@ -189,7 +188,7 @@ def test_an_age_of_nothing_is_unknown():
         (".none.b", []),
     ],
 )
-def test_paths(path, found):
+def test_json_paths_select_values(path, found):
     value = {"a": {"b": 1, "c.d/e": 3}, "list": [{"n": "x", "v": True}, {"n": "y", "v": 2}]}
     assert compile_path(path)(value) == found
 

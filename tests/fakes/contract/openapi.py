@@ -37,7 +37,7 @@ class Violation:
 
     operation: str
     status: int
-    what: str
+    problem: str
 
 
 @dataclass(frozen=True)
@@ -46,13 +46,13 @@ class Operation:
 
     name: str
     pattern: re.Pattern[str]
-    answers: Mapping[int, jsonschema_rs.Validator | None]
+    schemas: Mapping[int, jsonschema_rs.Validator | None]
 
-    def judge(self, status: int, body: bytes) -> Iterator[Violation]:
-        if status not in self.answers:
+    def find_violations(self, status: int, body: bytes) -> Iterator[Violation]:
+        if status not in self.schemas:
             yield Violation(self.name, status, "undeclared status")
             return
-        schema = self.answers[status]
+        schema = self.schemas[status]
         if schema is None:
             if body:
                 yield Violation(self.name, status, "undeclared body")
@@ -74,11 +74,11 @@ def load(name: str) -> dict[str, Any]:
 @cache
 def operations() -> tuple[Operation, ...]:
     """Returns all operations. Paths without placeholders come first."""
-    found = [item for name in FILES for item in _of(load(name))]
-    return tuple(sorted(found, key=lambda one: one.name.count("{")))
+    found = [item for name in FILES for item in _operations_in(load(name))]
+    return tuple(sorted(found, key=lambda operation: operation.name.count("{")))
 
 
-def find(method: str, path: str) -> Operation | None:
+def find_operation(method: str, path: str) -> Operation | None:
     """Returns the operation of a request, ignoring the case of the path, as the cloud does."""
     for operation in operations():
         if operation.name.startswith(f"{method} ") and operation.pattern.fullmatch(path):
@@ -86,50 +86,50 @@ def find(method: str, path: str) -> Operation | None:
     return None
 
 
-def judge(method: str, path: str, status: int, body: bytes) -> list[Violation]:
-    operation = find(method, path)
+def find_violations(method: str, path: str, status: int, body: bytes) -> list[Violation]:
+    operation = find_operation(method, path)
     if operation is None:
-        return [Violation(f"{method} {_shape(path)}", status, "undeclared call")]
-    return list(operation.judge(status, body))
+        return [Violation(f"{method} {_path_template(path)}", status, "undeclared call")]
+    return list(operation.find_violations(status, body))
 
 
-def faults_of_request(call: Mapping[str, Any], file: str) -> list[str]:
+def request_violations(call: Mapping[str, Any], file: str) -> list[str]:
     """Returns what the file does not allow in the body of a call from the simulator's log."""
-    operation, document = find(call["method"], call["path"]), load(file)
+    operation, document = find_operation(call["method"], call["path"]), load(file)
     assert operation is not None, f"{call['method']} {call['path']} is not declared"
     declared = document["paths"][operation.name.partition(" ")[2]][call["method"].lower()]["requestBody"]
-    schema = _schema(declared, _translated(document["components"]))
+    schema = _schema(declared, _to_json_schema(document["components"]))
     assert schema is not None
     return [error.message for error in schema.iter_errors(call["requestBody"])]
 
 
-def _of(document: dict[str, Any]) -> Iterator[Operation]:
-    components = _translated(document["components"])
+def _operations_in(document: dict[str, Any]) -> Iterator[Operation]:
+    components = _to_json_schema(document["components"])
     for path, calls in document["paths"].items():
         pattern = re.compile(
             re.sub(r"\{\w+\}", "[^/]+", re.escape(path).replace(r"\{", "{").replace(r"\}", "}")), re.IGNORECASE
         )
         for method, call in calls.items():
-            answers = {int(code): _schema(answer, components) for code, answer in call["responses"].items()}
-            yield Operation(f"{method.upper()} {path}", pattern, answers)
+            responses = {int(code): _schema(response, components) for code, response in call["responses"].items()}
+            yield Operation(f"{method.upper()} {path}", pattern, responses)
 
 
-def _schema(answer: dict[str, Any], components: Any) -> jsonschema_rs.Validator | None:
-    schema = answer.get("content", {}).get("application/json", {}).get("schema")
+def _schema(response: dict[str, Any], components: Any) -> jsonschema_rs.Validator | None:
+    schema = response.get("content", {}).get("application/json", {}).get("schema")
     if schema is None:
         return None
-    document = {"allOf": [_translated(schema)], "components": components}
+    document = {"allOf": [_to_json_schema(schema)], "components": components}
     return jsonschema_rs.Draft7Validator(document, validate_formats=True)
 
 
-def _translated(schema: Any) -> Any:
+def _to_json_schema(schema: Any) -> Any:
     if isinstance(schema, list):
-        return [_translated(item) for item in schema]
+        return [_to_json_schema(item) for item in schema]
     if not isinstance(schema, dict):
         return schema
-    plain = {key: _translated(value) for key, value in schema.items() if key != "nullable"}
+    plain = {key: _to_json_schema(value) for key, value in schema.items() if key != "nullable"}
     return {"if": {"type": "null"}, "else": plain} if schema.get("nullable") is True else plain
 
 
-def _shape(path: str) -> str:
+def _path_template(path: str) -> str:
     return re.sub(r"[0-9a-f]{24}", "{id}", path)
