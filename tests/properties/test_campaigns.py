@@ -28,8 +28,6 @@ from tests.support.system import SERVER_KINDS
 
 ROOT = Path(__file__).parents[2]
 PLANTED = {(variant, name): fault for variant in VARIANTS for name, fault in VARIANTS[variant].planted_faults().items()}
-PASSING_SEEDS = {(variant, fault.seed) for (variant, _), fault in PLANTED.items()}
-"""The seeds of the planted faults. They must pass if nothing is planted."""
 RARE_DATA_EPISODES = [
     ("move", "grant"),
     ("move", "registry"),
@@ -61,7 +59,7 @@ def test_a_seed_notices_a_planted_fault(variant, name):
 
 
 @pytest.mark.sample(4)
-@pytest.mark.parametrize(("variant", "seed"), sorted(PASSING_SEEDS))
+@pytest.mark.parametrize(("variant", "seed"), sorted({(key[0], fault.seed) for key, fault in PLANTED.items()}))
 def test_the_seed_of_a_planted_fault_passes_without_the_fault(variant, seed):
     assert_passes(variant, seed)
 
