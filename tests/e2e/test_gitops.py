@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.behaviour.status.test_gitops_health import ARGO
+from tests.behaviour.status.test_gitops_health import ARGO_HEALTH
 from tests.behaviour.status.test_while_waiting import kstatus
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.processes import run_program
@@ -163,5 +163,5 @@ def _check_health_of_each_write(events: list[Event]) -> None:
     assert sorted(sequence, key=["InProgress", "Current"].index) == sequence, "once Current it stays so"
     for event, (result, _) in zip(events, results, strict=True):
         found, message = health(event.item), (event.item.get("status") or {}).get("message", "")
-        assert found.status == ARGO[result], event
+        assert found.status == ARGO_HEALTH[result], event
         assert found.message == message or found.message.startswith("Waiting ")

@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 from tests.support.system import CLOUD, PLURALS, System, running_system
-from tests.support.types import Object
+from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 GROUP = "arubacloud.com"
 
@@ -31,3 +31,9 @@ async def apply_backup(source: list[Object], target: System) -> None:
     for item in source:
         kept = {key: item["metadata"].get(key, {}) for key in ("name", "namespace", "annotations", "labels")}
         await target.apply({**{key: item[key] for key in ("apiVersion", "kind", "spec")}, "metadata": kept})
+
+
+async def restore_status(item: Object, target: System) -> None:
+    """Writes the status of a saved object, as some backup tools do after they have applied it."""
+    path = f"{target.path(item)}/{item['metadata']['name']}/status"
+    (await target.kube.patch(path, json={"status": item["status"]}, headers=MERGE_PATCH_HEADERS)).raise_for_status()

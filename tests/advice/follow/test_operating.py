@@ -33,7 +33,7 @@ from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import Scripted, read_printed
 from tests.advice.shell import run_line
 from tests.advice.sources import Source, put
-from tests.behaviour.commands.test_probe import Cloud
+from tests.behaviour.commands.test_probe import ProbedCloud
 from tests.support.component.runs import hook_job, running_with_recorder
 from tests.support.component.user import config_map
 from tests.support.releases import extract_release
@@ -74,12 +74,12 @@ async def managed_object(tool: Tool) -> AsyncIterator[Scripted]:
 @asynccontextmanager
 async def unfinished_probe(_tool: Tool) -> AsyncIterator[Scripted]:
     with TemporaryDirectory() as folder:
-        cloud = Cloud(Path(folder))
-        await cloud.quirks({"neverSettle": "Subnet"})
+        cloud = ProbedCloud(Path(folder))
+        await cloud.set_quirks({"neverSettle": "Subnet"})
         printed = [await output_of(cloud.probe("--network", "--timeout=2m"))]
         assert "time limit was reached" in printed[0]
         assert "left: Subnet probe-advanced" in printed[0]
-        await cloud.quirks({"neverSettle": None})
+        await cloud.set_quirks({"neverSettle": None})
 
         async def message() -> Message:
             return read_printed(printed[0], [CLEAN_UP])

@@ -1,6 +1,7 @@
-"""Resources that somebody copied, retagged or replaced in the console (protocol §3).
+"""The operator does not take resources that somebody copied or retagged in the console (protocol §3).
 
-The owner tag can be copied and computed, so it does not make a resource the object's.
+The owner tag can be copied and computed, so it does not make a resource the object's. `protocol` stands for
+docs/background/create-protocol.md.
 """
 
 from __future__ import annotations
@@ -10,19 +11,28 @@ import asyncio
 import pytest
 
 from hooks.aruba.model.annotations import owner_tag
+from tests.behaviour.adopt.test_adoption import has_another_resource
 from tests.support import kinds
-from tests.support.adoption import adopt_subject, annotations_patch, create_foreign_resource
+from tests.support.adoption import adopt_subject, annotations_patch, create_foreign_resource, with_annotations
 from tests.support.checks import condition
 from tests.support.console import last_call_number, stored_resource
-from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
+from tests.support.kinds import (
+    delete_subject,
+    is_subject_gone,
+    live_subject,
+    subject_message,
+    subject_status,
+    until_message,
+)
 from tests.support.manifests import cloud_object
+from tests.support.shop import resource_ids
 from tests.support.system import System, running_system
-from tests.support.types import Object
+from tests.support.tenants import annotate_subject, until_ready_reason
 
 pytestmark = pytest.mark.every_kind("VPC")
 
 
-async def copied(system: System, kind: str, name: str = "") -> str:
+async def copy_in_console(system: System, kind: str, name: str = "") -> str:
     """Makes a resource in the console with the tags of the subject's resource. Returns its ID."""
     tags = (await stored_resource(system, kind, kinds.name(kind)))["tags"]
     copy = await create_foreign_resource(system, kind, tags)
@@ -31,20 +41,15 @@ async def copied(system: System, kind: str, name: str = "") -> str:
     return copy
 
 
-async def remains(system: System, resource: str) -> bool:
-    return resource in {item["id"] for item in await system.resources()}
-
-
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
     async with running_system() as system:
         original = await kinds.create_subject(system, kind)
-        copy = await copied(system, kind)
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=60)
-        assert await remains(system, copy)
-        assert not await remains(system, original)
+        copy = await copy_in_console(system, kind)
+        await delete_subject(system, kind, within=60)
+        assert copy in await resource_ids(system)
+        assert original not in await resource_ids(system)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -54,48 +59,43 @@ async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
     """The original is deleted in the console. The object does not take the copy, and does not delete it."""
     async with running_system() as system:
         original = await kinds.create_subject(system, kind)
-        copy = await copied(system, kind, "made-by-hand")
+        copy = await copy_in_console(system, kind, "made-by-hand")
         await system.admin("DELETE", f"resources/{original}")
-        await system.patch(kind, kinds.name(kind), annotations_patch(reconcile_at="1"))
-        await system.until(lambda: _left(system, kind, original))
-        assert (await live_subject(system, kind))["status"].get("resourceID") != copy
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=60)
-        assert await remains(system, copy)
+        await annotate_subject(system, kind, reconcile_at="1")
+        await system.until(lambda: has_noticed_loss(system, kind, original))
+        assert (await subject_status(system, kind)).get("resourceID") != copy
+        await delete_subject(system, kind, within=60)
+        assert copy in await resource_ids(system)
 
 
-async def _left(system: System, kind: str, original: str) -> bool:
+async def has_noticed_loss(system: System, kind: str, original: str) -> bool:
     """Whether the object knows that its resource is gone."""
-    status = (await live_subject(system, kind))["status"]
+    status = await subject_status(system, kind)
     gone = condition({"status": status}, "Ready").get("reason") == "ExternallyDeleted"
     return gone or status.get("resourceID") not in (None, original)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_a_copy_with_the_same_name_is_a_question(kind: str) -> None:
-    """It could be the original's successor. The operator asks, and a deletion waits for the answer."""
+async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -> None:
+    """It could be the original's successor. A deletion waits until a person decides."""
     async with running_system() as system:
         original = await kinds.create_subject(system, kind)
-        copy = await copied(system, kind)
+        copy = await copy_in_console(system, kind)
         await system.admin("DELETE", f"resources/{original}")
         since = await last_call_number(system)
-        await system.patch(kind, kinds.name(kind), annotations_patch(reconcile_at="1"))
-        await system.until(lambda: has_ready_reason(system, kind, "Ambiguous"), within=60)
+        await annotate_subject(system, kind, reconcile_at="1")
+        await until_ready_reason(system, kind, "Ambiguous", within=60)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(6)  # the setting deletion-delay
-        await system.until(lambda: _waits(system, kind), within=60)
+        await until_message(system, kind, "The deletion is blocked", within=60)
+        assert (await subject_status(system, kind))["phase"] == "Deleting"
         assert await system.writes(since) == []
-        message = (await live_subject(system, kind))["status"]["message"]
+        message = await subject_message(system, kind)
         assert copy in message
-        await system.patch(kind, kinds.name(kind), annotations_patch(delete_policy="orphan"))
+        await annotate_subject(system, kind, delete_policy="orphan")
         await system.until(lambda: is_subject_gone(system, kind), within=60)
-        assert await remains(system, copy)
-
-
-async def _waits(system: System, kind: str) -> bool:
-    status = (await live_subject(system, kind))["status"]
-    return bool(status["phase"] == "Deleting" and "The deletion is blocked" in status["message"])
+        assert copy in await resource_ids(system)
 
 
 @pytest.mark.quick
@@ -104,16 +104,16 @@ async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
     """Somebody made it before the object could create its own. The operator neither uses nor deletes it."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        item["metadata"].setdefault("annotations", {})["arubacloud.com/suspend"] = "true"
-        await system.apply(item)
+        await system.apply(with_annotations(item, suspend="true"))
         uid = (await live_subject(system, kind))["metadata"]["uid"]
-        theirs = await create_foreign_resource(system, kind, [owner_tag(uid)])
-        await system.patch(kind, kinds.name(kind), annotations_patch(suspend=None))
-        await system.until(lambda: has_ready_reason(system, kind, "Ambiguous"), within=60)
+        foreign_id = await create_foreign_resource(system, kind, [owner_tag(uid)])
+        await annotate_subject(system, kind, suspend=None)
+        await until_ready_reason(system, kind, "Ambiguous", within=60)
         assert await kinds.create_requests(system, kind) == []
         await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: _waits(system, kind), within=60)
-        assert await remains(system, theirs)
+        await until_message(system, kind, "The deletion is blocked", within=60)
+        assert (await subject_status(system, kind))["phase"] == "Deleting"
+        assert foreign_id in await resource_ids(system)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
@@ -122,70 +122,56 @@ async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
         await system.apply(kinds.subject(kind, tags=["k8s-abcdefghijklmnop"]))
-        await system.until(lambda: has_ready_reason(system, kind, "IntentionValidationFailed"), within=20)
-        assert "reserved for the operator" in (await live_subject(system, kind))["status"]["message"]
+        await until_ready_reason(system, kind, "IntentionValidationFailed", within=20)
+        assert "reserved for the operator" in await subject_message(system, kind)
         assert await kinds.create_requests(system, kind) == []
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_the_tag_is_replaced_just_before_the_deletion(kind: str) -> None:
+async def test_a_resource_whose_tag_was_replaced_just_before_the_deletion_is_kept(kind: str) -> None:
     """The last lookup is minutes old. The resource belongs to another object now and stays."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(90)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"tags": [owner_tag("another")]}})
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=60)
-        assert await remains(system, resource)
+        await delete_subject(system, kind, within=60)
+        assert resource in await resource_ids(system)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
-async def test_an_older_id_comes_back_with_a_restored_status(kind: str) -> None:
+@pytest.mark.sample(1)
+async def test_an_object_keeps_its_present_resource_if_a_restored_status_has_an_older_id(kind: str) -> None:
     """The resource was created again since the backup. The object keeps the present one, and deletes it with itself."""
     async with running_system() as system:
-        await system.apply(*kinds.prerequisites(kind), _recreated(kind))
-        await system.until(system.all_active)
-        first = (await system.status(kind, kinds.name(kind)))["resourceID"]
+        await system.apply_until_active(
+            *kinds.prerequisites(kind), with_annotations(kinds.subject(kind), on_external_delete="recreate")
+        )
+        first = (await subject_status(system, kind))["resourceID"]
         await system.admin("DELETE", f"resources/{first}")
-        await system.patch(kind, kinds.name(kind), annotations_patch(reconcile_at="1"))
-        await system.until(lambda: _renewed(system, kind, first), within=100)
-        second = (await live_subject(system, kind))["status"]["resourceID"]
-        await restore_id(system, kind, first)
-        await system.patch(kind, kinds.name(kind), annotations_patch(reconcile_at="2"))
-        await system.until(lambda: _has(system, kind, second), within=100)
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=60)
-        assert not await remains(system, second)
+        await annotate_subject(system, kind, reconcile_at="1")
+        await system.until(lambda: has_another_resource(system, kind, first), within=100)
+        second = (await subject_status(system, kind))["resourceID"]
+        await write_id_into_status(system, kind, first)
+        await annotate_subject(system, kind, reconcile_at="2")
+        await system.until(lambda: has_another_resource(system, kind, first), within=100)
+        assert (await subject_status(system, kind))["resourceID"] == second
+        await delete_subject(system, kind, within=60)
+        assert second not in await resource_ids(system)
 
 
-async def restore_id(system: System, kind: str, resource: str) -> None:
+async def write_id_into_status(system: System, kind: str, resource: str) -> None:
     live = await live_subject(system, kind)
     url = f"{system.path(live)}/{kinds.name(kind)}/status"
-    answer = await system.kube.put(url, json={**live, "status": {**live["status"], "resourceID": resource}})
-    assert answer.status_code == 200, answer.text
-
-
-def _recreated(kind: str) -> Object:
-    item = kinds.subject(kind)
-    item["metadata"]["annotations"] = {"arubacloud.com/on-external-delete": "recreate"}
-    return item
-
-
-async def _renewed(system: System, kind: str, first: str) -> bool:
-    status = (await live_subject(system, kind))["status"]
-    return status["phase"] == "Active" and status.get("resourceID") != first
-
-
-async def _has(system: System, kind: str, resource: str) -> bool:
-    return bool((await live_subject(system, kind))["status"].get("resourceID") == resource)
+    response = await system.kube.put(url, json={**live, "status": {**live["status"], "resourceID": resource}})
+    assert response.status_code == 200, response.text
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.TAGGED)
 @pytest.mark.without_grants
-async def test_the_records_of_another_object_are_copied(kind: str) -> None:
+async def test_copied_annotations_give_another_object_no_control_over_the_resource(kind: str) -> None:
     """Somebody writes the ID and the tag of the subject's resource on another object. It can neither change nor delete
     the resource, and its message names the subject.
     """
@@ -207,23 +193,21 @@ async def test_the_records_of_another_object_are_copied(kind: str) -> None:
             f"{kind} default/{kinds.name(kind)} manages the same resource"
             in (await system.status(kind, "other"))["message"]
         )
-        await system.patch(kind, "other", annotations_patch(delete_policy="orphan"))
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=60)
-        assert not await remains(system, resource)
+        await system.annotate(kind, "other", delete_policy="orphan")
+        await delete_subject(system, kind, within=60)
+        assert resource not in await resource_ids(system)
 
 
-async def test_a_strangers_records_do_not_hold_the_deletion_of_an_adopted_resource() -> None:
+async def test_copied_annotations_in_another_namespace_do_not_block_the_deletion_of_an_adopted_resource() -> None:
     async with running_system() as system:
         resource = await adopt_subject(system, "VPC")
         await system.apply(cloud_object("VPC", "other", kinds.subject("VPC")["spec"], "evil", suspend="true"))
         await asyncio.sleep(5)
         uid = (await system.get("VPC", "other", "evil") or {})["metadata"]["uid"]
-        await system.patch("VPC", "other", annotations_patch(resource_id=resource, resource_path=f"/x {uid}"), "evil")
-        await system.patch("VPC", kinds.name("VPC"), annotations_patch(delete_policy="delete"))
-        await system.delete("VPC", kinds.name("VPC"))
-        await system.until(lambda: is_subject_gone(system, "VPC"), within=30)
-        assert not await remains(system, resource)
+        await system.annotate("VPC", "other", "evil", resource_id=resource, resource_path=f"/x {uid}")
+        await annotate_subject(system, "VPC", delete_policy="delete")
+        await delete_subject(system, "VPC", within=30)
+        assert resource not in await resource_ids(system)
 
 
 async def test_a_created_resource_does_not_become_an_adopted_one_before_the_first_lookup() -> None:
@@ -231,8 +215,8 @@ async def test_a_created_resource_does_not_become_an_adopted_one_before_the_firs
     async with running_system() as system:
         await system.apply(await kinds.create_prerequisites(system, "VPC"))
         await system.until(lambda: system.resources("VPC"), every=0.05)
-        (made,) = await system.resources("VPC")
-        await system.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
+        (resource,) = await system.resources("VPC")
+        await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": []}})
         assert await system.replace(kinds.subject("VPC")) == 200
         await system.until(system.all_active)
-        assert (await live_subject(system, "VPC"))["status"]["origin"] == "Created"
+        assert (await subject_status(system, "VPC"))["origin"] == "Created"

@@ -1,4 +1,4 @@
-"""Imports an existing project and applies the result: all objects become Active without a write."""
+"""The manifests that `import` writes for an existing project become Active without a write."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from tests.support.system import CLOUD, DIRECT_CLOUD, SERVER_KINDS, running_syst
 async def test_an_imported_project_is_adopted_without_a_write() -> None:
     async with running_system() as system:
         foreign = await make_foreign_project(system.cloud)
-        made, items = await run_import(system, foreign.project)
-        assert made.skipped == ()
+        result, items = await run_import(system, foreign.project)
+        assert result.skipped == ()
         assert {item["kind"] for item in items} == set(system.plurals)
         assert len(items) == len(await system.resources())
         await check_adoption(system, items)
@@ -25,14 +25,13 @@ async def test_an_imported_project_is_adopted_without_a_write() -> None:
 async def test_an_import_takes_over_resources_of_a_lost_cluster() -> None:
     """The resources have owner tags of a lost cluster, so `import` needs the option to take them over."""
     async with running_system() as lost:
-        await lost.apply(*stack_of("server"))
-        await lost.until(lost.all_active)
-    async with running_system(seed=7) as system:  # other UIDs
+        await lost.apply_until_active(*stack_of("server"))
+    async with running_system(seed=7) as system:  # another seed gives the objects other UIDs
         system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
         (project,) = await system.resources("Project")
-        made, items = await run_import(system, project["id"])
-        assert (len(made.skipped), items) == (len(await system.resources()), [])
-        made, items = await run_import(system, project["id"], take_over=True)
-        assert made.skipped == ()
+        result, items = await run_import(system, project["id"])
+        assert (len(result.skipped), items) == (len(await system.resources()), [])
+        result, items = await run_import(system, project["id"], take_over=True)
+        assert result.skipped == ()
         assert not any("k8s-" in tag for item in items for tag in item["spec"].get("tags", ()))
         await check_adoption(system, items)

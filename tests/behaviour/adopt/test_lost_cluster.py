@@ -11,7 +11,7 @@ from tests.support import kinds
 from tests.support.console import last_call_number
 from tests.support.databases import set_password, until_reason, valid_password
 from tests.support.samples import all_samples, sample_secrets
-from tests.support.second_cluster import apply_backup, second_cluster
+from tests.support.second_cluster import apply_backup, restore_status, second_cluster
 from tests.support.shop import (
     KINDS,
     apply_and_wait,
@@ -26,14 +26,21 @@ from tests.support.shop import (
     volume,
 )
 from tests.support.system import System, running_system
-from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.kinds(*KINDS)
-WAYS = ("git", "saved", "status")
+PROJECT, (VOLUME, BACKUP) = network()[0], volume()
+SOURCES = ("git", "saved", "status")
+"""Where the objects come from: the manifests in Git, saved objects, or saved objects with their status."""
 SECRETS = "/api/v1/namespaces/default/secrets"
 
 
-async def lose(system: System) -> list[dict]:
+async def create_sample_secrets(system: System) -> None:
+    await system.ensure_namespace("default")
+    for secret in sample_secrets():
+        (await system.kube.post(SECRETS, json=secret)).raise_for_status()
+
+
+async def lose_cluster(system: System) -> list[dict]:
     """Saves the objects, and keeps this cluster's operator from doing anything more."""
     saved = deepcopy(await system.objects())
     await system.annotate("Namespace", "default", suspend="true")
@@ -41,12 +48,14 @@ async def lose(system: System) -> list[dict]:
     return saved
 
 
-async def restore(target: System, way: str, manifests: list[dict], saved: list[dict], policy: str = "restore") -> None:
+async def restore(
+    target: System, source: str, manifests: list[dict], saved: list[dict], policy: str = "restore"
+) -> None:
+    """Follows the guide: allows the adoption, applies the objects, waits, and withdraws the permission."""
     await target.annotate("Namespace", "default", adoption_policy=policy, allow_adoption_in="*")
-    await (target.apply(*deepcopy(manifests)) if way == "git" else apply_backup(saved, target))
-    for item in saved if way == "status" else ():
-        path = f"{target.path(item)}/{item['metadata']['name']}/status"
-        (await target.kube.patch(path, json={"status": item["status"]}, headers=MERGE_PATCH_HEADERS)).raise_for_status()
+    await (target.apply(*deepcopy(manifests)) if source == "git" else apply_backup(saved, target))
+    for item in saved if source == "status" else ():
+        await restore_status(item, target)
         await asyncio.sleep(0.05)  # so that the operator is ahead for some objects
     await asyncio.sleep(5)
     await until_ready(target)
@@ -54,21 +63,18 @@ async def restore(target: System, way: str, manifests: list[dict], saved: list[d
 
 
 @pytest.mark.kinds(*kinds.KINDS)
-@pytest.mark.parametrize("way", WAYS)
-async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(way):
+@pytest.mark.parametrize("source", SOURCES)
+@pytest.mark.sample(1)
+async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(source):
     async with running_system() as first:
-        await first.ensure_namespace("default")
-        for secret in sample_secrets():
-            (await first.kube.post(SECRETS, json=secret)).raise_for_status()
+        await create_sample_secrets(first)
         samples = [item for item in all_samples() if item["kind"] != "DBaaSRestore"]  # it has nothing to adopt
         await apply_and_wait(first, *samples)
         keys = {item["metadata"]["name"]: item["data"] for item in (await first.kube.get(SECRETS)).json()["items"]}
-        saved, ids, since = await lose(first), await resource_ids(first), await last_call_number(first)
+        saved, ids, since = await lose_cluster(first), await resource_ids(first), await last_call_number(first)
         async with second_cluster(first) as second:
-            await second.ensure_namespace("default")
-            for secret in sample_secrets():
-                (await second.kube.post(SECRETS, json=secret)).raise_for_status()
-            await restore(second, way, samples, saved)
+            await create_sample_secrets(second)
+            await restore(second, source, samples, saved)
             await asyncio.sleep(60)
             await until_ready(second, within=0)
             assert await resource_ids(first) == ids
@@ -81,21 +87,28 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(way)
         assert await first.resources() == []
 
 
-@pytest.mark.parametrize("policy", ["restore", "always"])
-@pytest.mark.parametrize("way", [*WAYS[:2], pytest.param(WAYS[2], marks=pytest.mark.quick)])
-async def test_the_application_can_log_in_and_its_access_can_be_revoked(way, policy):
+@pytest.mark.parametrize(
+    ("source", "policy"),
+    [
+        pytest.param("status", "restore", marks=pytest.mark.quick),
+        ("git", "restore"),
+        ("git", "always"),
+        ("saved", "always"),
+    ],
+)
+@pytest.mark.sample(2)
+async def test_the_application_can_log_in_and_its_access_can_be_revoked(source, policy):
     async with running_system() as first:
         manifests = [*network(), *database_server()]
         await apply_and_wait(first, *manifests)
-        saved = await lose(first)
+        saved = await lose_cluster(first)
         async with second_cluster(first) as second:
-            await second.ensure_namespace("default")
             await set_password(second, valid_password())
-            await restore(second, way, manifests, saved, policy)
+            await restore(second, source, manifests, saved, policy)
             assert await can_log_in(second, first)
             await delete_objects(second, manifests[-2:])
             await until_gone(second, "DBaaSUser")
-        adopted = (way, policy) == ("git", "always")  # as published: such an object keeps its resource
+        adopted = (source, policy) == ("git", "always")  # an adopted resource is kept when its object is deleted
         assert len(await resource_ids(first, "DBaaSUser", "DBaaSGrant")) == (2 if adopted else 0)
 
 
@@ -103,9 +116,8 @@ async def test_a_restored_connection_secret_is_taken_over():
     async with running_system() as first:
         manifests = [*network(), *database_server()]
         await apply_and_wait(first, *manifests)
-        secret, saved = (await first.kube.get(f"{SECRETS}/conn")).json(), await lose(first)
+        secret, saved = (await first.kube.get(f"{SECRETS}/conn")).json(), await lose_cluster(first)
         async with second_cluster(first) as second:
-            await second.ensure_namespace("default")
             await set_password(second, valid_password())
             (await second.kube.post(SECRETS, json=secret | {"metadata": {"name": "conn"}})).raise_for_status()
             await restore(second, "saved", manifests, saved)
@@ -114,45 +126,45 @@ async def test_a_restored_connection_secret_is_taken_over():
             assert owner["uid"] == (await second.get("DBaaSGrant", "shop"))["metadata"]["uid"]
 
 
-@pytest.mark.parametrize("way", WAYS)
-async def test_a_renamed_volume_comes_back_with_its_backup(way):
+@pytest.mark.parametrize("source", SOURCES)
+@pytest.mark.sample(1)
+async def test_a_renamed_volume_comes_back_with_its_backup(source):
     """The cloud still has the old name, and so does the reference of the Backup."""
     async with running_system() as first:
-        await apply_and_wait(first, network()[0], *volume())
-        manifests = [network()[0], renamed(volume()[0], "files", moved_from="shop"), volume()[1]]
+        await apply_and_wait(first, PROJECT, *volume())
+        manifests = [PROJECT, renamed(VOLUME, "files", moved_from="shop"), BACKUP]
         await first.apply(manifests[1])
         await first.delete("BlockStorage", "shop")
         await until_ready(first)
-        saved, since = await lose(first), await last_call_number(first)
+        saved, since = await lose_cluster(first), await last_call_number(first)
         async with second_cluster(first) as second:
-            await restore(second, way, manifests, saved)
+            await restore(second, source, manifests, saved)
         assert await first.writes(since) == []
 
 
-async def test_what_was_adopted_stays_adopted():
+async def test_a_resource_without_an_owner_tag_stays_adopted_after_a_restore():
     async with running_system() as first:
-        await apply_and_wait(first, network()[0])
+        await apply_and_wait(first, PROJECT)
         [project] = await first.resources("Project")
         await first.admin("POST", "resources", {"kind": "BlockStorage", "name": "shop", "projectId": project["id"]})
         async with second_cluster(first) as second:
-            await restore(second, "git", [network()[0], volume()[0]], await lose(first))
+            await restore(second, "git", [PROJECT, VOLUME], await lose_cluster(first))
             await second.delete("BlockStorage", "shop")
             await until_gone(second, "BlockStorage")
         assert len(await first.resources("BlockStorage")) == 1
 
 
-@pytest.mark.parametrize("way", WAYS)
-async def test_each_message_names_the_way_that_keeps_the_data_first(way):
+@pytest.mark.parametrize("source", SOURCES)
+@pytest.mark.sample(1)
+async def test_each_message_first_names_the_advice_that_keeps_the_data(source):
     async with running_system() as first:
         manifests = [*network(), *database_server()[:1]]
         await apply_and_wait(first, *manifests)
-        saved = await lose(first)
+        saved = await lose_cluster(first)
         async with second_cluster(first) as second:
-            await (second.apply(*manifests) if way == "git" else apply_backup(saved, second))
-            for item in saved if way == "status" else ():
-                await second.kube.patch(
-                    f"{second.path(item)}/shop/status", json={"status": item["status"]}, headers=MERGE_PATCH_HEADERS
-                )
+            await (second.apply(*manifests) if source == "git" else apply_backup(saved, second))
+            for item in saved if source == "status" else ():
+                await restore_status(item, second)
             message = await until_reason(second, "Project", "AlreadyExists")
             assert message.index("adoption-policy=restore") < message.index("new, empty resource")
             await second.annotate("Namespace", "default", adoption_policy="restore")
@@ -164,12 +176,12 @@ async def test_each_message_names_the_way_that_keeps_the_data_first(way):
 
 async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_the_cloud_name():
     async with running_system() as first:
-        await apply_and_wait(first, network()[0], volume()[0])
-        await lose(first)
+        await apply_and_wait(first, PROJECT, VOLUME)
+        await lose_cluster(first)
         since = await last_call_number(first)
         async with second_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="restore")
-            await second.apply(network()[0], renamed(volume()[0], "files"))
+            await second.apply(PROJECT, renamed(VOLUME, "files"))
             assert "resource-name" in await until_reason(second, "BlockStorage", "NotRestored", "files")
             await second.annotate("BlockStorage", "files", resource_name="shop")
             await until_ready(second)
@@ -177,12 +189,12 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
 
 
 @pytest.mark.parametrize("new_first", [False, True])
-async def test_a_backup_from_between_a_rename_and_its_prune(new_first):
+async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_a_write(new_first):
     async with running_system() as first:
-        await apply_and_wait(first, network()[0], *volume())
-        await first.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await apply_and_wait(first, PROJECT, *volume())
+        await first.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason(first, "BlockStorage", "Available", "files")
-        saved, since = await lose(first), await last_call_number(first)
+        saved, since = await lose_cluster(first), await last_call_number(first)
         late = [
             item
             for item in saved

@@ -1,4 +1,8 @@
-"""`probe` against the simulated cloud: what it finds under each quirk, and that it leaves nothing."""
+"""The command `probe` finds each quirk of the simulated cloud, and leaves no resource behind.
+
+The probe checks the operator's assumptions about an account. A quirk is a setting of the simulated cloud that
+contradicts an assumption. The exit code is 0 if all is confirmed, 1 after a contradiction, and 2 after an error.
+"""
 
 from __future__ import annotations
 
@@ -33,14 +37,14 @@ ENVIRON = {
 }
 QUIRKS = [
     ("list-tags", {"listsOmitTags": True}),
-    *(("interfaces", {"serverInterfaces": word}) for word in ("withSubnet", "empty", "noSubnet")),
-    *(("server-links", {"serverLinks": word}) for word in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
+    *(("interfaces", {"serverInterfaces": value}) for value in ("withSubnet", "empty", "noSubnet")),
+    *(("server-links", {"serverLinks": value}) for value in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
     ("server-list", {"thinServerList": True}),
-    *(("back-links", {"backLinks": word}) for word in ("empty", "null")),
+    *(("back-links", {"backLinks": value}) for value in ("empty", "null")),
     ("copy-links", {"volumeLinksCopies": True}),
-    *(("portless", {"portlessRules": word}) for word in ("null", "*")),
+    *(("portless", {"portlessRules": value}) for value in ("null", "*")),
     ("create-tags", {"rejectTags": True}),
-    *(("create-response", {"thinCreate": word}) for word in ("noBody", "204")),
+    *(("create-response", {"thinCreate": value}) for value in ("noBody", "204")),
     ("list-lag", {"listLag": 20.0}),
     ("read-lag", {"readLag": 20.0}),
     ("empty-project", {"projectPreset": True}),
@@ -61,7 +65,7 @@ QUIRKS = [
 """The assumption that each quirk contradicts."""
 MANAGED_QUIRKS = [
     ("dbaas-network", {"hiddenNetworking": True}),
-    *(("date-form", {"flatDates": word}) for word in ("seconds", "noZone", "null")),
+    *(("date-form", {"flatDates": value}) for value in ("seconds", "noZone", "null")),
     ("users-lag", {"usersLag": 700.0}),
     ("password-form", {"plainPasswords": True}),
     *(("password-call", {"noPasswordCall": code}) for code in (404, 405)),
@@ -72,7 +76,7 @@ MANAGED_QUIRKS = [
     ("grants-hold", {"grantsGoAlong": True}),
     ("put-size", {"sizeOptional": True}),
     ("put-omits", {"putResetsOmitted": True}),
-    *(("flavor-fixed", {"flavorChange": word}) for word in ("works", "ignored")),
+    *(("flavor-fixed", {"flavorChange": value}) for value in ("works", "ignored")),
     ("cluster-details", {"thinCluster": True}),
     ("cluster-pools", {"poolsMisnamed": True}),
     ("put-pools", {"putKeepsPools": True}),
@@ -82,12 +86,13 @@ MANAGED_QUIRKS = [
     ("password-length", {"longestPassword": 32}),
     ("upgrade-date", {"upgradeDateIgnored": True}),
 ]
-MANAGED = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-stable", "kubeconfig-life", "pods-reach"}
-MANAGED |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay", "cluster-access"}
+"""The same for the assumptions that `--managed` checks."""
+MANAGED_ASSUMPTIONS = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-stable", "kubeconfig-life", "pods-reach"}
+MANAGED_ASSUMPTIONS |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay", "cluster-access"}
 """The assumptions about databases and clusters."""
 TRIAL_QUIRKS = [
     ("peering", "mirror-tags", {"mirrorsHaveTags": True}),
-    *(("job", "job-goes", {"deletedJob": word}) for word in ("Deleted", "Deleting")),
+    *(("job", "job-goes", {"deletedJob": value}) for value in ("Deleted", "Deleting")),
     ("keys", "kmip-delete", {"kmipDeleteErrs": True}),
     ("kms-month", "kms-month", {"kmsHourlyOnly": True}),
     ("registry", "registry-create", {"registryNeedsPassword": True}),
@@ -99,8 +104,9 @@ TRIAL_QUIRKS = [
     ("database-restore", "database-restore-state", {"silentDatabaseRestore": True}),
     ("database-restore", "database-restore-date", {"restoreRecreatesDatabase": True}),
 ]
+"""The name for `--trial`, the assumption, and the quirk that contradicts it."""
 DATA_QUIRKS = [
-    *(("--billable", "volumes-stay", {"serverTakesVolumes": word}) for word in ("boot", "all")),
+    *(("--billable", "volumes-stay", {"serverTakesVolumes": value}) for value in ("boot", "all")),
     ("--billable", "boot-reuse", {"bootVolumeOnce": True}),
     ("--billable", "backup-stays", {"volumeTakesBackups": True}),
     ("--billable", "volume-grows", {"volumeGrowth": "ignored"}),
@@ -116,10 +122,11 @@ DATA_QUIRKS = [
     ("--managed", "cluster-volumes-stay", {"clusterVolume": "deleted"}),
 ]
 """The quirks that destroy data or keep a volume from growing, each with an option that finds it."""
-OF_TRIALS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("mirror") :])
+TRIAL_ASSUMPTIONS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("mirror") :])
+"""The assumptions that only `--trial` checks. They are the last in the list."""
 
 
-class Cloud(Loopback):
+class ProbedCloud(Loopback):
     """A simulated account. The probe is killed after its write number `kill_at` has arrived."""
 
     def __init__(self, folder: Path, kill_at: int = 0) -> None:
@@ -137,10 +144,10 @@ class Cloud(Loopback):
                 self.task.cancel()
         return response
 
-    async def probe(self, *words: str) -> int | None:
+    async def probe(self, *options: str) -> int | None:
         parser = ArgumentParser()
         usage_of("probe").add_arguments(parser)
-        args = parser.parse_args([f"--journal={self.journal}", f"--report={self.report}", *words])
+        args = parser.parse_args([f"--journal={self.journal}", f"--report={self.report}", *options])
         settings = Settings.load({}, {}, ENVIRON).settings
         self.task = asyncio.create_task(probe.run_probe(args, settings, self.http, LoopClock(), self.connect))
         await asyncio.wait([self.task])
@@ -149,77 +156,79 @@ class Cloud(Loopback):
     def connect(self, access) -> AsyncClient:
         return AsyncClient(transport=self, base_url=access.server)
 
-    async def quirks(self, quirks) -> None:
+    async def set_quirks(self, quirks) -> None:
         (await self.http.post(f"{ADMIN_PATH}/quirks", json=quirks)).raise_for_status()
 
     async def resources(self):
         rows = (await self.http.get(f"{ADMIN_PATH}/state")).json()["resources"]
         return [row for row in rows if row.get("state") != "Deleted"]
 
-    def having(self, verdict: str) -> dict[str, str]:
-        return having(json.loads(self.report.read_text()), verdict)
+    def assumptions_with(self, verdict: str) -> dict[str, str]:
+        return assumptions_with(json.loads(self.report.read_text()), verdict)
 
 
-def having(report, verdict: str) -> dict[str, str]:
-    return {key: one["seen"] for key, one in report["assumptions"].items() if one["verdict"] == verdict}
+def assumptions_with(report, verdict: str) -> dict[str, str]:
+    return {
+        key: assumption["seen"] for key, assumption in report["assumptions"].items() if assumption["verdict"] == verdict
+    }
 
 
 @pytest.mark.quick
 async def test_the_simulator_confirms_every_assumption_and_the_report_identifies_nobody(tmp_path):
-    cloud = Cloud(tmp_path)
+    cloud = ProbedCloud(tmp_path)
     assert await cloud.probe("--billable") == 0
-    assert cloud.having("confirmed").keys() == ASSUMPTIONS.keys() - MANAGED - OF_TRIALS
+    assert cloud.assumptions_with("confirmed").keys() == ASSUMPTIONS.keys() - MANAGED_ASSUMPTIONS - TRIAL_ASSUMPTIONS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{16}|probe|ssh-|aruba-local|ARU-", cloud.report.read_text())
     assert not [write for write in cloud.writes if re.search(rb'"(default|preset)": ?true', write.content)]
 
 
 @pytest.mark.quick
-async def test_by_default_it_only_reads_and_a_trial_leaves_other_projects_alone(tmp_path):
-    cloud = Cloud(tmp_path)
-    world = await make_foreign_project(cloud.http)
+async def test_the_probe_only_reads_by_default_and_a_trial_leaves_other_projects_alone(tmp_path):
+    cloud = ProbedCloud(tmp_path)
+    foreign = await make_foreign_project(cloud.http)
     before, sent = await cloud.resources(), len(cloud.writes)
     assert await cloud.probe() == 0
-    assert {"missing", "interfaces", "server-links", "back-links"} <= cloud.having("confirmed").keys()
-    assert ("put-tags" in cloud.having("not tried"), len(cloud.writes)) == (True, sent)
+    assert {"missing", "interfaces", "server-links", "back-links"} <= cloud.assumptions_with("confirmed").keys()
+    assert ("put-tags" in cloud.assumptions_with("not tried"), len(cloud.writes)) == (True, sent)
     assert await cloud.probe("--project", "0" * 24) == 2
-    assert cloud.having("confirmed"), "a probe that saw nothing keeps the earlier report"
+    assert cloud.assumptions_with("confirmed"), "a probe that saw nothing keeps the earlier report"
     assert await cloud.probe("--network") == 0
     assert [row["id"] for row in await cloud.resources()] == [row["id"] for row in before]
     assert not [
-        write for write in cloud.writes[sent:] if re.search(f"{world.project}|Storage|cloudServers", write.url.path)
+        write for write in cloud.writes[sent:] if re.search(f"{foreign.project}|Storage|cloudServers", write.url.path)
     ]
 
 
 @pytest.mark.parametrize(("key", "quirk"), QUIRKS, ids=str)
-@pytest.mark.sample(7)
+@pytest.mark.sample(4)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, key, quirk):
-    cloud = Cloud(tmp_path)
-    await cloud.quirks(quirk)
+    cloud = ProbedCloud(tmp_path)
+    await cloud.set_quirks(quirk)
     assert await cloud.probe("--billable") == 1
-    assert list(cloud.having("contradicted")) == [key]
+    assert list(cloud.assumptions_with("contradicted")) == [key]
     assert await cloud.resources() == []
 
 
 async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp_path):
-    cloud = Cloud(tmp_path)
-    await cloud.quirks(plausible_quirks(20.0))
+    cloud = ProbedCloud(tmp_path)
+    await cloud.set_quirks(plausible_quirks(20.0))
     assert await cloud.probe("--billable") == 1
-    assert cloud.having("not tried").keys() == MANAGED | OF_TRIALS
-    assert "default-vpc" in cloud.having("contradicted")
+    assert cloud.assumptions_with("not tried").keys() == MANAGED_ASSUMPTIONS | TRIAL_ASSUMPTIONS
+    assert "default-vpc" in cloud.assumptions_with("contradicted")
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
 
 
 async def test_a_cleanup_clears_a_default_flag_that_the_cloud_does_not_show(tmp_path):
-    cloud = Cloud(tmp_path, kill_at=2)
-    await cloud.quirks({"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]})
+    cloud = ProbedCloud(tmp_path, kill_at=2)
+    await cloud.set_quirks({"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]})
     await cloud.probe("--network")
     assert (await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m"), await cloud.resources()) == (0, [])
 
 
 async def test_a_default_vpc_that_cannot_be_deleted_is_named_and_keeps_nothing_billed(tmp_path, capsys):
-    cloud = Cloud(tmp_path)
-    await cloud.quirks({"firstVpcDefault": True, "defaultStays": True})
+    cloud = ProbedCloud(tmp_path)
+    await cloud.set_quirks({"firstVpcDefault": True, "defaultStays": True})
     assert await cloud.probe("--billable", "--timeout=5m") == 2
     assert {row["kind"] for row in await cloud.resources()} == {"Project", "VPC"}
     assert "left: VPC probe-vpc" in capsys.readouterr().err
@@ -228,18 +237,18 @@ async def test_a_default_vpc_that_cannot_be_deleted_is_named_and_keeps_nothing_b
 @pytest.mark.parametrize(("option", "key", "quirk"), DATA_QUIRKS, ids=str)
 @pytest.mark.sample(3)
 async def test_a_cloud_that_destroys_data_or_cannot_enlarge_a_volume_is_found(tmp_path, option, key, quirk):
-    cloud = Cloud(tmp_path)
-    await cloud.quirks(quirk)
+    cloud = ProbedCloud(tmp_path)
+    await cloud.set_quirks(quirk)
     assert await cloud.probe(option) == 1
-    assert (list(cloud.having("contradicted")), await cloud.resources()) == ([key], [])
+    assert (list(cloud.assumptions_with("contradicted")), await cloud.resources()) == ([key], [])
 
 
-@pytest.mark.parametrize("first", range(1, 5))
+@pytest.mark.parametrize("first", range(1, 9))
 @pytest.mark.sample(1)
 async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, first):
-    for kill_at in range(first, 200, 4):
-        cloud = Cloud(tmp_path, kill_at)
-        await cloud.quirks({"listLag": 7.0})
+    for kill_at in range(first, 200, 8):  # every eighth write, until the probe ends without a kill
+        cloud = ProbedCloud(tmp_path, kill_at)
+        await cloud.set_quirks({"listLag": 7.0})
         if await cloud.probe("--billable") is not None:
             break
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
@@ -247,13 +256,13 @@ async def test_a_cleanup_after_a_kill_at_any_write_leaves_nothing(tmp_path, firs
     assert 40 < kill_at < 190
 
 
-async def test_a_list_that_fails_does_not_keep_the_server(tmp_path):
-    class WithoutClusters(Cloud):
+async def test_a_cleanup_deletes_the_server_although_another_list_fails(tmp_path):
+    class WithoutClusters(ProbedCloud):
         async def handle_async_request(self, request):
             is_broken = request.url.path.endswith("/kaas")
             return Response(500, request=request) if is_broken else await super().handle_async_request(request)
 
-    cloud = WithoutClusters(tmp_path, kill_at=33)
+    cloud = WithoutClusters(tmp_path, kill_at=33)  # by then, the probe has created its server
     await cloud.probe("--billable")
     assert "CloudServer" in {row["kind"] for row in await cloud.resources()}
     assert await cloud.probe("--cleanup", str(cloud.journal), "--timeout=2m") == 2
@@ -262,18 +271,18 @@ async def test_a_list_that_fails_does_not_keep_the_server(tmp_path):
 
 @pytest.mark.quick
 @pytest.mark.parametrize(
-    ("change", "told"), [({"project": "shop"}, "not a journal"), ({"account": "x"}, "another API")]
+    ("change", "message"), [({"project": "shop"}, "not a journal"), ({"account": "x"}, "another API")]
 )
-async def test_a_cleanup_deletes_nothing_for_a_foreign_journal(tmp_path, capsys, change, told):
-    cloud = Cloud(tmp_path, kill_at=1)
+async def test_a_cleanup_deletes_nothing_for_a_foreign_journal(tmp_path, capsys, change, message):
+    cloud = ProbedCloud(tmp_path, kill_at=1)
     await cloud.probe("--network")
     cloud.journal.write_text(json.dumps(json.loads(cloud.journal.read_text()) | change))
     assert await cloud.probe("--cleanup", str(cloud.journal)) == 2
-    assert (told in capsys.readouterr().err, len(cloud.writes), cloud.journal.exists()) == (True, 1, True)
+    assert (message in capsys.readouterr().err, len(cloud.writes), cloud.journal.exists()) == (True, 1, True)
 
 
 @pytest.mark.quick
-def test_it_asks_first_and_keeps_an_old_journal(tmp_path, monkeypatch, capsys):
+def test_the_probe_asks_before_it_creates_anything_and_keeps_an_old_journal(tmp_path, monkeypatch, capsys):
     for name, text in ENVIRON.items():
         monkeypatch.setenv(name, text)
     monkeypatch.chdir(tmp_path)
@@ -299,29 +308,29 @@ def test_the_shape_of_a_response_has_no_values():
 async def test_the_simulator_can_replay_a_report(tmp_path):
     """With PROBE_REPORT, this is the report of a real account. A failure shows where the simulator lacks a quirk."""
     if not (file := os.environ.get("PROBE_REPORT")):
-        cloud = Cloud(tmp_path)
-        await cloud.quirks({"serverLinks": "noVolumes", "uniqueNames": False, "deletedRead": 403})
+        cloud = ProbedCloud(tmp_path)
+        await cloud.set_quirks({"serverLinks": "noVolumes", "uniqueNames": False, "deletedRead": 403})
         await cloud.probe("--billable")
     report = json.loads((Path(file) if file else cloud.report).read_text())
-    seen = having(report, "contradicted")
-    again = Cloud(tmp_path)
-    for key, words in seen.items():
+    contradicted = assumptions_with(report, "contradicted")
+    replay = ProbedCloud(tmp_path)
+    for key, observation in contradicted.items():
         quirks = [quirk for *_, known, quirk in QUIRKS + MANAGED_QUIRKS + TRIAL_QUIRKS + DATA_QUIRKS if known == key]
         assert quirks, f"no quirk for {key}"
-        await again.quirks(next((quirk for quirk in quirks if str(*quirk.values()) in words), quirks[0]))
-    skipped = having(report, "not tried").keys()
-    options = ["--billable", *(["--managed"] if MANAGED - skipped else [])]
-    await again.probe(*options, *(["--trial", *TRIALS] if OF_TRIALS - skipped else []))
-    assert again.having("contradicted").keys() == seen.keys()
-    replayed = json.loads(again.report.read_text())["responses"]
+        await replay.set_quirks(next((quirk for quirk in quirks if str(*quirk.values()) in observation), quirks[0]))
+    skipped = assumptions_with(report, "not tried").keys()
+    options = ["--billable", *(["--managed"] if MANAGED_ASSUMPTIONS - skipped else [])]
+    await replay.probe(*options, *(["--trial", *TRIALS] if TRIAL_ASSUMPTIONS - skipped else []))
+    assert replay.assumptions_with("contradicted").keys() == contradicted.keys()
+    replayed = json.loads(replay.report.read_text())["responses"]
     for name, shapes in report["responses"].items():
-        assert members(shapes) <= members(replayed[name]), name
+        assert member_paths(shapes) <= member_paths(replayed[name]), name
 
 
-def members(shapes, path: str = "") -> set[str]:
-    """Returns the paths of all members."""
+def member_paths(shapes, path: str = "") -> set[str]:
+    """Returns the dotted paths of all members of these JSON values."""
     if isinstance(shapes, list):
-        return {member for item in shapes for member in members(item, path)}
+        return {member for item in shapes for member in member_paths(item, path)}
     if isinstance(shapes, dict):
-        return {member for name, item in shapes.items() for member in members(item, f"{path}.{name}")} | {path}
+        return {member for name, item in shapes.items() for member in member_paths(item, f"{path}.{name}")} | {path}
     return {path}

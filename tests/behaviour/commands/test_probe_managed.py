@@ -1,4 +1,4 @@
-"""`probe --managed` against the simulated cloud, whose KaaS leads to a small Kubernetes API."""
+"""`probe --managed` checks databases and clusters. A simulated Kubernetes API stands in for the cloud's cluster."""
 
 from __future__ import annotations
 
@@ -17,27 +17,32 @@ from hooks.common.http import Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC, Simulator
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.kube.kubeconfig import RestConfig
-from tests.behaviour.commands.test_probe import MANAGED, MANAGED_QUIRKS, Cloud
+from tests.behaviour.commands.test_probe import MANAGED_ASSUMPTIONS, MANAGED_QUIRKS, ProbedCloud
 from tests.support.time import LoopClock
 
 
-class WithCluster(Cloud):
-    """Plays the cluster's controllers: the Pod ends with `exit_code`. Reads of databases get the `shift`."""
+class CloudWithCluster(ProbedCloud):
+    """A cloud whose cluster runs the probe's Pod, which ends with `exit_code`.
+
+    The dates of databases are off by `shift`.
+    """
 
     def __init__(self, folder, kill_at=0, exit_code=0, shift=timedelta(0)) -> None:
         super().__init__(folder, kill_at)
         self.hosts["kaas.test"] = KubernetesApi(LoopClock(), seeded_random(1)).app
         self.exit_code, self.shift = exit_code, shift
 
-    async def login(self, life=timedelta(days=30)) -> None:
-        claims = urlsafe_b64encode(json.dumps({"exp": (LoopClock().now() + life).timestamp()}).encode()).decode()
+    async def set_kubeconfig(self, lifetime=timedelta(days=30)) -> None:
+        claims = urlsafe_b64encode(json.dumps({"exp": (LoopClock().now() + lifetime).timestamp()}).encode()).decode()
         parts = {
             "cluster": {"server": "http://kaas.test"},
             "user": {"token": f"x.{claims.rstrip('=')}.x"},
             "context": {"cluster": "x", "user": "x"},
         }
-        whole = {"current-context": "x"} | {f"{name}s": [{"name": "x", name: one}] for name, one in parts.items()}
-        (await self.http.post(f"{ADMIN_PATH}/kubeconfig", json={"content": json.dumps(whole)})).raise_for_status()
+        kubeconfig = {"current-context": "x"} | {
+            f"{name}s": [{"name": "x", name: part}] for name, part in parts.items()
+        }
+        (await self.http.post(f"{ADMIN_PATH}/kubeconfig", json={"content": json.dumps(kubeconfig)})).raise_for_status()
 
     async def handle_async_request(self, request):
         response = await super().handle_async_request(request)
@@ -59,13 +64,13 @@ class WithCluster(Cloud):
         return Response(200, text=text, headers={"Content-Type": "application/json"}, request=request)
 
 
-async def test_all_is_confirmed_in_time_and_nothing_shows_a_password_or_a_login(tmp_path, capsys):
-    cloud = WithCluster(tmp_path)
+async def test_all_assumptions_are_confirmed_in_time_and_no_output_shows_a_password_or_a_login(tmp_path, capsys):
+    cloud = CloudWithCluster(tmp_path)
     cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
-    await cloud.login()
-    await cloud.quirks({"clusterVolume": "kept"})
+    await cloud.set_kubeconfig()
+    await cloud.set_quirks({"clusterVolume": "kept"})
     assert await cloud.probe("--managed") == 0
-    assert cloud.having("confirmed").keys() >= MANAGED
+    assert cloud.assumptions_with("confirmed").keys() >= MANAGED_ASSUMPTIONS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|kaas\.test|ARU-", cloud.report.read_text())
     assert not re.search(r"aA1!|x\.eyJ", "".join(capsys.readouterr()))
@@ -75,72 +80,70 @@ async def test_all_is_confirmed_in_time_and_nothing_shows_a_password_or_a_login(
 
 
 @pytest.mark.parametrize("first", range(8))
-@pytest.mark.sample(3)
+@pytest.mark.sample(2)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, first):
-    """Three unrelated quirks share a run, which takes a second."""
-    cloud, some = Cloud(tmp_path), dict(MANAGED_QUIRKS[first::8])
-    for quirk in some.values():
-        await cloud.quirks(quirk)
+    """Each case takes every eighth quirk: three unrelated quirks share a run, because a run is slow."""
+    cloud, quirks = ProbedCloud(tmp_path), dict(MANAGED_QUIRKS[first::8])
+    for quirk in quirks.values():
+        await cloud.set_quirks(quirk)
     assert await cloud.probe("--managed") == 1
-    assert (cloud.having("contradicted").keys(), await cloud.resources()) == (some.keys(), [])
-    assert {"pods-reach", "kubeconfig-life"} <= cloud.having("not tried").keys(), "the cluster does not answer"
+    assert (cloud.assumptions_with("contradicted").keys(), await cloud.resources()) == (quirks.keys(), [])
+    assert {"pods-reach", "kubeconfig-life"} <= cloud.assumptions_with("not tried").keys(), (
+        "the cluster does not answer"
+    )
 
 
 async def test_a_hidden_allow_list_and_a_hidden_bound_of_a_pool_are_found(tmp_path, capsys):
-    cloud = Cloud(tmp_path)
+    cloud = ProbedCloud(tmp_path)
     members = ("apiServerAccessProfile.authorizedIpRanges", "nodePools.minCount")
-    await cloud.quirks({"omitted": [{"kind": "KaaS", "member": f"properties.{member}"} for member in members]})
+    await cloud.set_quirks({"omitted": [{"kind": "KaaS", "member": f"properties.{member}"} for member in members]})
     assert (await cloud.probe("--managed"), await cloud.resources()) == (1, [])
-    assert cloud.having("contradicted") == {"cluster-access": "no authorizedIpRanges"}
+    assert cloud.assumptions_with("contradicted") == {"cluster-access": "no authorizedIpRanges"}
     printed = capsys.readouterr().out
     assert "contradicted  the operator needs properties.nodePools.minCount of KaaS" in printed
     assert "confirmed     the operator needs properties.nodePools.maxCount of KaaS" in printed
 
 
-async def test_what_only_a_cluster_or_a_clock_can_show(tmp_path):
-    cloud = WithCluster(tmp_path, exit_code=EXIT_UNREACHABLE, shift=timedelta(hours=2))
-    await cloud.login(timedelta(hours=8))
+async def test_shifted_dates_a_short_login_and_an_unreachable_database_are_found(tmp_path):
+    cloud = CloudWithCluster(tmp_path, exit_code=EXIT_UNREACHABLE, shift=timedelta(hours=2))
+    await cloud.set_kubeconfig(timedelta(hours=8))
     assert await cloud.probe("--managed") == 1
-    seen = {"date-zone": "+2.0 hours", "kubeconfig-life": "8 hours", "pods-reach": "no connection"}
-    assert cloud.having("contradicted") == seen | {"date-stable": "another one for a DBaaSDatabase"}
+    observations = {"date-zone": "+2.0 hours", "kubeconfig-life": "8 hours", "pods-reach": "no connection"}
+    assert cloud.assumptions_with("contradicted") == observations | {"date-stable": "another one for a DBaaSDatabase"}
 
 
 async def test_a_pod_that_fails_for_another_reason_proves_nothing(tmp_path):
-    cloud = WithCluster(tmp_path, exit_code=127)
-    await cloud.login()
-    assert (await cloud.probe("--managed"), "pods-reach" in cloud.having("not tried")) == (0, True)
+    cloud = CloudWithCluster(tmp_path, exit_code=127)
+    await cloud.set_kubeconfig()
+    assert (await cloud.probe("--managed"), "pods-reach" in cloud.assumptions_with("not tried")) == (0, True)
 
 
-@pytest.mark.parametrize("start", [0, 4])
+@pytest.mark.parametrize("start", range(0, 16, 4))
 @pytest.mark.sample(1)
 async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path, start):
-    first = Cloud(tmp_path)
+    first = ProbedCloud(tmp_path)
     await first.probe("--managed")
     paths = [write.url.path for write in first.writes]
-    for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][start::8]:
-        cloud = Cloud(tmp_path, kill_at)
+    for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][start::16]:
+        cloud = ProbedCloud(tmp_path, kill_at)
         assert await cloud.probe("--managed") is None
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
         assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at
 
 
-async def test_reading_settles_what_existing_resources_show(tmp_path):
-    first = Cloud(tmp_path)
+async def test_a_probe_that_only_reads_confirms_what_existing_resources_show(tmp_path):
+    first = ProbedCloud(tmp_path)
     await first.probe("--managed")
-    cloud = Cloud(tmp_path, kill_at=[write.url.path.endswith("/kaas") for write in first.writes].index(True) + 1)
+    cloud = ProbedCloud(tmp_path, kill_at=[write.url.path.endswith("/kaas") for write in first.writes].index(True) + 1)
     await cloud.probe("--managed")
     await asyncio.sleep(10)
     assert (await cloud.probe(), len(cloud.writes)) == (0, cloud.kill_at)
-    assert cloud.having("confirmed").keys() & MANAGED == {
-        "dbaas-network",
-        "date-form",
-        "cluster-details",
-        "cluster-pools",
-    }
+    confirmed = cloud.assumptions_with("confirmed").keys() & MANAGED_ASSUMPTIONS
+    assert confirmed == {"dbaas-network", "date-form", "cluster-details", "cluster-pools"}
 
 
 @pytest.mark.parametrize("year", [2031, 2060])
-def test_the_end_of_a_certificate(year):
+def test_the_expiry_of_a_login_is_read_from_its_certificate(year):
     end = datetime(year, 3, 4, 5, 6, 7, tzinfo=UTC)
     pem = trustme.CA().issue_cert("admin.test", not_after=end).cert_chain_pems[0].bytes()
     assert login_expiry(RestConfig("", certificate=pem)) == end

@@ -1,4 +1,4 @@
-"""`probe` against a cloud whose responses lack a member, or differ from the request."""
+"""`probe` reports responses that lack a JSON member that the operator needs, or that differ from the request."""
 
 import json
 
@@ -7,10 +7,10 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.needs import NEEDS
 from hooks.cli.probe.options import OPTION_BY_KIND
-from tests.behaviour.commands.test_probe import Cloud
-from tests.behaviour.commands.test_probe_trials import Respelling
+from tests.behaviour.commands.test_probe import ProbedCloud
+from tests.behaviour.commands.test_probe_trials import RewritingCloud
 
-ROWS = [
+REQUIRED_MEMBERS = [
     pytest.param(str(kind), need, id=f"{kind}-{need.member}")
     for need in NEEDS
     for kind in discover()
@@ -24,31 +24,31 @@ UNDELETABLE = {
 """What is left if no response has the ID. The other kinds have a URI, or are deleted with their owner."""
 
 
-async def omit(cloud: Cloud, *members: tuple[str, str], **more: list[str]) -> None:
-    await cloud.quirks({"omitted": [{"kind": kind, "member": member, **more} for kind, member in members]})
+async def omit(cloud: ProbedCloud, *members: tuple[str, str], **more: list[str]) -> None:
+    await cloud.set_quirks({"omitted": [{"kind": kind, "member": member, **more} for kind, member in members]})
 
 
-def contradicted_needs(cloud: Cloud) -> list[tuple[str, str]]:
+def contradicted_needs(cloud: ProbedCloud) -> list[tuple[str, str]]:
     rows = json.loads(cloud.report.read_text())["needs"]
     return [(row["kind"], row["member"]) for row in rows if row["verdict"] == "contradicted"]
 
 
-@pytest.mark.parametrize(("kind", "need"), ROWS)
+@pytest.mark.parametrize(("kind", "need"), REQUIRED_MEMBERS)
 @pytest.mark.sample(3)
-async def test_a_missing_need_is_a_contradiction_and_nothing_is_left_unnamed(tmp_path, capsys, kind, need):
-    cloud = Cloud(tmp_path)
+async def test_a_missing_required_member_is_a_contradiction_and_every_leftover_is_named(tmp_path, capsys, kind, need):
+    cloud = ProbedCloud(tmp_path)
     await omit(cloud, *((kind, member) for member in (need.member, *need.alternatives)))
     assert await cloud.probe(*OPTION_BY_KIND[kind].split()) == 1
     printed = capsys.readouterr()
     assert f"contradicted  the operator needs {need.member} of {kind};" in printed.out
     assert contradicted_needs(cloud) == [(kind, need.member)]
-    left = {row["kind"] for row in await cloud.resources()}
-    assert (left, cloud.journal.exists()) == (UNDELETABLE.get((kind, need.member), set()), bool(left))
-    assert all(f"left: {name} " in printed.err for name in left)
+    leftovers = {row["kind"] for row in await cloud.resources()}
+    assert (leftovers, cloud.journal.exists()) == (UNDELETABLE.get((kind, need.member), set()), bool(leftovers))
+    assert all(f"left: {name} " in printed.err for name in leftovers)
 
 
 async def test_what_the_operator_tolerates_is_only_observed(tmp_path, capsys):
-    cloud = Cloud(tmp_path)
+    cloud = ProbedCloud(tmp_path)
     members = [("Project", "metadata.name"), ("VPC", "metadata.tags"), ("Subnet", "properties.dhcp")]
     await omit(cloud, *members, ("KeyPair", "metadata.location"))
     assert (await cloud.probe("--network"), await cloud.resources()) == (0, [])
@@ -76,22 +76,22 @@ async def test_what_the_operator_tolerates_is_only_observed(tmp_path, capsys):
 )
 @pytest.mark.sample(1)
 async def test_a_value_that_comes_back_different_is_a_contradiction(tmp_path, capsys, old, new, field, member):
-    cloud = Respelling(tmp_path, old, new)
+    cloud = RewritingCloud(tmp_path, old, new)
     assert await cloud.probe("--network") == 1
-    assert (cloud.having("contradicted"), await cloud.resources()) == ({"as-sent": f"another {field}"}, [])
+    assert (cloud.assumptions_with("contradicted"), await cloud.resources()) == ({"as-sent": f"another {field}"}, [])
     assert f"{member} of {field.split()[-1]} is changed in: get, list" in capsys.readouterr().out
 
 
 async def test_a_server_may_show_other_attachments_and_be_refused_at_first(tmp_path, capsys):
-    cloud = Respelling(tmp_path, r"(?<=/securityGroups/)[0-9a-f]{24}(?=\",\"strict)", "0" * 24)
-    await cloud.quirks({"ruleBusiesGroup": 120.0, "releaseLag": 120.0})
+    cloud = RewritingCloud(tmp_path, r"(?<=/securityGroups/)[0-9a-f]{24}(?=\",\"strict)", "0" * 24)
+    await cloud.set_quirks({"ruleBusiesGroup": 120.0, "releaseLag": 120.0})
     assert await cloud.probe("--billable") == 0
     assert "properties.securityGroups of CloudServer is changed" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(("kind", "member"), [("VPC", "status.state"), ("Project", "metadata.id")])
-async def test_reading_finds_a_missing_need(tmp_path, kind, member):
-    cloud = Cloud(tmp_path, kill_at=2)
+async def test_a_probe_that_only_reads_finds_a_missing_required_member(tmp_path, kind, member):
+    cloud = ProbedCloud(tmp_path, kill_at=2)
     await cloud.probe("--network")
     await omit(cloud, (kind, member))
     assert (await cloud.probe(), contradicted_needs(cloud), len(cloud.writes)) == (1, [(kind, member)], 2)

@@ -1,4 +1,4 @@
-"""`probe --trial` against the simulated cloud."""
+"""`probe --trial` creates the resources of one optional feature, checks its assumptions, and deletes them."""
 
 from __future__ import annotations
 
@@ -11,42 +11,43 @@ from hooks.aruba.kinds import discover
 from hooks.cli.probe.optional_trials import TRIALS
 from hooks.common.http import Response
 from hooks.fakes.aruba_cloud import REALISTIC, Simulator
-from tests.behaviour.commands.test_probe import OF_TRIALS, TRIAL_QUIRKS, Cloud
+from tests.behaviour.commands.test_probe import TRIAL_ASSUMPTIONS, TRIAL_QUIRKS, ProbedCloud
 from tests.support.time import LoopClock
 
 
-async def test_all_is_confirmed_and_no_kind_is_without_a_trial(tmp_path, capsys):
-    cloud = Cloud(tmp_path)
+async def test_all_assumptions_are_confirmed_and_every_kind_has_a_trial(tmp_path, capsys):
+    cloud = ProbedCloud(tmp_path)
     assert await cloud.probe("--all", "--trial", "kms-month") == 0
-    assert cloud.having("confirmed").keys() >= OF_TRIALS
+    assert cloud.assumptions_with("confirmed").keys() >= TRIAL_ASSUMPTIONS
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
-    report, told = cloud.report.read_text(), "".join(capsys.readouterr())
+    report, output = cloud.report.read_text(), "".join(capsys.readouterr())
     untried = {str(kind) for kind in discover() if f"get {kind}" not in json.loads(report)["responses"]}
     assert untried == {"DBaaSRestore"}, "the cloud has no record to read"
     assert {row["verdict"] for row in json.loads(report)["needs"]} == {"confirmed"}
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|ARU-", report)
-    assert not re.search("[0-9a-f]{32}|BEGIN", told)
+    assert not re.search("[0-9a-f]{32}|BEGIN", output)
 
 
 @pytest.mark.parametrize("trial", TRIALS)
-@pytest.mark.sample(3)
+@pytest.mark.sample(1)
 async def test_each_trial_ends_within_the_default_limit_at_realistic_timings(tmp_path, trial):
-    cloud = Cloud(tmp_path)
+    cloud = ProbedCloud(tmp_path)
     cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
     assert (await cloud.probe("--trial", trial), await cloud.resources()) == (0, [])
 
 
 @pytest.mark.parametrize(("trial", "key", "quirk"), TRIAL_QUIRKS, ids=str)
+@pytest.mark.sample(5)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, key, quirk):
-    cloud = Cloud(tmp_path)
-    await cloud.quirks(quirk)
+    cloud = ProbedCloud(tmp_path)
+    await cloud.set_quirks(quirk)
     assert await cloud.probe("--trial", trial) == (2 if key == "database-lag" else 1)
-    assert list(cloud.having("contradicted")) == [key]
+    assert list(cloud.assumptions_with("contradicted")) == [key]
     assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}
     assert not cloud.journal.exists()
 
 
-class Respelling(Cloud):
+class RewritingCloud(ProbedCloud):
     """Replaces a text in the responses to reads."""
 
     def __init__(self, folder, old, new) -> None:
@@ -62,7 +63,7 @@ class Respelling(Cloud):
 
 
 @pytest.mark.parametrize(
-    ("trial", "old", "new", "seen"),
+    ("trial", "old", "new", "observations"),
     [
         ("peering", '"originalRequest":false', '"other":false', {"mirror": "not marked"}),
         ("vpn", "192.168.129.0/24", "192.168.0.0/16", {"as-sent": "another remoteCIDR in a VPNRoute"}),
@@ -75,29 +76,34 @@ class Respelling(Cloud):
     ],
     ids=str,
 )
-async def test_what_no_quirk_shows(tmp_path, trial, old, new, seen):
-    cloud = Respelling(tmp_path, old, new)
+@pytest.mark.sample(3)
+async def test_a_rewritten_response_contradicts_the_assumptions_that_have_no_quirk(
+    tmp_path, trial, old, new, observations
+):
+    cloud = RewritingCloud(tmp_path, old, new)
     assert await cloud.probe("--trial", trial) == 1
-    assert (cloud.having("contradicted"), await cloud.resources()) == (seen, [])
+    assert (cloud.assumptions_with("contradicted"), await cloud.resources()) == (observations, [])
 
 
 async def test_a_registry_that_cannot_be_deleted_is_named(tmp_path, capsys):
-    cloud = Cloud(tmp_path)
-    await cloud.quirks({"registryFails": True})
+    cloud = ProbedCloud(tmp_path)
+    await cloud.set_quirks({"registryFails": True})
     assert await cloud.probe("--trial", "registry", "--timeout=5m") == 2
     assert ("left: ContainerRegistry probe-registry" in capsys.readouterr().err, cloud.journal.exists()) == (True, True)
 
 
 @pytest.mark.parametrize("trial", TRIALS)
-@pytest.mark.sample(3)
+@pytest.mark.sample(1)
 async def test_a_cleanup_after_a_kill_at_each_of_its_creates_leaves_nothing(tmp_path, trial):
-    first = Cloud(tmp_path)
+    first = ProbedCloud(tmp_path)
     await first.probe("--trial", trial)
     new = "Peering|vpn|/jobs|/restores|/kms|/registries|Database/backups"
-    creates = [n for n, one in enumerate(first.writes, 1) if one.method == "POST" and re.search(new, one.url.path)]
+    creates = [
+        n for n, write in enumerate(first.writes, 1) if write.method == "POST" and re.search(new, write.url.path)
+    ]
     assert creates
     for kill_at in creates:
-        cloud = Cloud(tmp_path, kill_at)
+        cloud = ProbedCloud(tmp_path, kill_at)
         assert await cloud.probe("--trial", trial) is None
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
         assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at

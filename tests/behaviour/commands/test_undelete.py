@@ -10,36 +10,36 @@ from itertools import count
 
 import pytest
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.http import Response
 from tests.support import kinds
+from tests.support.adoption import with_annotations
+from tests.support.apply_and_delete import until_all_deleted
 from tests.support.cloud_commands import run_command
 from tests.support.manifests import project, vpc
 from tests.support.system import System, running_system
-from tests.support.types import MERGE_PATCH_HEADERS
 
 
 @pytest.fixture(autouse=True)
-def state(tmp_path, monkeypatch):
+def state_folder(tmp_path, monkeypatch):
+    """Keeps the files in which `undelete` saves objects out of the home folder."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
 
 @asynccontextmanager
-async def network(**environ: str) -> AsyncIterator[System]:
-    async with running_system(environ=environ) as system:
-        await system.apply(project(), vpc())
-        await system.until(system.all_active)
+async def running_with_vpc(**environ: str) -> AsyncIterator[System]:
+    async with running_system(environ=environ, kinds=["VPC"]) as system:
+        await system.apply_until_active(project(), vpc())
         yield system
 
 
-async def blocked(system: System, kind: str = "VPC", name: str = "net-a") -> None:
+async def start_blocked_deletion(system: System, kind: str = "VPC", name: str = "net-a") -> None:
     await system.annotate(kind, name, deletion_protection="true")
     await system.delete(kind, name)
     await asyncio.sleep(2)
 
 
-async def as_before(system: System, writes: list) -> None:
+async def assert_undeleted(system: System, writes: list) -> None:
     """Checks that nothing was sent to the cloud, and that deleting the Project now deletes every resource."""
     await asyncio.sleep(70)
     assert await system.all_active(), await system.describe()
@@ -51,40 +51,39 @@ async def as_before(system: System, writes: list) -> None:
         }
         await system.annotate(item["kind"], item["metadata"]["name"], deletion_protection=None)
     await system.delete("Project", (await system.list("Project"))[0]["metadata"]["name"])
-    await system.until(system.all_gone, 300)
-    assert await system.resources() == []
+    await until_all_deleted(system, 300)
 
 
-async def test_everything_that_a_running_server_uses_comes_back_twice():
+async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
     async with running_system() as system:
         stack = deepcopy([*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer")])
         for item in stack:
             if "vpcReference" in item["spec"]:  # then only the status names the Project
                 del item["spec"]["projectReference"]
-        await system.apply(*stack)
-        await system.until(system.all_active)
+        await system.apply_until_active(*stack)
         writes = await system.writes()
         used = [
-            (need["kind"], need["metadata"]["name"])
-            for need in kinds.prerequisites("CloudServer")
-            if need["kind"] != "Project"
+            (prerequisite["kind"], prerequisite["metadata"]["name"])
+            for prerequisite in kinds.prerequisites("CloudServer")
+            if prerequisite["kind"] != "Project"
         ]
         for kind, name in used:
             await system.delete(kind, name)
             assert await run_command(system, f"undelete {kind} {name}") == 0
-        await blocked(system, "CloudServer", "shop")
+        await start_blocked_deletion(system, "CloudServer", "shop")
         for kind, name in used:
             await system.delete(kind, name)
         assert await run_command(system, "undelete cs/shop") == 0
-        await as_before(system, writes)
+        await assert_undeleted(system, writes)
 
 
 @pytest.mark.parametrize("step", range(12))
+@pytest.mark.sample(4)
 async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
-    async with network() as system:
+    async with running_with_vpc() as system:
         writes, counter = await system.writes(), count()
-        await blocked(system)
-        await blocked(system, "Project", "prj-a")
+        await start_blocked_deletion(system)
+        await start_blocked_deletion(system, "Project", "prj-a")
 
         async def interrupt(_method, _request):
             if next(counter) == step:
@@ -95,12 +94,12 @@ async def test_a_second_run_finishes_an_interrupted_one(step, tmp_path):
         await asyncio.sleep(70)
         assert await run_command(system, "undelete prj-a") == 0
         assert not list(tmp_path.rglob("*.json"))
-        await as_before(system, writes)
+        await assert_undeleted(system, writes)
 
 
-@pytest.mark.parametrize("fault", [{"delay": 3}, {"delay": 3, "drop": "after"}], ids=["slow", "answer lost"])
+@pytest.mark.parametrize("fault", [{"delay": 3}, {"delay": 3, "drop": "after"}], ids=["slow", "response lost"])
 async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys):
-    async with network() as system:
+    async with running_with_vpc() as system:
         await system.inject_faults({"match": {"method": "DELETE"}, "times": 1, "then": fault})
         await system.delete("Project", "prj-a")
         await asyncio.sleep(5 + 2)  # with the setting deletion-delay
@@ -108,70 +107,70 @@ async def test_a_delete_in_flight_is_too_late_but_the_owner_stays(fault, capsys)
         assert "Too late for VPC default/net-a" in capsys.readouterr().out
         await asyncio.sleep(90)
         assert await system.list("VPC") == []
-        await as_before(system, await system.writes())
+        await assert_undeleted(system, await system.writes())
 
 
 @pytest.mark.quick
 async def test_a_pass_that_is_about_to_delete_is_stopped():
-    async with network(ARUBA_DELETION_DELAY="0s") as system:
+    async with running_with_vpc(ARUBA_DELETION_DELAY="0s") as system:
         writes = await system.writes()
         await asyncio.sleep(5)
         await system.inject_faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})
         await system.delete("VPC", "net-a")
         await asyncio.sleep(1)
         assert await run_command(system, "undelete net-a") == 0
-        await as_before(system, writes)
+        await assert_undeleted(system, writes)
 
 
 async def test_an_object_that_gitops_creates_first_gets_the_resource():
-    async with network() as system:
+    async with running_with_vpc() as system:
         writes = await system.writes()
-        await blocked(system)
+        await start_blocked_deletion(system)
 
-        async def faster(method, request):
+        async def create_first(method, request):
             if method == "POST" and "dryRun" not in request["query"]:
                 await system.apply(vpc())
                 await asyncio.sleep(10)
 
-        assert await run_command(system, "undelete net-a", faster) == 0
-        await as_before(system, writes)
+        assert await run_command(system, "undelete net-a", create_first) == 0
+        await assert_undeleted(system, writes)
 
 
 @pytest.mark.quick
 async def test_the_object_stays_if_it_cannot_be_replaced():
-    async with network() as system:
-        ours = (await system.list("VPC"))[0]["metadata"]["finalizers"]
-        await system.patch("VPC", "net-a", {"metadata": {"finalizers": [*ours, "example.com/keep"]}})
-        await blocked(system)
+    async with running_with_vpc() as system:
+        finalizers = (await system.list("VPC"))[0]["metadata"]["finalizers"]
+        await system.patch("VPC", "net-a", {"metadata": {"finalizers": [*finalizers, "example.com/keep"]}})
+        await start_blocked_deletion(system)
 
         async def refuse(method, _request):
             return Response(403, json={"kind": "Status", "message": "denied"}) if method == "POST" else None
 
-        async def unhold(method, _request):
+        async def remove_observe_mode(method, _request):
             if method == "POST":
                 await system.annotate("VPC", "net-a", mode=None)
 
         with pytest.raises(CommandError, match=r"remove example\.com/keep first"):
             await run_command(system, "undelete net-a")
-        await system.patch("VPC", "net-a", {"metadata": {"finalizers": ours}})
+        await system.patch("VPC", "net-a", {"metadata": {"finalizers": finalizers}})
         with pytest.raises(CommandError, match=r"denied.*on hold"):
             await run_command(system, "undelete net-a", refuse)
         with pytest.raises(CommandError, match="someone removed"):
-            await run_command(system, "undelete net-a", unhold)
+            await run_command(system, "undelete net-a", remove_observe_mode)
         assert (await system.status("VPC", "net-a"))["phase"] == "Deleting"
         assert await run_command(system, "undelete net-a") == 0
 
 
 async def test_a_dependent_is_refused_while_its_owner_is_being_deleted():
-    async with network() as system:
-        await blocked(system)
-        await blocked(system, "Project", "prj-a")
+    async with running_with_vpc() as system:
+        await start_blocked_deletion(system)
+        await start_blocked_deletion(system, "Project", "prj-a")
         with pytest.raises(CommandError, match=r"undelete project\.arubacloud\.com/prj-a -n default"):
             await run_command(system, "undelete net-a")
 
 
 async def test_suspended_objects_stay_suspended_and_keep_their_owner():
-    async with network() as system:
+    async with running_with_vpc() as system:
         writes = await system.writes()
         await run_command(system, "suspend --all")
         await system.delete("Project", "prj-a")
@@ -180,56 +179,51 @@ async def test_suspended_objects_stay_suspended_and_keep_their_owner():
         assert owner["metadata"]["annotations"]["arubacloud.com/suspend"] == "true"
         assert child["metadata"]["labels"]["arubacloud.com/owner-project"] == owner["metadata"]["uid"]
         await run_command(system, "resume --all")
-        await as_before(system, writes)
+        await assert_undeleted(system, writes)
 
 
 @pytest.mark.quick
 async def test_an_adopted_resource_stays_adopted():
-    async with network() as system:
+    async with running_with_vpc() as system:
         await system.admin("POST", "resources", {"kind": "Project", "name": "theirs"})
-        item = project("theirs")
-        policies = {"arubacloud.com/adoption-policy": "if-unowned", "arubacloud.com/delete-policy": "delete"}
-        item["metadata"]["annotations"] = policies
-        await system.apply(item)
-        await system.until(system.all_active)
-        await blocked(system, "Project", "theirs")
+        await system.apply_until_active(
+            with_annotations(project("theirs"), adoption_policy="if-unowned", delete_policy="delete")
+        )
+        await start_blocked_deletion(system, "Project", "theirs")
         assert await run_command(system, "undelete theirs") == 0
         await system.until(system.all_active)
         assert (await system.status("Project", "theirs"))["origin"] == "Adopted"
 
 
 async def test_the_status_keeps_reported_drift_and_proves_the_ownership():
-    async with network(ARUBA_ADOPTION_SCOPE="none") as system:
+    async with running_with_vpc(ARUBA_ADOPTION_SCOPE="none") as system:
         await system.patch("VPC", "net-a", {"spec": {"tags": ["ours"]}})
         await system.until(system.all_active)
         await system.annotate("VPC", "net-a", drift_policy="report")
         (resource,), writes = await system.resources("VPC"), await system.writes()
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": [*resource["tags"], "theirs"]}})
-        await blocked(system)
+        await start_blocked_deletion(system)
         assert await run_command(system, "undelete net-a") == 0
-        await as_before(system, writes)
+        await assert_undeleted(system, writes)
 
 
 async def test_a_user_who_may_not_write_the_status_cannot_get_around_the_adoption_scope(capsys):
     async def refuse(_method, request):
         return Response(403, json={"kind": "Status", "message": "denied"}) if "status" in request["content"] else None
 
-    async with network(ARUBA_ADOPTION_SCOPE="namespace") as system:
+    async with running_with_vpc(ARUBA_ADOPTION_SCOPE="namespace") as system:
         writes = await system.writes()
-        await blocked(system)
+        await start_blocked_deletion(system)
         assert await run_command(system, "undelete net-a", refuse) == 1
         assert "Needs attention: VPC default/net-a is Failed (AdoptionNotAllowed)" in capsys.readouterr().out
-        grant = {ADOPTION_GRANTS: (await system.status("Project", "prj-a"))["resourceID"]}
-        headers = MERGE_PATCH_HEADERS
-        await system.kube.patch(
-            "/api/v1/namespaces/default", json={"metadata": {"annotations": grant}}, headers=headers
-        )
-        await as_before(system, writes)
+        project_id = (await system.status("Project", "prj-a"))["resourceID"]
+        await system.annotate("Namespace", "default", allow_adoption_in=project_id)
+        await assert_undeleted(system, writes)
 
 
 async def test_a_second_run_keeps_an_edit_from_the_meantime():
-    async with network() as system:
-        await blocked(system)
+    async with running_with_vpc() as system:
+        await start_blocked_deletion(system)
 
         async def interrupt(_method, request):
             if request.get("content", {}).get("metadata", {}).get("finalizers") == []:

@@ -1,4 +1,4 @@
-"""`plan` with peerings and tunnels, and their requests against the OpenAPI file."""
+"""`plan` and `probe` know peerings and tunnels, and the requests for them match the OpenAPI file."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from hooks.fakes.aruba_cloud import ADMIN_PATH
-from tests.behaviour.commands.test_probe import Cloud
+from tests.behaviour.commands.test_probe import ProbedCloud
 from tests.fakes.contract.openapi import request_violations
 from tests.support import kinds
 from tests.support.adoption import adopt_subject, kind_and_name
@@ -20,11 +20,11 @@ from tests.support.types import Object
 from tests.unit.cli.test_plan_report import exit_codes, plan
 
 ROUTES = ("VPCPeeringRoute", "VPNRoute")
-ALL = ("VPCPeering", "VPNTunnel", *ROUTES)
+CONNECTIVITY_KINDS = ("VPCPeering", "VPNTunnel", *ROUTES)
 pytestmark = pytest.mark.kinds(*ROUTES)
 
 
-def everything() -> list[Object]:
+def all_manifests() -> list[Object]:
     return list(
         {
             kind_and_name(item): item for kind in ROUTES for item in (*kinds.prerequisites(kind), kinds.subject(kind))
@@ -32,34 +32,35 @@ def everything() -> list[Object]:
     )
 
 
-async def test_a_plan_foresees_a_life_with_the_mirror_and_the_subnet_of_the_tunnel() -> None:
+async def test_a_plan_foresees_the_creation_and_deletion_of_peerings_and_tunnels() -> None:
     async with running_system() as system:
-        items = everything()
-        made = await plan(system, *items)
-        assert (exit_codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
-        await system.apply(*items)
-        await system.until(system.all_active)
+        items = all_manifests()
+        report = await plan(system, *items)
+        assert exit_codes(report) == (0, 2), report.lines
+        assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
+        await system.apply_until_active(*items)
         assert exit_codes(await plan(system, *items)) == (0, 0)
-        made = await plan(system, kinds.subject("VPNTunnel", peerAddress="203.0.113.9"))
-        assert ("203.0.113.9" in str(made.lines), valid_password(0) in str([made.lines, made.data])) == (True, False)
-        made = await plan(system, *items, delete=True)
-        assert (exit_codes(made), f"{len(items)} to destroy" in made.summary) == ((0, 2), True), made.lines
+        report = await plan(system, kinds.subject("VPNTunnel", peerAddress="203.0.113.9"))
+        assert "203.0.113.9" in str(report.lines)
+        assert valid_password(0) not in str([report.lines, report.data])
+        report = await plan(system, *items, delete=True)
+        assert (exit_codes(report), f"{len(items)} to destroy" in report.summary) == ((0, 2), True), report.lines
 
 
 async def test_a_plan_foresees_routes_of_a_subnet_whose_range_the_platform_chooses() -> None:
-    items = everything()
+    items = all_manifests()
     for subnet in (item for item in items if item["kind"] == "Subnet"):
         subnet["spec"] = {"vpcReference": subnet["spec"]["vpcReference"]}
     async with running_system() as system:
-        made = await plan(system, *items)
-        assert (exit_codes(made), made.summary.startswith(f"Plan: {len(items)} to add")) == ((0, 2), True), made.lines
+        report = await plan(system, *items)
+        assert exit_codes(report) == (0, 2), report.lines
+        assert report.summary.startswith(f"Plan: {len(items)} to add"), report.lines
 
 
 async def test_the_openapi_file_declares_every_request() -> None:
     async with running_system() as system:
-        await system.apply(*everything())
-        await system.until(system.all_active)
-        for kind in ALL:
+        await system.apply_until_active(*all_manifests())
+        for kind in CONNECTIVITY_KINDS:
             await edit(system, kind, "tags", ["other"])
             await system.until(lambda kind=kind: is_up_to_date(system, kind))
         writes = [call for call in await system.writes() if "/vpn" in call["path"] or "/vpcPeer" in call["path"]]
@@ -70,32 +71,32 @@ async def test_the_openapi_file_declares_every_request() -> None:
 async def test_a_plan_foresees_that_an_adopted_tunnel_refuses_a_change() -> None:
     async with running_system() as system:
         await adopt_subject(system, "VPNTunnel")
-        made = await plan(system, kinds.subject("VPNTunnel", tags=["other"]))
-        assert (exit_codes(made)[0], "SecretMustBeConfirmed" in str(made.lines)) == (1, True), made.lines
+        report = await plan(system, kinds.subject("VPNTunnel", tags=["other"]))
+        assert (exit_codes(report)[0], "SecretMustBeConfirmed" in str(report.lines)) == (1, True), report.lines
 
 
 async def test_a_plan_shows_a_new_key_that_goes_with_another_change() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "VPNTunnel")
         secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "password"}}
-        made = await plan(
+        report = await plan(
             system, kinds.subject("VPNTunnel", tags=["other"]), secret | {"stringData": {"password": "New"}}
         )
-        [change] = made.data["changes"]
+        [change] = report.data["changes"]
         assert (list(change["fields"]), len(change["calls"])) == (["tags", "psk.secretFrom.secretKeyRef"], 1)
 
 
 async def test_the_probe_reports_how_a_peering_names_its_mirror(tmp_path: Path) -> None:
-    cloud = Cloud(tmp_path)
+    cloud = ProbedCloud(tmp_path)
 
-    async def made(kind: str, **more: Any) -> Object:
+    async def create(kind: str, **more: Any) -> Object:
         return (
             await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **more})
         ).json()
 
-    place = {"projectId": (await made("Project"))["id"]}
-    local, remote = await made("VPC", **place), await made("VPC", **place)
-    await made("VPCPeering", parentId=local["id"], properties={"remoteVpc": {"uri": remote["uri"]}}, **place)
+    place = {"projectId": (await create("Project"))["id"]}
+    local, remote = await create("VPC", **place), await create("VPC", **place)
+    await create("VPCPeering", parentId=local["id"], properties={"remoteVpc": {"uri": remote["uri"]}}, **place)
     assert (await cloud.probe(), cloud.writes) == (0, [])
     [shape] = json.loads(cloud.report.read_text())["responses"]["get VPCPeering"]
     assert shape["data"]["private"]["originalRequest"] is True

@@ -1,4 +1,7 @@
-"""Peerings: the mirror in the other VPC, two Projects, and the subnets of a route."""
+"""The operator manages VPC peerings and their routes, and ignores their mirrors.
+
+A mirror is the read-only counterpart of a peering that the cloud creates in the remote VPC.
+"""
 
 from __future__ import annotations
 
@@ -30,12 +33,7 @@ def vpc(name: str, project: str = "shop") -> Object:
     return cloud_object("VPC", name, {"projectReference": ref(project)})
 
 
-async def up(system: System, *items: Object) -> None:
-    await system.apply(*items)
-    await system.until(system.all_active, within=200)
-
-
-async def foreign_mirror(system: System) -> Object:
+async def create_foreign_mirror(system: System) -> Object:
     """Lets a person peer the VPC `remote` with `shop`, under the name of the subject."""
     [project], vpcs = await system.resources("Project"), {row["name"]: row for row in await system.resources("VPC")}
     place = {"projectId": project["id"], "parentId": vpcs["remote"]["id"]}
@@ -48,16 +46,16 @@ async def foreign_mirror(system: System) -> Object:
 @pytest.mark.parametrize("lost", [False, True], ids=["by name", "after a lost request"])
 async def test_a_mirror_is_not_taken_for_the_resource(lost: bool) -> None:
     async with running_system() as system:
-        await up(system, *kinds.prerequisites("VPCPeering"), vpc("third"))
+        await system.apply_until_active(*kinds.prerequisites("VPCPeering"), vpc("third"))
         if lost:
             await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
         else:
-            await foreign_mirror(system)
+            await create_foreign_mirror(system)
         await system.apply(peering("shop", "shop", "third", adoption_policy="always"))
         if lost:
             await system.until(lambda: kinds.was_create_sent(system, "VPCPeering"))
-            await foreign_mirror(system)
-        await up(system)
+            await create_foreign_mirror(system)
+        await system.until(system.all_active, within=200)
         status = await system.status("VPCPeering", "shop")
         assert status["origin"] == "Created"
         assert status["resourceID"] in [row["id"] for row in await system.resources("VPCPeering")]
@@ -65,50 +63,51 @@ async def test_a_mirror_is_not_taken_for_the_resource(lost: bool) -> None:
 
 async def test_a_mirror_is_not_adopted_by_its_id() -> None:
     async with running_system() as system:
-        await up(system, *kinds.prerequisites("VPCPeering"))
-        await system.apply(with_resource_id(kinds.subject("VPCPeering"), (await foreign_mirror(system))["id"]))
+        await system.apply_until_active(*kinds.prerequisites("VPCPeering"))
+        await system.apply(with_resource_id(kinds.subject("VPCPeering"), (await create_foreign_mirror(system))["id"]))
         assert "names the mirror" in await until_reason(system, "VPCPeering", "IntentionValidationFailed")
 
 
 async def test_a_peering_with_our_tag_is_found_even_if_the_cloud_calls_it_a_mirror() -> None:
     async with running_system() as system:
-        await up(system, *kinds.prerequisites("VPCPeering"))
+        await system.apply_until_active(*kinds.prerequisites("VPCPeering"))
         await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"drop": "after"}})
         await system.apply(kinds.subject("VPCPeering"))
         await system.until(lambda: system.resources("VPCPeering"), every=0.01)
         [row] = await system.resources("VPCPeering")
         system.simulator.world.store.find(row["id"]).hidden["mirror"] = True
-        await up(system)
+        await system.until(system.all_active, within=200)
         assert len(await kinds.create_requests(system, "VPCPeering")) == 1
 
 
 @pytest.mark.parametrize("first", ["shop", "other"])
-async def test_two_projects_leave_nothing(first: str) -> None:
+async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order(first: str) -> None:
     """The second deletion comes a minute later. The mirrors have our tags, and the create of the route has no body."""
     async with running_system() as system:
         await system.set_quirks(mirrorsHaveTags=True)
-        others = [need for need in kinds.prerequisites(ROUTE) if need["metadata"]["name"] == "shop"]
+        others = [
+            prerequisite for prerequisite in kinds.prerequisites(ROUTE) if prerequisite["metadata"]["name"] == "shop"
+        ]
         subnet = cloud_object("Subnet", "remote", {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"})
-        await up(
-            system, *others, cloud_object("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", "other"), subnet
+        await system.apply_until_active(
+            *others, cloud_object("Project", "other", {"tenant": "ARU-000001"}), vpc("remote", "other"), subnet
         )
         await system.set_quirks(thinCreate="noBody")
-        await up(system, kinds.subject(ROUTE))
+        await system.apply_until_active(kinds.subject(ROUTE))
         assert len(await system.resources("VPCPeeringRouteMirror")) == 1
         await system.delete("Project", first)
         await asyncio.sleep(60)
         assert len(await system.resources(ROUTE)) == (first == "other")
         await system.delete("Project", "other" if first == "shop" else "shop")
-        await system.until(system.all_gone, within=60)
-        assert await system.resources() == []
+        await until_all_deleted(system, within=60)
         await assert_no_rejected_writes(system)
 
 
 async def test_vpcs_that_are_peered_in_a_circle_can_be_deleted() -> None:
     names = ["north", "east", "west"]
     async with running_system() as system:
-        peerings = [peering(name, name, names[at - 1]) for at, name in enumerate(names)]
-        await up(system, kinds.subject("Project"), *map(vpc, names), *peerings)
+        peerings = [peering(name, name, names[index - 1]) for index, name in enumerate(names)]
+        await system.apply_until_active(kinds.subject("Project"), *map(vpc, names), *peerings)
         for name in names:
             await system.delete("VPC", name)
         await system.delete("Project", "shop")
@@ -118,23 +117,23 @@ async def test_vpcs_that_are_peered_in_a_circle_can_be_deleted() -> None:
 
 async def test_a_subnet_of_the_wrong_vpc_is_named() -> None:
     async with running_system() as system:
-        await up(system, *kinds.prerequisites(ROUTE))
+        await system.apply_until_active(*kinds.prerequisites(ROUTE))
         await system.apply(kinds.subject(ROUTE, remoteSubnetReference=ref("shop")))
-        told = await until_reason(system, ROUTE, "IntentionValidationFailed")
-        assert "spec.remoteSubnetReference names Subnet default/shop" in told
-        assert "needs one of VPC 'default/remote'" in told
+        message = await until_reason(system, ROUTE, "IntentionValidationFailed")
+        assert "spec.remoteSubnetReference names Subnet default/shop" in message
+        assert "needs one of VPC 'default/remote'" in message
         assert await kinds.create_requests(system, ROUTE) == []
 
 
 async def test_an_import_has_no_mirror_and_refers_to_the_right_subnets() -> None:
     """A third VPC has the same range as the remote subnet."""
-    twin = cloud_object("Subnet", "twin", {"vpcReference": ref("third"), "cidr": "10.30.1.0/24"})
+    same_range = cloud_object("Subnet", "twin", {"vpcReference": ref("third"), "cidr": "10.30.1.0/24"})
     async with running_system() as system:
         ids = await create_orphaned_resources(
-            system, *kinds.prerequisites(ROUTE), kinds.subject(ROUTE), vpc("third"), twin
+            system, *kinds.prerequisites(ROUTE), kinds.subject(ROUTE), vpc("third"), same_range
         )
-        made, items = await run_import(system, ids["Project", "shop"])
-        assert (made.skipped, len(items)) == ((), len(ids))
+        result, items = await run_import(system, ids["Project", "shop"])
+        assert (result.skipped, len(items)) == ((), len(ids))
         [spec] = [item["spec"] for item in items if item["kind"] == ROUTE]
         assert [spec[f"{side}SubnetReference"]["name"] for side in ("local", "remote")] == ["shop", "remote"]
 
@@ -142,6 +141,6 @@ async def test_an_import_has_no_mirror_and_refers_to_the_right_subnets() -> None
 async def test_a_vpc_is_not_peered_with_itself() -> None:
     """The warning at apply does not see that the short and the long form name the same VPC."""
     async with running_system() as system:
-        await up(system, *kinds.prerequisites("VPCPeering"))
+        await system.apply_until_active(*kinds.prerequisites("VPCPeering"))
         await system.apply(kinds.subject("VPCPeering", remoteVpcReference={"name": "shop"}))
         assert "names the same VPC" in await until_reason(system, "VPCPeering", "IntentionValidationFailed")

@@ -1,15 +1,15 @@
-"""Tunnels: their key, their settings, their own subnet, and the ranges of their routes."""
+"""A VPN tunnel gets its pre-shared key from a Secret, and the operator manages its settings and routes."""
 
 from __future__ import annotations
 
 import asyncio
-import json
 
 import pytest
 
 from hooks.aruba.model.marks import USER_DATA
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
+from tests.behaviour.databases.test_connection import all_reports
 from tests.kinds.data.vpntunnel import ESP, IKE, put
 from tests.support import kinds
 from tests.support.adoption import adopt_subject, create_orphaned_resources
@@ -24,86 +24,80 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 pytestmark = pytest.mark.kinds("VPNRoute")
 TUNNEL = "VPNTunnel"
-TALKATIVE = {**ALL_EVENTS, "ARUBA_LOG_LEVEL": "debug"}
+VERBOSE = {**ALL_EVENTS, "ARUBA_LOG_LEVEL": "debug"}
 
 
-def key(system: System, tunnel: str) -> str:
+def key_in_cloud(system: System, tunnel: str) -> str:
     return system.simulator.world.store.find(tunnel).hidden["key"]
 
 
-async def arrives(system: System, tunnel: str, text: str) -> None:
-    async def arrived() -> bool:
-        return key(system, tunnel) == text and await is_up_to_date(system, TUNNEL)
+async def until_key_in_cloud(system: System, tunnel: str, text: str) -> None:
+    async def has_key() -> bool:
+        return key_in_cloud(system, tunnel) == text and await is_up_to_date(system, TUNNEL)
 
-    await system.until(arrived)
-
-
-async def shown_anywhere(system: System) -> str:
-    return json.dumps([await system.objects(), await system.events()]) + system.log.getvalue()
+    await system.until(has_key)
 
 
 async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown() -> None:
-    async with running_system(environ=TALKATIVE) as system:
+    async with running_system(environ=VERBOSE) as system:
         await system.set_quirks(putResetsOmitted=True)
-        made = await kinds.create_subject(system, TUNNEL)
-        assert key(system, made) == valid_password(0)
+        tunnel_id = await kinds.create_subject(system, TUNNEL)
+        assert key_in_cloud(system, tunnel_id) == valid_password(0)
         since = await last_call_number(system)
         await set_password(system, valid_password(1))
-        await arrives(system, made, valid_password(1))
+        await until_key_in_cloud(system, tunnel_id, valid_password(1))
         await edit(system, TUNNEL, "tags", ["other"])
         await asyncio.sleep(90)
-        assert ([call["method"] for call in await system.writes(since)], key(system, made)) == (
-            ["PUT"] * 2,
-            valid_password(1),
-        )
+        assert [call["method"] for call in await system.writes(since)] == ["PUT"] * 2
+        assert key_in_cloud(system, tunnel_id) == valid_password(1)
 
         await system.set_quirks(refusalQuotesKey=True)
         await set_password(system, valid_password(2))
         await asyncio.sleep(60)
         assert "Put another key into the Secret password" in (await system.status(TUNNEL, "shop"))["message"]
-        assert "Canary" not in await shown_anywhere(system)
+        assert "Canary" not in await all_reports(system)
 
 
 @pytest.mark.parametrize(
-    ("text", "more", "told"),
+    ("text", "options", "message"),
     [
         (f"{valid_password()}\n", {}, "ends with a line break"),
         (valid_password(), {"kind": USER_DATA}, "no such Secret has the type"),
     ],
 )
-async def test_an_unusable_key_is_not_sent(text: str, more: Object, told: str) -> None:
+async def test_an_unusable_key_is_not_sent(text: str, options: Object, message: str) -> None:
     async with running_system() as system:
         tunnel = await kinds.create_prerequisites(system, TUNNEL)
-        await set_password(system, text, **more)
+        await set_password(system, text, **options)
         await system.apply(tunnel)
         await asyncio.sleep(30)
-        assert told in (await system.status(TUNNEL, "shop"))["message"]
+        assert message in (await system.status(TUNNEL, "shop"))["message"]
         assert await kinds.create_requests(system, TUNNEL) == []
 
 
 @pytest.mark.quick
 async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> None:
     async with running_system() as system:
-        made = await adopt_subject(system, TUNNEL)
-        system.simulator.world.store.find(made).hidden["key"] = "from-the-console"
+        tunnel_id = await adopt_subject(system, TUNNEL)
+        system.simulator.world.store.find(tunnel_id).hidden["key"] = "from-the-console"
         since = await last_call_number(system)
         await edit(system, TUNNEL, "tags", ["other"])
         assert "annotate secret/password" in await until_reason(system, TUNNEL, "IntentionValidationFailed")
         await asyncio.sleep(60)
         assert await system.writes(since) == []
         await set_password(system, valid_password(1))
-        await arrives(system, made, valid_password(1))
+        await until_key_in_cloud(system, tunnel_id, valid_password(1))
         assert len(await system.writes(since)) == 1
 
 
 @pytest.mark.parametrize("origin", ["created", "adopted"])
-async def test_a_label_changes_no_key_and_a_confirmation_only_that_of_an_adopted_tunnel(origin: str) -> None:
+async def test_a_label_changes_no_key_and_a_confirmation_changes_only_the_key_of_an_adopted_tunnel(origin: str) -> None:
     async with running_system() as system:
         await (adopt_subject if origin == "adopted" else kinds.create_subject)(system, TUNNEL)
         since = await last_call_number(system)
-        path, merge = "/api/v1/namespaces/default/secrets/password", MERGE_PATCH_HEADERS
+        path, headers = "/api/v1/namespaces/default/secrets/password", MERGE_PATCH_HEADERS
         for metadata, writes in (({"labels": {"a": "b"}}, 0), ({"annotations": {"confirmed": "now"}}, 1)):
-            assert (await system.kube.patch(path, json={"metadata": metadata}, headers=merge)).is_success
+            assert (await system.kube.patch(path, json={"metadata": metadata}, headers=headers)).is_success
             await asyncio.sleep(60)
             assert len(await system.writes(since)) == (writes if origin == "adopted" else 0)
 
@@ -125,8 +119,7 @@ async def test_settings_start_with_defaults_and_change_in_one_request() -> None:
     async with running_system() as system:
         tunnel = await kinds.create_prerequisites(system, TUNNEL)
         del tunnel["spec"]["ike"], tunnel["spec"]["esp"]
-        await system.apply(tunnel)
-        await system.until(system.all_active)
+        await system.apply_until_active(tunnel)
         [post], since = await kinds.create_requests(system, TUNNEL), await last_call_number(system)
         sent = post["requestBody"]["properties"]["vpnClientSettings"]
         assert (sent["ike"], sent["esp"]) == (IKE, ESP)
@@ -145,7 +138,7 @@ async def test_a_tunnel_that_takes_a_quarter_of_an_hour_never_fails() -> None:
         assert "Failed" not in phase_sequence(history.of(TUNNEL, "shop"))
 
 
-async def test_the_vpc_and_the_address_wait_for_the_tunnel_which_takes_its_subnet_along() -> None:
+async def test_vpc_and_address_are_deleted_after_the_tunnel_and_its_subnet() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "VPNRoute")
         await system.delete("VPC", "shop")
@@ -159,12 +152,13 @@ async def test_the_vpc_and_the_address_wait_for_the_tunnel_which_takes_its_subne
 
 
 @pytest.mark.parametrize("shape", ["text", "resource", "flat"])
+@pytest.mark.sample(1)
 async def test_the_subnet_of_a_route_is_read_in_every_shape(shape: str) -> None:
     async with running_system() as system:
         await system.set_quirks(cloudSubnet=shape)
         ids = await create_orphaned_resources(system, *kinds.prerequisites("VPNRoute"), kinds.subject("VPNRoute"))
-        made, items = await run_import(system, ids["Project", "shop"])
-        assert (made.skipped, len(items)) == ((), len(ids))
+        result, items = await run_import(system, ids["Project", "shop"])
+        assert (result.skipped, len(items)) == ((), len(ids))
         assert [item["spec"]["subnetReference"]["name"] for item in items if item["kind"] == "VPNRoute"] == ["shop"]
 
 

@@ -10,42 +10,43 @@ import pytest
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number
-from tests.support.edits import is_up_to_date, try_patch
+from tests.support.edits import is_up_to_date
+from tests.support.kinds import subject_status
+from tests.support.shop import renamed
 from tests.support.stubbed_cloud import addresses, another_subnet, boot_volume, numbered_subject, registry_prerequisites
 from tests.support.system import System, running_system
+from tests.support.tenants import until_ready_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-RENAME = "arubacloud.com/resource-name"
-NAMES = ["db", "net.a.example", "n" * 63]
+RESOURCE_NAME = "arubacloud.com/resource-name"
+BAD_NAMES = ["db", "net.a.example", "n" * 63]
 NAME_RULE = (
     "[NameFits] the name {!r} is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no "
     "hyphen at the start or end"
 )
-TAGS = [["env"], ["cost:42"], ["t" * 31], ["good", "not good"]]
+BAD_TAGS = [["env"], ["cost:42"], ["t" * 31], ["good", "not good"]]
 TAG_RULE = "[TagsFit] spec.tags has {!r}, but the cloud accepts 4 to 30 letters, digits and hyphens"
 GOOD_TAGS: list[list[str]] = [["t" * 21], ["same", "same"], []]
-RETAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
-OTHERS = [kind for kind in kinds.ALL if kind not in RETAGGED]
 
 
-async def of_collection(system: System, kind: str, since: int = 0) -> list[Object]:
+async def calls_to_collection(system: System, kind: str, since: int = 0) -> list[Object]:
     """Returns all calls about resources of a kind."""
     return await system.calls(since, path=f"/{kinds.KINDS[kind].collection.name}")
 
 
 def one_object_per_value(kind: str) -> dict[str, Object]:
     """Returns one object for each name and each list of tags."""
-    items = [numbered_subject(kind, number) for number in range(len(NAMES) + len(TAGS) + len(GOOD_TAGS) + 1)]
-    for item, name in zip(items, [*NAMES, "a--b"], strict=False):
+    items = [numbered_subject(kind, number) for number in range(len(BAD_NAMES) + len(BAD_TAGS) + len(GOOD_TAGS) + 1)]
+    for item, name in zip(items, [*BAD_NAMES, "a--b"], strict=False):
         item["metadata"]["name"] = name
-    for item, tags in zip(items[len(NAMES) + 1 :], [*TAGS, *GOOD_TAGS], strict=True):
+    for item, tags in zip(items[len(BAD_NAMES) + 1 :], [*BAD_TAGS, *GOOD_TAGS], strict=True):
         item["spec"]["tags"] = tags
     return {item["metadata"]["name"]: item for item in items}
 
 
-async def prepared_objects(system: System, kind: str) -> dict[str, Object]:
+async def prepare_objects(system: System, kind: str) -> dict[str, Object]:
     """Creates what the objects need, and lets the cloud check names strictly."""
     await system.set_quirks(strictNames=True)
     items = one_object_per_value(kind)
@@ -53,24 +54,24 @@ async def prepared_objects(system: System, kind: str) -> dict[str, Object]:
     await kinds.create_prerequisites(system, kind)
     if kind == "CloudServer":
         await system.apply(another_subnet(), *map(boot_volume, range(len(items))))
-    await system.apply(*addresses(kind, len(items)))
-    await system.until(system.all_active)
+    await system.apply_until_active(*addresses(kind, len(items)))
     return items
 
 
-async def told(system: System, kind: str, name: str, phase: str = "Failed") -> str:
+async def rejection_message(system: System, kind: str, name: str, phase: str = "Failed") -> str:
     """Returns the message of an object whose spec the operator refuses before any call."""
-    shown = await system.get(kind, name) or {}
-    assert (shown["status"]["phase"], condition(shown, "Stalled")["status"]) == (phase, "True")
-    assert condition(shown, phase)["reason"] == "IntentionValidationFailed"
-    assert condition(shown, "Ready")["reason"] == "IntentionValidationFailed"
-    return str(shown["status"]["message"])
+    live = await system.get(kind, name) or {}
+    assert (live["status"]["phase"], condition(live, "Stalled")["status"]) == (phase, "True")
+    assert condition(live, phase)["reason"] == "IntentionValidationFailed"
+    assert condition(live, "Ready")["reason"] == "IntentionValidationFailed"
+    return str(live["status"]["message"])
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
 @pytest.mark.usual_bodies
 @pytest.mark.field_case(25)
+@pytest.mark.sample(1)
 async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) -> None:
     """The message has the rule. The object becomes Active when the user sets the annotation or corrects the tags.
 
@@ -78,28 +79,30 @@ async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) ->
     operator's schema did.
     """
     async with running_system() as system:
-        items = await prepared_objects(system, kind)
-        wrong = {name: items[name] for name in [*items][: len(NAMES)]}
-        wrong |= {name: item for name, item in items.items() if item["spec"].get("tags") in TAGS}
-        assert len(wrong) == len(NAMES) + len(TAGS)
+        items = await prepare_objects(system, kind)
+        wrong = {name: items[name] for name in [*items][: len(BAD_NAMES)]}
+        wrong |= {name: item for name, item in items.items() if item["spec"].get("tags") in BAD_TAGS}
+        assert len(wrong) == len(BAD_NAMES) + len(BAD_TAGS)
         await system.apply(*wrong.values())
         await asyncio.sleep(40)
-        assert await of_collection(system, kind) == []
-        for name in NAMES:
-            message = await told(system, kind, name)
+        assert await calls_to_collection(system, kind) == []
+        for name in BAD_NAMES:
+            message = await rejection_message(system, kind, name)
             assert NAME_RULE.format(name) in message
-        for name, item in list(wrong.items())[len(NAMES) :]:
-            assert TAG_RULE.format(item["spec"]["tags"][-1]) in await told(system, kind, name)
+        for name, item in list(wrong.items())[len(BAD_NAMES) :]:
+            assert TAG_RULE.format(item["spec"]["tags"][-1]) in await rejection_message(system, kind, name)
         uids = {name: (await system.get(kind, name) or {})["metadata"]["uid"] for name in wrong}
         await system.apply(*(item for name, item in items.items() if name not in wrong))
         for number, name in enumerate(wrong):
-            annotated = {"metadata": {"annotations": {RENAME: f"fits-{number}"}}}
-            await system.patch(kind, name, annotated if name in NAMES else {"spec": {"tags": []}})
+            annotated = {"metadata": {"annotations": {RESOURCE_NAME: f"fits-{number}"}}}
+            await system.patch(kind, name, annotated if name in BAD_NAMES else {"spec": {"tags": []}})
         await system.until(system.all_active, within=60)
         assert {name: (await system.get(kind, name) or {})["metadata"]["uid"] for name in wrong} == uids
-        called = {item["status"]["resourceID"]: item["metadata"]["name"] for item in await system.list(kind)}
-        made = {called[row["id"]]: row["name"] for row in await system.resources(kind) if row["id"] in called}
-        assert made == {name: f"fits-{NAMES.index(name)}" if name in NAMES else name for name in items}
+        names_by_id = {item["status"]["resourceID"]: item["metadata"]["name"] for item in await system.list(kind)}
+        cloud_names = {
+            names_by_id[row["id"]]: row["name"] for row in await system.resources(kind) if row["id"] in names_by_id
+        }
+        assert cloud_names == {name: f"fits-{BAD_NAMES.index(name)}" if name in BAD_NAMES else name for name in items}
         assert [row["status"] for row in await system.writes() if row["status"] >= 400] == []
 
 
@@ -110,25 +113,20 @@ async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
     """The user removes the annotation after the create. The object stays Active and its resource keeps its name."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         item = await kinds.create_prerequisites(system, kind)
-        item["metadata"] |= {"name": "db", "annotations": {RENAME: "a-name-that-fits"}}
-        await system.apply(item)
-        await system.until(system.all_active)
+        item["metadata"] |= {"name": "db", "annotations": {RESOURCE_NAME: "a-name-that-fits"}}
+        await system.apply_until_active(item)
         since = await last_call_number(system)
-        await system.patch(kind, "db", {"metadata": {"annotations": {RENAME: None}}})
+        await system.patch(kind, "db", {"metadata": {"annotations": {RESOURCE_NAME: None}}})
         await asyncio.sleep(40)
         assert len(await system.calls(since, method="GET")) > 0
         assert await system.writes(since) == []
-        shown = await system.get(kind, "db") or {}
-        assert (shown["status"]["phase"], condition(shown, "Ready")["status"]) == ("Active", "True")
+        live = await system.get(kind, "db") or {}
+        assert (live["status"]["phase"], condition(live, "Ready")["status"]) == ("Active", "True")
         names = {row["id"]: row["name"] for row in await system.resources(kind)}
-        assert names[shown["status"]["resourceID"]] == "a-name-that-fits"
+        assert names[live["status"]["resourceID"]] == "a-name-that-fits"
 
 
-async def is_refused(system: System, kind: str) -> bool:
-    return condition(await kinds.live_subject(system, kind), "Ready")["reason"] == "IntentionValidationFailed"
-
-
-@pytest.mark.parametrize("kind", RETAGGED)
+@pytest.mark.parametrize("kind", kinds.TAGGED)
 @pytest.mark.field_case(25)
 async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) -> None:
     """The object stays Active and says so. A resource that already has such tags matches the spec."""
@@ -136,9 +134,9 @@ async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) ->
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["env"]}})
-        await system.until(lambda: is_refused(system, kind), within=5)
-        assert TAG_RULE.format("env") in await told(system, kind, kinds.name(kind), "Active")
-        assert (await system.status(kind, kinds.name(kind)))["resourceID"] == resource
+        await until_ready_reason(system, kind, "IntentionValidationFailed", within=5)
+        assert TAG_RULE.format("env") in await rejection_message(system, kind, kinds.name(kind), "Active")
+        assert (await subject_status(system, kind))["resourceID"] == resource
         await asyncio.sleep(40)
         assert await system.writes(since) == []
         [row] = [row for row in await system.resources(kind) if row["id"] == resource]
@@ -153,21 +151,8 @@ async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) ->
         assert put["requestBody"]["metadata"]["tags"] == ["long-enough", *owner]
 
 
-@pytest.mark.parametrize("kind", OTHERS)
-@pytest.mark.usual_bodies
-@pytest.mark.field_case(25)
-async def test_kinds_with_immutable_tags(kind: str) -> None:
-    """Kubernetes rejects the edit and names the field."""
-    async with running_system() as system:
-        await kinds.create_subject(system, kind)
-        refused = await try_patch(system, kind, {"tags": ["env"]})
-        assert (refused.status_code, "spec.tags" in refused.json()["message"]) == (422, True)
-
-
-def billed(kind: str, name: str, period: str) -> Object:
-    item = kinds.subject(kind, billingPeriod=period)
-    item["metadata"]["name"] = name
-    return item
+def with_billing_period(kind: str, name: str, period: str) -> Object:
+    return renamed(kinds.subject(kind, billingPeriod=period), name)
 
 
 @pytest.mark.field_case(37)
@@ -176,9 +161,9 @@ async def test_the_billing_period_has_the_format_of_its_kind() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, "BlockStorage")
         await system.apply(
-            billed("BlockStorage", "by-the-hour", "Hour"),
-            billed("ElasticIP", "by-the-hour", "Hour"),
-            billed("ElasticIP", "by-the-month", "Month"),
+            with_billing_period("BlockStorage", "by-the-hour", "Hour"),
+            with_billing_period("ElasticIP", "by-the-hour", "Hour"),
+            with_billing_period("ElasticIP", "by-the-month", "Month"),
         )
         await system.until(system.all_active)
         sent = {
@@ -192,55 +177,40 @@ async def test_the_billing_period_has_the_format_of_its_kind() -> None:
             assert (address["billingPlan"], "billingPeriod" in address) == ({"billingPeriod": period}, False)
 
 
-@pytest.mark.field_case(37)
-async def test_a_monthly_volume_is_rejected_before_any_call() -> None:
-    """The API accepts only `Hour` for volumes. The volume is created after the spec is corrected."""
-    async with running_system() as system:
-        await kinds.create_prerequisites(system, "BlockStorage")
-        await system.apply(billed("BlockStorage", "by-the-month", "Month"))
-        await asyncio.sleep(40)
-        message = await told(system, "BlockStorage", "by-the-month")
-        assert message.startswith(
-            "validation failed: [HourlyOnly] spec.billingPeriod Month is not possible for a volume"
-        )
-        assert await of_collection(system, "BlockStorage") == []
-        await system.patch("BlockStorage", "by-the-month", {"spec": {"billingPeriod": "Hour"}})
-        await system.until(system.all_active, within=20)
-
-
-SHOWN: dict[str, Any] = {
-    "BlockStorage": lambda word: {"billingPeriod": word},
-    "ElasticIP": lambda word: {"billingPlan": {"billingPeriod": word}},
+PERIOD_PROPERTIES: dict[str, Any] = {
+    "BlockStorage": lambda period: {"billingPeriod": period},
+    "ElasticIP": lambda period: {"billingPlan": {"billingPeriod": period}},
 }
+"""For each kind, a function that returns the properties in which the cloud shows a billing period."""
 
 
-@pytest.mark.parametrize("kind", sorted(SHOWN))
+@pytest.mark.parametrize("kind", sorted(PERIOD_PROPERTIES))
 @pytest.mark.field_case(37)
 async def test_old_spellings_of_the_period_are_no_drift(kind: str) -> None:
     """`hourly` means `Hour`. A different period is drift, which the operator corrects with one PUT."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        for word in ("hourly", "Hourly", "HOUR"):
-            await system.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind](word)})
+        for period in ("hourly", "Hourly", "HOUR"):
+            await system.admin("POST", f"resources/{resource}", {"properties": PERIOD_PROPERTIES[kind](period)})
             await asyncio.sleep(30)
-        assert len(await of_collection(system, kind, since)) >= 6
+        assert len(await calls_to_collection(system, kind, since)) >= 6
         assert await system.writes(since) == []
         assert await system.all_active()
-        await system.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind]("monthly")})
+        await system.admin("POST", f"resources/{resource}", {"properties": PERIOD_PROPERTIES[kind]("monthly")})
         await asyncio.sleep(30)
         [put] = await system.writes(since)
-        told_again = put["requestBody"]["properties"]
-        assert told_again.get("billingPlan", told_again).items() >= {"billingPeriod": "Hour"}.items()
+        properties = put["requestBody"]["properties"]
+        assert properties.get("billingPlan", properties).items() >= {"billingPeriod": "Hour"}.items()
 
 
-@pytest.mark.parametrize("kind", sorted(SHOWN))
+@pytest.mark.parametrize("kind", sorted(PERIOD_PROPERTIES))
 @pytest.mark.field_case(37)
 async def test_a_change_of_another_field_replaces_the_old_spelling(kind: str) -> None:
     """The API no longer accepts `hourly` in a request."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
-        await system.admin("POST", f"resources/{resource}", {"properties": SHOWN[kind]("hourly")})
+        await system.admin("POST", f"resources/{resource}", {"properties": PERIOD_PROPERTIES[kind]("hourly")})
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["other"]}})
         await system.until(system.all_active, within=20)

@@ -8,226 +8,210 @@ from datetime import datetime
 from typing import Any
 
 import pytest
+from starlette.responses import JSONResponse
 
 from hooks.common.http import ConnectError, Request, Response
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from tests.behaviour.create.test_concurrent_calls import CHANGED
-from tests.behaviour.errors.test_recovery import told
-from tests.behaviour.status.test_while_waiting import History, Sample
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
+from tests.behaviour.status.test_while_waiting import Sample, SubjectRecorder
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.console import last_call_number
+from tests.support.faults import Fault, inject, matching
+from tests.support.kinds import (
+    apply_with_create_fault,
+    assert_created_once,
+    delete_subject,
+    fail_creates,
+    live_subject,
+    subject_status,
+)
 from tests.support.manual_calls import HookCaller
 from tests.support.system import CLOUD, System, running_system
-from tests.support.types import Object
+from tests.support.tenants import annotate_subject, until_ready_reason
 
 pytestmark = pytest.mark.every_kind
-
-
-async def cut(system: System, kind: str, side: str) -> None:
-    """Applies the subject. Its POSTs lose their responses: all after the work was done, or one before."""
-    item = await kinds.create_prerequisites(system, kind)
-    times = {"times": 1} if side == "before" else {}
-    match = {"method": "POST", "path": kinds.collection_pattern(kind)}
-    await system.inject_faults({"match": match, **times, "then": {"delay": 0.5, "drop": side}})
-    await system.apply(item)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(41)
-async def test_the_response_to_the_post_is_lost(kind: str) -> None:
+async def test_the_resource_is_found_by_its_tag_if_the_response_to_the_post_is_lost(kind: str) -> None:
     """The operator finds the resource by its owner tag within seconds and sends no second POST."""
     async with running_system() as system:
-        await cut(system, kind, "after")
+        await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "after"})
         await system.until(system.all_active, within=20)
-        assert len(await kinds.create_requests(system, kind)) == 1
-        [made] = await kinds.resources_ever_created(system, kind)
-        assert (await live_subject(system, kind))["status"]["resourceID"] == made["id"]
+        await assert_created_once(system, kind)
 
 
-class Torn:
-    """Breaks the connection in the middle of every response to a create."""
+async def send_half_of_the_body(app: Any, scope: Any, receive: Any, send: Any) -> None:
+    async def send_half(message: Any) -> None:
+        body = message.get("body", b"")
+        await send({**message, "body": body[: len(body) // 2], "more_body": True} if body else message)
+        if body:
+            raise ConnectionError
 
-    def __init__(self, system: System) -> None:
-        self._cloud = system.net.hosts[CLOUD]
-        system.net.hosts[CLOUD] = self
-
-    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
-        async def half(message: Any) -> None:
-            body = message.get("body", b"")
-            await send({**message, "body": body[: len(body) // 2], "more_body": True} if body else message)
-            if body:
-                raise ConnectionError("torn")
-
-        await self._cloud(scope, receive, half if scope["method"] == "POST" and "Aruba" in scope["path"] else send)
+    await app(scope, receive, send_half)
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.field_case(41)
-async def test_the_response_to_the_post_is_incomplete(kind: str) -> None:
-    """The operator does not use the half response. It finds the resource by its owner tag."""
+async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_post(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        Torn(system)
-        await system.apply(item)
-        await system.until(system.all_active, within=20)
-        assert len(await kinds.create_requests(system, kind)) == 1
-        [made] = await kinds.resources_ever_created(system, kind)
-        assert (await live_subject(system, kind))["status"]["resourceID"] == made["id"]
+        inject(system.net, CLOUD, send_half_of_the_body, matching("POST", "Aruba"))
+        await system.apply_until_active(item, within=20)
+        await assert_created_once(system, kind)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_consent
 @pytest.mark.field_case(41)
-async def test_the_post_never_arrives(kind: str) -> None:
+async def test_a_post_that_never_arrives_is_repeated_after_the_propagation_window(kind: str) -> None:
     """Nothing was created. The operator searches for the whole propagation window before it sends one more POST."""
     async with running_system() as system:
-        await cut(system, kind, "before")
+        await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "before"}, times=1)
         await system.until(system.all_active, within=120)
         first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.create_requests(system, kind))
         assert 60 <= (second - first).total_seconds() < 80
-        looks = await system.calls((await kinds.create_requests(system, kind))[0]["n"], method="GET")
-        assert len([row for row in looks if datetime.fromisoformat(row["time"]) < second]) >= 3
+        lookups = await system.calls((await kinds.create_requests(system, kind))[0]["n"], method="GET")
+        assert len([row for row in lookups if datetime.fromisoformat(row["time"]) < second]) >= 3
         assert len(await kinds.resources_ever_created(system, kind)) == 1
 
 
-class Unplugged:
+class RefusedConnections:
     """Refuses a number of connections for POSTs to a collection."""
 
     def __init__(self, system: System, kind: str, times: int) -> None:
-        self.left = times
+        self.remaining = times
         self._segment = f"/{kinds.KINDS[kind].collection.name}"
         self._pass_on = system.net.handle_async_request
         system.net.handle_async_request = self  # type: ignore[method-assign]
 
     async def __call__(self, request: Request) -> Response:
         ours = request.url.host == CLOUD and request.method == "POST" and request.url.path.endswith(self._segment)
-        if ours and self.left:
-            self.left -= 1
+        if ours and self.remaining:
+            self.remaining -= 1
             raise ConnectError("connection refused", request=request)
         return await self._pass_on(request)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(41)
-async def test_no_connection_to_the_cloud(kind: str) -> None:
+async def test_a_refused_connection_is_retried_without_the_propagation_window(kind: str) -> None:
     """A refused connection proves that no POST was sent. The operator retries with pauses, without the window."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        plug = Unplugged(system, kind, times=5)
+        refusals = RefusedConnections(system, kind, times=5)
         began = system.clock.monotonic()
         await system.apply(item)
-        await system.until(lambda: _left(plug, 1), within=30)
+        await system.until(lambda: refusals.remaining == 1, within=30)
         await asyncio.sleep(0.5)
         assert HookCaller.create_pending(await live_subject(system, kind)).startswith("none ")
-        assert (await told(system, kind))[:2] == ("Creating", "ApiUnreachable")
+        assert (await until_ready_reason(system, kind, "ApiUnreachable", within=0))["status"]["phase"] == "Creating"
         await system.until(system.all_active, within=40)
         assert system.clock.monotonic() - began < 45
-        assert plug.left == 0
+        assert refusals.remaining == 0
         assert [row["status"] for row in await kinds.create_requests(system, kind)] == [201]
-
-
-async def _left(plug: Unplugged, number: int) -> bool:
-    return plug.left == number
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(41)
-async def test_responses_to_updates_and_deletes_are_lost(kind: str) -> None:
+async def test_updates_and_deletes_with_lost_responses_are_not_repeated(kind: str) -> None:
     """The cloud performs each PUT, action and DELETE. The operator reads the result and does not repeat the request."""
     lost = {"delay": 0.5, "drop": "after"}
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         for verb in ("PUT", "POST", "DELETE"):
             await system.inject_faults({"match": {"method": verb, "path": f"/{resource}(/|$)"}, "then": lost})
-        since = (await system.calls())[-1]["n"]
-        await system.patch(kind, kinds.name(kind), {"spec": CHANGED.get(kind, {})})
+        since = await last_call_number(system)
+        await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS.get(kind, {})})
         await asyncio.sleep(60)
-        assert (await told(system, kind))[:2] == ("Active", "Available")
-        assert len(await system.writes(since)) == (1 if kind in CHANGED else 0)
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=200)
+        assert (await until_ready_reason(system, kind, "Available", within=0))["status"]["phase"] == "Active"
+        assert len(await system.writes(since)) == (1 if kind in SPEC_EDITS else 0)
+        await delete_subject(system, kind, within=200)
         assert len(await kinds.deleted_paths(system)) == 1
 
 
-@pytest.mark.parametrize("thin", ["noUri", "noStatus", "noBody", "204"])
+@pytest.mark.parametrize("omission", ["noUri", "noStatus", "noBody", "204"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(43)
-async def test_the_response_to_the_post_lacks_fields(kind: str, thin: str) -> None:
+@pytest.mark.sample(4)
+async def test_a_response_to_the_post_without_some_fields_causes_no_second_post(kind: str, omission: str) -> None:
     """The response has no URI, no state or no body. The operator sends one POST and reads the rest."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await system.set_quirks(thinCreate=thin)
-        await system.apply(item)
-        await system.until(system.all_active, within=20)
-        assert len(await kinds.create_requests(system, kind)) == 1
-        [made] = await kinds.resources_ever_created(system, kind)
-        status = (await live_subject(system, kind))["status"]
-        assert status["resourceID"] == made["id"]
-        assert kind != "ElasticIP" or status["address"].startswith("203.0.113.")
+        await system.set_quirks(thinCreate=omission)
+        await system.apply_until_active(item, within=20)
+        await assert_created_once(system, kind)
+        assert kind != "ElasticIP" or (await subject_status(system, kind))["address"].startswith("203.0.113.")
 
 
-BARE = ("Project", "KeyPair")
+READY_AT_ONCE = ("Project", "KeyPair")
 """Kinds that are ready as soon as they exist."""
 
 
-class Liar:
-    """Answers every create with a wrong state and wrong values."""
+WRONG_ADDRESS = "198.51.100.66"
 
-    LIE = "198.51.100.66"
 
-    def __init__(self, system: System, state: str | None) -> None:
-        self.state, self.told = state, 0
-        self._cloud = system.net.hosts[CLOUD]
-        system.net.hosts[CLOUD] = self
+def respond_with_wrong_values(state: str | None) -> Fault:
+    """Performs a create, and puts this state and a wrong address into its response."""
 
-    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
-        sent: list[Any] = []
+    async def handle(app: Any, scope: Any, receive: Any, send: Any) -> None:
+        messages: asyncio.Queue[Any] = asyncio.Queue()
+        await app(scope, receive, messages.put)
+        body = json.loads(b"".join(messages.get_nowait().get("body", b"") for _ in range(messages.qsize())))
+        body["properties"] |= {"address": WRONG_ADDRESS, "networkInterfaces": [{"ips": [WRONG_ADDRESS]}]}
+        await JSONResponse(body | {"status": {"state": state}}, 201)(scope, receive, send)
 
-        async def keep(message: Any) -> None:
-            sent.append(message)
-
-        await self._cloud(scope, receive, keep)
-        body = b"".join(message.get("body", b"") for message in sent)
-        if sent[0]["status"] == 201:
-            body = self._twisted(json.loads(body))
-        headers = [pair for pair in sent[0].get("headers", []) if pair[0] != b"content-length"]
-        await send({**sent[0], "headers": headers})
-        await send({"type": "http.response.body", "body": body})
-
-    def _twisted(self, made: Object) -> bytes:
-        self.told += 1
-        made["properties"] = {**made["properties"], "address": self.LIE, "networkInterfaces": [{"ips": [self.LIE]}]}
-        return json.dumps({**made, "status": {"state": self.state}}).encode()
+    return handle
 
 
 @pytest.mark.parametrize("state", ["", "Active", None], ids=["empty", "active", "null"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(43)
-async def test_the_response_to_the_post_has_wrong_values(kind: str, state: str | None) -> None:
+@pytest.mark.sample(3)
+async def test_wrong_values_in_the_response_to_the_post_never_reach_the_status(kind: str, state: str | None) -> None:
     """The response says that the resource is ready, while a GET shows InCreation for eight seconds.
 
     The object becomes Ready only after a GET shows it. No value of the first response appears in the status.
     """
     late = {operation: AfterSeconds(8) for operation in ("create", "createBootable")}
-    slow = FAST if kind in BARE else Timings({**FAST.durations, kind: {**FAST.durations[kind], **late}})
-    history = History(kind)
+    slow = FAST if kind in READY_AT_ONCE else Timings({**FAST.durations, kind: {**FAST.durations[kind], **late}})
+    history = SubjectRecorder(kind)
     async with running_system(delivery=history, timings=slow) as system:
         item = await kinds.create_prerequisites(system, kind)
-        history.system, liar = system, Liar(system, state)
-        await system.apply(item)
-        await system.until(system.all_active, within=60)
-    assert liar.told == 1
-    assert [sample.item for sample in history.samples if _ready(sample) and not sample.settled] == []
-    early = [sample for sample in history.samples if (sample.item.get("status") or {}).get("resourceID")]
-    assert len(early) > 1
-    assert early[0].settled == (kind in BARE)
-    assert _ready(history.samples[-1])
-    assert [sample.item for sample in history.samples if Liar.LIE in str(sample.item)] == []
+        history.system, creates = system, matching("POST", kinds.collection_pattern(kind))
+        injection = inject(system.net, CLOUD, respond_with_wrong_values(state), creates)
+        await system.apply_until_active(item, within=60)
+    assert len(injection.requests) == 1
+    assert [sample.item for sample in history.samples if is_ready(sample) and not sample.settled] == []
+    with_id = [sample for sample in history.samples if (sample.item.get("status") or {}).get("resourceID")]
+    assert len(with_id) > 1
+    assert with_id[0].settled == (kind in READY_AT_ONCE)
+    assert is_ready(history.samples[-1])
+    assert [sample.item for sample in history.samples if WRONG_ADDRESS in str(sample.item)] == []
 
 
-def _ready(sample: Sample) -> bool:
+def is_ready(sample: Sample) -> bool:
     return condition(sample.item, "Ready").get("status") == "True"
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", kinds.CHILDREN)
+async def test_an_older_create_pending_annotation_causes_no_second_create(kind: str) -> None:
+    """The manifest was saved before the request was sent. The lists do not show the resource yet."""
+    async with running_system() as system:
+        item = await kinds.create_prerequisites(system, kind)
+        await asyncio.sleep(60)  # what the object needs is visible by now
+        await fail_creates(system, kind, {"drop": "after"}, times=1)
+        await system.set_quirks(listLag=50)
+        await system.apply(item)
+        await system.until(lambda: kinds.was_create_sent(system, kind), within=60)
+        await until_ready_reason(system, kind, "CreateOutcomeUnknown", within=60)
+        uid = (await live_subject(system, kind))["metadata"]["uid"]
+        await annotate_subject(system, kind, create_pending=f"none {uid}")
+        await system.until(system.all_active, within=200)
+        assert len(await kinds.resources_ever_created(system, kind)) == 1

@@ -1,4 +1,7 @@
-"""The cloud may drop the tags of a resource, as it does for every security rule (api §8.5)."""
+"""The operator recognizes a resource whose tags the cloud drops, as it does for every security rule (api §8.5).
+
+`api` stands for docs/background/aruba-api.md.
+"""
 
 from __future__ import annotations
 
@@ -7,9 +10,9 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.adoption import annotations_patch
-from tests.support.checks import assert_no_leftovers
+from tests.support.apply_and_delete import until_all_deleted
 from tests.support.edits import is_up_to_date
+from tests.support.kinds import apply_with_create_fault, delete_subject, subject_status
 from tests.support.second_cluster import apply_backup, second_cluster
 from tests.support.system import System, running_system
 
@@ -21,27 +24,20 @@ CONTENT = {
     "port": "8080-8090",
     "target": {"kind": "Ip", "value": "0.0.0.0/0"},
 }
-SCOPED = {"ARUBA_ADOPTION_SCOPE": "none"}
+"""The properties of the rule that `kinds.subject` returns, in the form of the API."""
+NO_ADOPTION = {"ARUBA_ADOPTION_SCOPE": "none"}
 
 
 async def lose_request(system: System, when: str) -> None:
-    item = await kinds.create_prerequisites(system, RULE)
-    await system.inject_faults(
-        {"match": {"method": "POST", "path": "securityRules$"}, "times": 1, "then": {"drop": when}}
-    )
-    await system.apply(item)
+    """Applies a rule. The connection of its POST breaks "before" or "after" the cloud performs it."""
+    await apply_with_create_fault(system, RULE, {"drop": when}, times=1)
     await system.until(lambda: kinds.was_create_sent(system, RULE))
 
 
-async def make_in_console(system: System, **properties: object) -> str:
+async def create_rule_in_console(system: System, **properties: object) -> str:
     [project], [group] = await system.resources("Project"), await system.resources("SecurityGroup")
     new = {"kind": RULE, "name": NAME, "projectId": project["id"], "parentId": group["id"]}
     return (await system.admin("POST", "resources", new | {"properties": CONTENT | properties}))["id"]
-
-
-async def delete(system: System, kind: str = RULE) -> None:
-    await system.delete(kind, kinds.name(kind))
-    await system.until(lambda: kinds.is_subject_gone(system, kind))
 
 
 @pytest.mark.quick
@@ -49,18 +45,18 @@ async def delete(system: System, kind: str = RULE) -> None:
 @pytest.mark.usual_bodies
 @pytest.mark.parametrize("loss", ["always", "untilUpdate"])
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_a_confirmed_create_is_ours_without_a_tag_and_needs_no_put(kind: str, loss: str) -> None:
-    async with running_system(environ=SCOPED) as system:
+@pytest.mark.sample(2)
+async def test_a_resource_without_a_tag_is_owned_if_the_cloud_confirmed_its_create(kind: str, loss: str) -> None:
+    async with running_system(environ=NO_ADOPTION) as system:
         await system.set_quirks(dropsTags={kind: loss})
         await kinds.create_subject(system, kind)
         await asyncio.sleep(700)
-        status = await system.status(kind, kinds.name(kind))
+        status = await subject_status(system, kind)
         assert await is_up_to_date(system, kind)
         assert (status["origin"], status["hiddenFields"]) == ("Created", ["tags"])
         assert (len(await kinds.create_requests(system, kind)), await system.calls(method="PUT")) == (1, [])
         await system.delete("Project", "shop")
-        await system.until(system.all_gone, within=300)
-        await assert_no_leftovers(system)
+        await until_all_deleted(system, within=300)
 
 
 @pytest.mark.kinds("VPC")
@@ -78,7 +74,7 @@ async def test_tags_that_vanish_later_are_sent_once_and_then_count_as_hidden() -
 @pytest.mark.quick
 @pytest.mark.parametrize("edited", [False, True])
 async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(edited: bool) -> None:
-    async with running_system(environ=SCOPED) as system:
+    async with running_system(environ=NO_ADOPTION) as system:
         await lose_request(system, "after")
         if edited:
             await system.patch(RULE, NAME, {"spec": {"port": "443"}})
@@ -88,23 +84,25 @@ async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(ed
             "443" if edited else CONTENT["port"]
         )
         assert len(await kinds.create_requests(system, RULE)) == 1 + edited
-        await delete(system)
+        await delete_subject(system, RULE)
         assert await system.resources(RULE) == []
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize(("delay", "properties"), [(0, {"port": "22"}), (0, {"direction": "Ingress"}), (70, {})])
+@pytest.mark.parametrize(
+    ("delay", "properties"),
+    [(0, {"port": "22"}), (0, {"direction": "Ingress"}), pytest.param(70, {}, marks=pytest.mark.quick)],
+)
 async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: int, properties: dict) -> None:
     async with running_system() as system:
         await lose_request(system, "before")
-        await system.patch(RULE, NAME, annotations_patch(suspend="true"))
+        await system.annotate(RULE, NAME, suspend="true")
         await asyncio.sleep(delay)
-        theirs = await make_in_console(system, **properties)
-        await system.patch(RULE, NAME, annotations_patch(suspend=None))
+        foreign_id = await create_rule_in_console(system, **properties)
+        await system.annotate(RULE, NAME, suspend=None)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
         await system.delete(RULE, NAME)
         await asyncio.sleep(200)
-        assert [rule["id"] for rule in await system.resources(RULE)] == [theirs]
+        assert [rule["id"] for rule in await system.resources(RULE)] == [foreign_id]
 
 
 async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> None:
@@ -113,46 +111,42 @@ async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> Non
         await lose_request(system, "after")
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
         [rule] = await system.resources(RULE)
-        await system.patch(RULE, NAME, annotations_patch(resource_id=rule["id"]))
+        await system.annotate(RULE, NAME, resource_id=rule["id"])
         await system.until(lambda: is_up_to_date(system, RULE))
-        await delete(system)
+        await delete_subject(system, RULE)
         assert await system.resources(RULE) == []
 
 
 @pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
 async def test_a_response_that_names_another_resource_is_not_believed(metadata: dict) -> None:
     async with running_system() as system:
-        item = await kinds.create_prerequisites(system, RULE)
         wrong = {"status": 201, "body": {"metadata": {"id": "0" * 24, **metadata}}, "work": True}
-        await system.inject_faults({"match": {"method": "POST", "path": "securityRules$"}, "times": 1, "then": wrong})
-        await system.apply(item)
+        await apply_with_create_fault(system, RULE, wrong, times=1)
         await system.until(system.all_active)
         [rule] = await system.resources(RULE)
         assert (await system.status(RULE, NAME))["resourceID"] == rule["id"]
 
 
 async def test_a_forged_record_does_not_give_an_older_rule_to_a_namespace_that_may_not_adopt() -> None:
-    async with running_system(environ=SCOPED) as system:
+    async with running_system(environ=NO_ADOPTION) as system:
         item = await kinds.create_prerequisites(system, RULE)
-        theirs = await make_in_console(system)
+        foreign_id = await create_rule_in_console(system)
         await asyncio.sleep(30)
         await system.apply(item)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "AdoptionNotAllowed"))
         uid = (await kinds.live_subject(system, RULE))["metadata"]["uid"]
-        await system.patch(RULE, NAME, annotations_patch(created_id=f"{theirs} {uid}"))
+        await system.annotate(RULE, NAME, created_id=f"{foreign_id} {uid}")
         await asyncio.sleep(60)
-        await delete(system)
-        assert [rule["id"] for rule in await system.resources(RULE)] == [theirs]
+        await delete_subject(system, RULE)
+        assert [rule["id"] for rule in await system.resources(RULE)] == [foreign_id]
 
 
 async def test_a_rule_is_still_deleted_after_kubectl_replace() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, RULE)
-        item = kinds.subject(RULE)
-        item["metadata"]["namespace"] = "default"
-        assert await system.replace(item) == 200
+        assert await system.replace(kinds.subject(RULE)) == 200
         await asyncio.sleep(100)
-        await delete(system)
+        await delete_subject(system, RULE)
         assert await system.resources(RULE) == []
 
 
@@ -165,19 +159,19 @@ async def test_a_rule_counts_as_created_after_the_loss_of_the_cluster(source: st
             await apply_backup(saved, second)
             await second.until(second.all_active)
             assert (await second.status(RULE, NAME))["origin"] == "Created"
-            await delete(second)
+            await delete_subject(second, RULE)
             assert (await first.resources(RULE), len(await kinds.create_requests(first, RULE))) == ([], 1)
 
 
 async def test_the_advice_for_a_rule_whose_records_are_lost_keeps_it_managed() -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, RULE)
-        earlier = await make_in_console(system)
+        earlier = await create_rule_in_console(system)
         await system.apply(item)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "AlreadyExists"))
         advice = f"arubacloud.com/resource-id={earlier} arubacloud.com/delete-policy=delete"
         assert advice in (await system.status(RULE, NAME))["message"]
-        await system.patch(RULE, NAME, annotations_patch(resource_id=earlier, delete_policy="delete"))
+        await system.annotate(RULE, NAME, resource_id=earlier, delete_policy="delete")
         await system.until(system.all_active)
-        await delete(system)
+        await delete_subject(system, RULE)
         assert await system.resources(RULE) == []

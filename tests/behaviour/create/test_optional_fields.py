@@ -1,4 +1,4 @@
-"""What the cloud allows, a manifest can say, and `import` finds it again. Refusals name the field (api §8)."""
+"""A manifest can use the optional fields of the API, and `import` finds them again. Refusals name the field."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.support.apply_and_delete import all_settled
 from tests.support.checks import assert_no_rejected_writes, condition, is_settled
 from tests.support.edits import edit, is_up_to_date, try_patch
 from tests.support.importing import check_adoption, run_import
-from tests.support.kinds import live_subject
+from tests.support.kinds import live_subject, until_message
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, DIRECT_CLOUD, System, running_system
 from tests.support.types import Object
@@ -24,26 +24,18 @@ DHCP = {
 }
 
 
-def changed(item: Object, **spec: Any) -> Object:
+def with_spec(item: Object, **spec: Any) -> Object:
     """Returns the manifest with these values; None removes a field."""
     return item | {"spec": {name: value for name, value in (item["spec"] | spec).items() if value is not None}}
 
 
-def stored(system: System, kind: str) -> Object:
+def properties_in_cloud(system: System, kind: str) -> Object:
     return next(item.properties for item in system.simulator.world.store if item.kind.name == kind)
 
 
-async def created(system: System, kind: str, **spec: Any) -> Object:
-    await system.apply(changed(await kinds.create_prerequisites(system, kind), **spec))
+async def create_with_spec(system: System, kind: str, **spec: Any) -> Object:
+    await system.apply(with_spec(await kinds.create_prerequisites(system, kind), **spec))
     await system.until(lambda: all_settled(system))
-    return await live_subject(system, kind)
-
-
-async def told(system: System, kind: str, text: str) -> Object:
-    async def says() -> bool:
-        return text in (await system.status(kind, kinds.name(kind))).get("message", "")
-
-    await system.until(says)
     return await live_subject(system, kind)
 
 
@@ -57,15 +49,15 @@ async def told(system: System, kind: str, text: str) -> Object:
 )
 async def test_type_and_dhcp_follow_from_the_range(spec: Object, expected: tuple[str, str]) -> None:
     async with running_system() as system:
-        status = (await created(system, "Subnet", dhcp=None, **spec))["status"]
-        assert (stored(system, "Subnet")["type"], status["cidr"]) == expected
-        assert (stored(system, "Subnet")["dhcp"]["enabled"], status.get("message")) == (True, None)
+        status = (await create_with_spec(system, "Subnet", dhcp=None, **spec))["status"]
+        assert (properties_in_cloud(system, "Subnet")["type"], status["cidr"]) == expected
+        assert (properties_in_cloud(system, "Subnet")["dhcp"]["enabled"], status.get("message")) == (True, None)
 
 
 @pytest.mark.quick
 async def test_a_basic_subnet_is_ready_with_a_warning_about_its_ignored_range() -> None:
     async with running_system() as system:
-        message = (await created(system, "Subnet", type="Basic"))["status"]["message"]
+        message = (await create_with_spec(system, "Subnet", type="Basic"))["status"]["message"]
         assert "spec.cidr is 192.168.1.0/24, the cloud has 192.168.0.0/24" in message
         await asyncio.sleep(5)
         assert await system.event_messages(event_type="Warning") == [message]
@@ -74,13 +66,13 @@ async def test_a_basic_subnet_is_ready_with_a_warning_about_its_ignored_range() 
         assert "message" not in await system.status("Subnet", "shop")
 
 
-async def test_dhcp_settings_are_sent_kept_by_a_put_and_fixed() -> None:
+async def test_dhcp_settings_are_sent_and_kept_by_a_put_and_cannot_be_edited() -> None:
     async with running_system() as system:
-        await created(system, "Subnet", dhcp=DHCP)
+        await create_with_spec(system, "Subnet", dhcp=DHCP)
         await edit(system, "Subnet", "tags", ["other"])
         await system.until(lambda: is_up_to_date(system, "Subnet"))
         complete = {"enabled": True, **DHCP, "range": DHCP["range"] | {"last": "192.168.1.119"}}
-        assert stored(system, "Subnet")["dhcp"] == complete
+        assert properties_in_cloud(system, "Subnet")["dhcp"] == complete
         for change in ({"dns": ["192.168.1.9"]}, {"routes": []}, {"range": {"count": 9}}):
             assert (await try_patch(system, "Subnet", {"dhcp": change})).status_code == 422
 
@@ -96,29 +88,29 @@ async def test_dhcp_settings_are_sent_kept_by_a_put_and_fixed() -> None:
 )
 async def test_settings_that_do_not_fit_are_not_sent(spec: Object, text: str) -> None:
     async with running_system() as system:
-        await system.apply(changed(await kinds.create_prerequisites(system, "Subnet"), **spec))
-        await told(system, "Subnet", text)
+        await system.apply(with_spec(await kinds.create_prerequisites(system, "Subnet"), **spec))
+        await until_message(system, "Subnet", text)
         assert await kinds.create_requests(system, "Subnet") == []
 
 
 async def test_a_server_can_take_the_zone_of_its_boot_volume() -> None:
     async with running_system() as system:
         zones = {"BlockStorage": {"zone": "ITBG-2"}, "CloudServer": {"zone": ""}}
-        await system.apply(*(changed(item, **zones.get(item["kind"], {})) for item in stack_of("server")))
+        await system.apply(*(with_spec(item, **zones.get(item["kind"], {})) for item in stack_of("server")))
         await system.until(lambda: all_settled(system))
-        assert stored(system, "CloudServer")["dataCenter"] == "ITBG-2"
+        assert properties_in_cloud(system, "CloudServer")["dataCenter"] == "ITBG-2"
 
 
 async def test_an_existing_volume_without_a_zone_can_grow_although_its_spec_has_the_default() -> None:
     async with running_system() as system:
-        resource = (await created(system, "BlockStorage"))["status"]["resourceID"]
+        resource = (await create_with_spec(system, "BlockStorage"))["status"]["resourceID"]
         await system.admin("POST", f"resources/{resource}", {"properties": {"dataCenter": None}})
         await edit(system, "BlockStorage", "sizeGB", 50)
         await system.until(lambda: is_up_to_date(system, "BlockStorage"))
-        assert stored(system, "BlockStorage")["sizeGb"] == 50
+        assert properties_in_cloud(system, "BlockStorage")["sizeGb"] == 50
 
 
-async def test_import_finds_all_of_it_again() -> None:
+async def test_import_finds_the_values_of_optional_fields() -> None:
     unusual: dict[str, Object] = {
         "Subnet": {"dhcp": {"enabled": True, **DHCP}},
         "BlockStorage": {"zone": ""},
@@ -126,25 +118,25 @@ async def test_import_finds_all_of_it_again() -> None:
         "CloudServer": {"keyPairReference": None, "powerState": "Off"},
     }
     async with running_system() as lost:
-        await lost.apply(*(changed(item, **unusual.get(item["kind"], {})) for item in stack_of("server")))
+        await lost.apply(*(with_spec(item, **unusual.get(item["kind"], {})) for item in stack_of("server")))
         await lost.until(lambda: all_settled(lost))
         await assert_no_rejected_writes(lost)
-        assert stored(lost, "BlockStorage")["dataCenter"] is None
+        assert properties_in_cloud(lost, "BlockStorage")["dataCenter"] is None
     async with running_system(seed=1) as system:
         system.net.hosts |= {CLOUD: lost.simulator.app, DIRECT_CLOUD: lost.simulator.app}
-        made, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
+        result, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         specs = {item["kind"]: item["spec"] for item in items}
-        assert made.skipped == ()
+        assert result.skipped == ()
         assert {kind: {name: specs[kind].get(name) for name in spec} for kind, spec in unusual.items()} == unusual
         await check_adoption(system, items)
 
 
-async def test_a_flavor_that_the_account_may_not_use() -> None:
+async def test_a_flavor_that_the_account_may_not_use_stalls_the_server() -> None:
     async with running_system() as system:
         await system.set_quirks(trialAccount=True)
         await system.apply(*stack_of("server"))
-        server = await told(system, "CloudServer", "This account may not use spec.flavorName CSO4A8")
-        assert condition(server, "Stalled")["status"] == "True"
+        await until_message(system, "CloudServer", "This account may not use spec.flavorName CSO4A8")
+        assert condition(await live_subject(system, "CloudServer"), "Stalled")["status"] == "True"
 
 
 @pytest.mark.kinds("Backup")
@@ -152,8 +144,7 @@ async def test_an_incremental_backup_waits_for_a_full_one() -> None:
     async with running_system() as system:
         await system.set_quirks(incrementalNeedsFull=True)
         backup = await kinds.create_prerequisites(system, "Backup")
-        await system.apply(changed(backup, type="Incremental"))
-        await told(system, "Backup", "needs a complete Full backup of this volume")
-        await system.apply(changed(backup, type="Full") | {"metadata": {"name": "full"}})
-        await system.until(system.all_active, within=60)
+        await system.apply(with_spec(backup, type="Incremental"))
+        await until_message(system, "Backup", "needs a complete Full backup of this volume")
+        await system.apply_until_active(with_spec(backup, type="Full") | {"metadata": {"name": "full"}}, within=60)
         assert is_settled(await live_subject(system, "Backup"))

@@ -11,49 +11,54 @@ from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.history import History, recording
+from tests.support.kinds import live_subject, subject_message, subject_status
 from tests.support.manifests import TARGETS, name_of, references
+from tests.support.reports import parse_log
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-ELSEWHERE = "team-green"
-SLOWED = {
-    kind: {**paces, "create": AfterSeconds(7)} for kind, paces in FAST.durations.items() if kind in kinds.STATEFUL
+OTHER_NAMESPACE = "team-green"
+SLOW_CREATES = {
+    kind: {**durations, "create": AfterSeconds(7)}
+    for kind, durations in FAST.durations.items()
+    if kind in kinds.STATEFUL
 }
-SLOW = Timings({**FAST.durations, **SLOWED})
-RENAME = "arubacloud.com/resource-name"
+SLOW = Timings({**FAST.durations, **SLOW_CREATES})
+RESOURCE_NAME = "arubacloud.com/resource-name"
 
 
-def moved(item: Object) -> Object:
+def move_to_other_namespace(item: Object) -> Object:
     """Moves the object and all its references to the other Namespace."""
-    item["metadata"]["namespace"] = ELSEWHERE
-    return referring(item)
+    item["metadata"]["namespace"] = OTHER_NAMESPACE
+    return refer_to_other_namespace(item)
 
 
-def referring(item: Object) -> Object:
+def refer_to_other_namespace(item: Object) -> Object:
     for _, found in references(item):
-        found["namespace"] = ELSEWHERE
+        found["namespace"] = OTHER_NAMESPACE
     return item
 
 
-def targets(kind: str) -> list[Object]:
+def prerequisites_in_other_namespace(kind: str) -> list[Object]:
     """Returns what the subject needs, in the other Namespace but with the same names."""
-    items = [moved(item) for item in kinds.prerequisites(kind)]
+    items = [move_to_other_namespace(item) for item in kinds.prerequisites(kind)]
     for item in items:
         if item["kind"] == "Project":
-            item["metadata"]["annotations"] = {RENAME: "green-shop"}  # project names are unique in the cloud
+            item["metadata"]["annotations"] = {RESOURCE_NAME: "green-shop"}  # project names are unique in the cloud
     return items
 
 
-def direct(kind: str) -> list[str]:
+def reference_names(kind: str) -> list[str]:
     """Returns the subject's references in the form in which a message names them."""
     return [
-        f"{TARGETS[field]} {ELSEWHERE}/{found['name']}" for field, found in references(referring(kinds.subject(kind)))
+        f"{TARGETS[field]} {OTHER_NAMESPACE}/{found['name']}"
+        for field, found in references(refer_to_other_namespace(kinds.subject(kind)))
     ]
 
 
-async def ids(system: System, kind: str, namespace: str) -> set[str]:
+async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
     """Returns the IDs of the subject's references in this Namespace."""
     sent = (
         reference for reference in references(kinds.subject(kind)) if not kinds.KINDS[kind].by_name[reference[0]].within
@@ -73,31 +78,33 @@ async def test_an_object_of_the_same_name_in_the_own_namespace_is_not_used(kind:
     """
     async with running_system(timings=SLOW) as system:
         await kinds.create_prerequisites(system, kind)
-        await system.apply(referring(kinds.subject(kind)))
+        await system.apply(refer_to_other_namespace(kinds.subject(kind)))
         await asyncio.sleep(100)
-        status = await system.status(kind, kinds.name(kind))
+        status = await subject_status(system, kind)
         assert status["phase"] == "Pending"
-        assert [what for what in direct(kind) if f"{what} does not exist" not in status["message"]] == []
+        assert [name for name in reference_names(kind) if f"{name} does not exist" not in status["message"]] == []
         assert await kinds.create_requests(system, kind) == []
         async with recording(system) as history:
-            await system.apply(*targets(kind))
-            await system.until(system.all_active)
+            await system.apply_until_active(*prerequisites_in_other_namespace(kind))
         [post] = await kinds.create_requests(system, kind)
         sent = f"{post['path']} {post['requestBody']}"
-        there, here = await ids(system, kind, ELSEWHERE), await ids(system, kind, "default")
-        assert [item for item in there if item not in sent] == []
-        assert [item for item in here if item in sent] == []
-        waited = datetime.fromisoformat(post["time"]) - last_active(history, kind)
+        wanted_ids, local_ids = (
+            await referenced_ids(system, kind, OTHER_NAMESPACE),
+            await referenced_ids(system, kind, "default"),
+        )
+        assert [item for item in wanted_ids if item not in sent] == []
+        assert [item for item in local_ids if item in sent] == []
+        waited = datetime.fromisoformat(post["time"]) - time_of_last_active(history, kind)
         assert 0 <= waited.total_seconds() < 2
 
 
-def last_active(history: History, kind: str) -> datetime:
+def time_of_last_active(history: History, kind: str) -> datetime:
     """Returns the time at which the last of the subject's references became Active."""
     names = {(item["kind"], name_of(item)) for item in kinds.prerequisites(kind)}
     first: dict[tuple[str, str], datetime] = {}
     for frame in history.frames:
         key = (frame.kind, frame.name)
-        if frame.meta["namespace"] == ELSEWHERE and key in names and frame.phase == "Active":
+        if frame.meta["namespace"] == OTHER_NAMESPACE and key in names and frame.phase == "Active":
             first.setdefault(key, frame.at)
     assert first.keys() == names
     return max(first.values())
@@ -113,32 +120,32 @@ async def test_only_changes_in_the_referenced_namespace_trigger_a_reconcile(kind
     """
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
-        await system.apply(referring(kinds.subject(kind)))
+        await system.apply(refer_to_other_namespace(kinds.subject(kind)))
         await asyncio.sleep(40)
-        before = await system.status(kind, kinds.name(kind))
-        passes = await passes_of(system, kind)
+        before = await subject_status(system, kind)
+        passes = await count_passes(system, kind)
         await system.patch("Project", "shop", {"metadata": {"labels": {"touched": "yes"}}})
         await asyncio.sleep(1)
-        assert await passes_of(system, kind) == passes
+        assert await count_passes(system, kind) == passes
         await system.patch(
             kind, kinds.name(kind), {"metadata": {"annotations": {"example.com/project": "default/shop"}}}
         )
         await asyncio.sleep(1)
-        assert await system.status(kind, kinds.name(kind)) == before
+        assert await subject_status(system, kind) == before
         await system.set_quirks(neverSettle="VPC")
-        project = next(item for item in targets(kind) if item["kind"] == "Project")
+        project = next(item for item in prerequisites_in_other_namespace(kind) if item["kind"] == "Project")
         project["spec"]["tags"] = ["not fit"]
         await system.apply(project)
         await asyncio.sleep(1)
-        message = (await system.status(kind, kinds.name(kind)))["message"]
-        assert f"Project {ELSEWHERE}/shop has failed" in message
-        await system.patch("Project", "shop", {"spec": {"tags": []}}, ELSEWHERE)
+        message = await subject_message(system, kind)
+        assert f"Project {OTHER_NAMESPACE}/shop has failed" in message
+        await system.patch("Project", "shop", {"spec": {"tags": []}}, OTHER_NAMESPACE)
         await asyncio.sleep(2)
-        message = (await system.status(kind, kinds.name(kind))).get("message", "")
-        assert f"Project {ELSEWHERE}/shop" not in message
+        message = (await subject_status(system, kind)).get("message", "")
+        assert f"Project {OTHER_NAMESPACE}/shop" not in message
 
 
-async def passes_of(system: System, kind: str) -> int:
+async def count_passes(system: System, kind: str) -> int:
     """Returns how often the subject was reconciled, according to the log."""
-    uid = (await system.get(kind, kinds.name(kind)) or {})["metadata"]["uid"]
-    return sum('"message": "pass"' in line and uid in line for line in system.log.getvalue().splitlines())
+    uid = (await live_subject(system, kind))["metadata"]["uid"]
+    return sum(record["message"] == "pass" and uid in str(record) for record in parse_log(system.log))

@@ -1,7 +1,8 @@
-"""The API refuses a create request that it carried out, or its reply names another resource (protocol §5).
+"""The API refuses a create request that it carried out, or its response names another resource (protocol §5).
 
-No refusal proves that nothing was created. The operator looks before it sends another request, and before it lets a
-deleted object go.
+A refusal does not prove that nothing was created. The operator searches for the resource before it sends another
+request, and before it releases a deleted object. In a fault rule, `"work": True` means that the cloud performs the
+request although it responds with an error. `protocol` stands for docs/background/create-protocol.md.
 """
 
 from __future__ import annotations
@@ -12,9 +13,15 @@ import pytest
 
 from tests.support import kinds
 from tests.support.console import last_call_number
-from tests.support.go_operator import match_create
-from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
-from tests.support.system import System, running_system
+from tests.support.kinds import (
+    apply_with_create_fault,
+    delete_subject,
+    fail_creates,
+    subject_message,
+    subject_status,
+)
+from tests.support.system import running_system
+from tests.support.tenants import annotate_subject, until_ready_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -38,132 +45,120 @@ REFUSALS = {
 }
 
 
-async def refuse_but_create(system: System, kind: str, refusal: str) -> None:
-    await system.inject_faults({"match": match_create(kind), "times": 1, "then": {**REFUSALS[refusal], "work": True}})
-
-
 CASES = [(kind, "409") for kind in kinds.ALL] + [("ElasticIP", refusal) for refusal in REFUSALS if refusal != "409"]
+"""One refusal for every kind, and every refusal for one kind."""
 
 
 @pytest.mark.quick
+@pytest.mark.parametrize("is_deleted_at_once", [False, True])
 @pytest.mark.parametrize(("kind", "refusal"), CASES)
-async def test_a_refused_create_request_had_an_effect(kind: str, refusal: str) -> None:
-    """The object gets this resource, and it goes with the object."""
+@pytest.mark.sample(6)
+async def test_the_resource_of_a_refused_create_is_deleted_with_its_object(
+    kind: str, refusal: str, is_deleted_at_once: bool
+) -> None:
     async with running_system() as system:
-        item = await kinds.create_prerequisites(system, kind)
-        await refuse_but_create(system, kind, refusal)
-        await system.apply(item)
-        await system.until(system.all_active, within=150)
-        assert len(await kinds.resources_ever_created(system, kind)) == 1
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=60)
-        [made] = await kinds.resources_ever_created(system, kind)
-        assert made["deletedAt"]
-
-
-@pytest.mark.quick
-@pytest.mark.parametrize(("kind", "refusal"), CASES)
-async def test_the_object_is_deleted_right_after_the_refusal(kind: str, refusal: str) -> None:
-    async with running_system() as system:
-        item = await kinds.create_prerequisites(system, kind)
-        await refuse_but_create(system, kind, refusal)
-        await system.apply(item)
+        await apply_with_create_fault(system, kind, REFUSALS[refusal] | {"work": True}, times=1)
         await system.until(lambda: kinds.was_create_sent(system, kind), within=20, every=0.05)
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=150)
-        [made] = await kinds.resources_ever_created(system, kind)
-        assert made["deletedAt"]
+        if not is_deleted_at_once:
+            await system.until(system.all_active, within=150)
+        await delete_subject(system, kind, within=150 if is_deleted_at_once else 60)
+        [resource] = await kinds.resources_ever_created(system, kind)
+        assert resource["deletedAt"]
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("refusal", ["401", "422", "422 from a gateway"])
-@pytest.mark.parametrize("then", ["wait", "edit", "reconcile", "replace", "delete"])
-async def test_lists_show_the_resource_of_a_refused_request_late(then: str, refusal: str) -> None:
+@pytest.mark.parametrize("refusal", ["401", pytest.param("422", marks=pytest.mark.quick), "422 from a gateway"])
+@pytest.mark.sample(3)
+@pytest.mark.parametrize("action", ["wait", "edit", "reconcile", "replace", "delete"])
+async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_request_late(
+    action: str, refusal: str
+) -> None:
     """A refusal that names no faulty field counts only with a listing that began some time after it (protocol §5)."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(20)  # what the object needs is visible by now
         await system.set_quirks(readLag=12, listLag=12)
-        await refuse_but_create(system, "ElasticIP", refusal)
+        await fail_creates(system, "ElasticIP", REFUSALS[refusal] | {"work": True}, times=1)
         await system.apply(item)
         await system.until(lambda: kinds.resources_ever_created(system, "ElasticIP"), within=20, every=0.05)
-        if then == "edit":
+        if action == "edit":
             await system.patch("ElasticIP", kinds.name("ElasticIP"), {"spec": {"tags": ["edited"]}})
-        if then == "reconcile":
-            asked = {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}}
-            await system.patch("ElasticIP", kinds.name("ElasticIP"), asked)
-        if then == "replace":  # removes the mark of the attempt
+        if action == "reconcile":
+            await annotate_subject(system, "ElasticIP", reconcile_at="now")
+        if action == "replace":  # removes the annotation that records the attempt
             await system.replace(item)
-        if then == "delete":
-            await system.delete("ElasticIP", kinds.name("ElasticIP"))
-            await system.until(lambda: is_subject_gone(system, "ElasticIP"), within=60)
+        if action == "delete":
+            await delete_subject(system, "ElasticIP", within=60)
         else:
             await system.until(system.all_active, within=60)
-        [made] = await kinds.resources_ever_created(system, "ElasticIP")
-        assert bool(made.get("deletedAt")) == (then == "delete")
+        [resource] = await kinds.resources_ever_created(system, "ElasticIP")
+        assert bool(resource.get("deletedAt")) == (action == "delete")
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-async def test_the_reply_names_a_resource_of_somebody_else(kind: str) -> None:
+async def test_a_resource_of_somebody_else_in_the_response_is_not_taken(kind: str) -> None:
     """The object does not take it: only the owner tag in a reply proves which resource the request created."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        theirs = {"metadata": {"id": "f" * 24, "name": "made-by-hand", "tags": []}, "status": {"state": "Active"}}
-        await system.inject_faults(
-            {"match": match_create(kind), "times": 1, "then": {"status": 200, "body": theirs, "work": True}}
-        )
+        foreign = {"metadata": {"id": "f" * 24, "name": "made-by-hand", "tags": []}, "status": {"state": "Active"}}
+        await fail_creates(system, kind, {"status": 200, "body": foreign, "work": True}, times=1)
         since = await last_call_number(system)
-        await system.apply(item)
-        await system.until(system.all_active, within=150)
-        [made] = await kinds.resources_ever_created(system, kind)
-        assert (await live_subject(system, kind))["status"]["resourceID"] == made["id"]
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=60)
+        await system.apply_until_active(item, within=150)
+        [resource] = await kinds.resources_ever_created(system, kind)
+        assert (await subject_status(system, kind))["resourceID"] == resource["id"]
+        await delete_subject(system, kind, within=60)
         assert not [row for row in await system.calls(since) if "f" * 24 in row["path"]]
 
 
 @pytest.mark.quick
+@pytest.mark.parametrize("is_deleted", [False, True])
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_the_cloud_shows_a_new_resource_after_more_than_a_minute(kind: str) -> None:
-    """The cloud gave the ID, so the operator waits for this resource and creates no other one."""
-    async with running_system() as system:
-        item = await kinds.create_prerequisites(system, kind)
-        await asyncio.sleep(100)  # what the object needs is visible by now
-        await system.set_quirks(readLag=80, listLag=80)
-        await system.apply(item)
-        await system.until(system.all_active, within=200, every=1)
-        assert len(await kinds.resources_ever_created(system, kind)) == 1
-
-
-@pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.CHILDREN)
-async def test_an_object_is_deleted_before_the_cloud_shows_its_resource(kind: str) -> None:
+@pytest.mark.field_case(32)
+@pytest.mark.sample(2)
+async def test_the_operator_waits_for_a_new_resource_that_is_invisible_for_80_seconds(
+    kind: str, is_deleted: bool
+) -> None:
+    """The cloud gave the ID, so the operator creates no other resource, and deletes this one with its object."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(100)  # what the object needs is visible by now
         await system.set_quirks(readLag=80, listLag=80)
         await system.apply(item)
         await system.until(lambda: kinds.was_create_sent(system, kind), within=20)
-        await system.delete(kind, kinds.name(kind))
-        await system.until(lambda: is_subject_gone(system, kind), within=200, every=1)
-        [made] = await kinds.resources_ever_created(system, kind)
-        assert made["deletedAt"]
+        await (delete_subject(system, kind, within=200) if is_deleted else system.until(system.all_active, within=200))
+        [resource] = await kinds.resources_ever_created(system, kind)
+        assert (bool(resource["deletedAt"]), len(await kinds.create_requests(system, kind))) == (is_deleted, 1)
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.without_grants
-async def test_the_answer_and_the_tags_are_lost(kind: str) -> None:
+@pytest.mark.sample(1)
+async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kind: str) -> None:
     """The untagged resource may be the object's, so the operator asks and sends no second request."""
     async with running_system() as system:
-        item = await kinds.create_prerequisites(system, kind)
-        await system.inject_faults({"match": match_create(kind), "times": 1, "then": {"drop": "after"}})
-        await system.apply(item)
+        await apply_with_create_fault(system, kind, {"drop": "after"}, times=1)
         await system.until(lambda: kinds.resources_ever_created(system, kind), within=20, every=0.1)
-        [made] = await kinds.resources_ever_created(system, kind)
-        await system.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
-        await system.until(lambda: has_ready_reason(system, kind, "Ambiguous"), within=150)
-        assert f"arubacloud.com/resource-id={made['id']}" in (await live_subject(system, kind))["status"]["message"]
-        annotations = {"arubacloud.com/resource-id": made["id"]}
-        await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": annotations}})
+        [resource] = await kinds.resources_ever_created(system, kind)
+        await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": []}})
+        await until_ready_reason(system, kind, "Ambiguous", within=150)
+        assert f"arubacloud.com/resource-id={resource['id']}" in await subject_message(system, kind)
+        await annotate_subject(system, kind, resource_id=resource["id"])
         await system.until(system.all_active, within=60)
         assert len(await kinds.resources_ever_created(system, kind)) == 1
+
+
+async def test_the_result_of_a_refused_create_is_found_long_before_the_next_attempt() -> None:
+    """The twelfth attempt has an effect. The next attempt would follow it after 40 minutes."""
+    async with running_system() as system:
+        item = await kinds.create_prerequisites(system, "VPC")
+        match, refusal = {"method": "POST", "path": "vpcs$"}, {"status": 422, "body": {"title": "No", "status": 422}}
+        await system.inject_faults(
+            {"match": match, "times": 11, "then": refusal},
+            {"match": match, "times": 1, "then": {**refusal, "work": True}},
+        )
+        await system.set_quirks(listLag=40)
+        await system.apply(item)
+        await system.until(lambda: system.resources("VPC"), within=2600, every=5)
+        await asyncio.sleep(40)
+        assert (await system.status("VPC", kinds.name("VPC")))["phase"] == "Failed"
+        await system.until(system.all_active, within=620, every=5)
+        assert (len(await system.resources("VPC")), len(await kinds.create_requests(system, "VPC"))) == (1, 12)

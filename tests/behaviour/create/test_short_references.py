@@ -1,4 +1,4 @@
-"""References without a namespace, an omitted Project, and a group as the target of a rule."""
+"""A reference may omit its Namespace, a spec may omit its Project, and a rule may have a group as its target."""
 
 from __future__ import annotations
 
@@ -8,14 +8,17 @@ import pytest
 
 from hooks.aruba.manifests.samples import shorten_references
 from tests.support import kinds
-from tests.support.checks import assert_no_leftovers, assert_no_rejected_writes
+from tests.support.apply_and_delete import until_all_deleted
+from tests.support.checks import assert_no_rejected_writes
+from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import running_system
 from tests.support.tenants import OTHER, OWN, in_namespace, two_tenants, until_ready_reason
 from tests.support.types import Object
 
 
-def short(item: Object) -> Object:
+def in_short_form(item: Object) -> Object:
+    """Returns the manifest without the Namespaces, the Project and the tenant that the operator can derive."""
     spec = shorten_references(kinds.KINDS[item["kind"]], item["spec"])
     if item["kind"] != "Project":
         spec.pop("tenant", None)
@@ -23,26 +26,27 @@ def short(item: Object) -> Object:
 
 
 def rule(group: str, target: str) -> Object:
+    """Returns a rule in `group` whose target is another security group."""
     other = {"type": "SecurityGroup", "securityGroupReference": ref(target)}
     spec = kinds.subject("SecurityRule", securityGroupReference=ref(group), target=other)["spec"]
-    return short(cloud_object("SecurityRule", f"{target}-to-{group}", spec))
+    return in_short_form(cloud_object("SecurityRule", f"{target}-to-{group}", spec))
 
 
-async def test_a_short_stack_has_the_tenant_of_its_project_and_goes_with_it() -> None:
+async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_is_deleted_with_it() -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="same-tenant") as system:
         await system.annotate("Namespace", "team", tenants=OWN)
-        await system.apply(in_namespace(short(kinds.subject("CloudServer")), "team"))
+        await system.apply(in_namespace(in_short_form(kinds.subject("CloudServer")), "team"))
         await until_ready_reason(system, "CloudServer", "WaitingForReferences", "team")
-        await system.apply(*(in_namespace(short(item), "team") for item in kinds.prerequisites("CloudServer")))
-        await system.until(system.all_active)
+        await system.apply_until_active(
+            *(in_namespace(in_short_form(item), "team") for item in kinds.prerequisites("CloudServer"))
+        )
         (server,) = await system.list("CloudServer")
         assert "projectReference" not in server["spec"]
         assert server["status"]["projectReference"] == {"name": "shop", "namespace": "team"}
         await system.delete("KeyPair", kinds.name("KeyPair"), "team")
         await until_ready_reason(system, "KeyPair", "InUse", "team")
         await system.delete("Project", "shop", "team")
-        await system.until(system.all_gone, within=300)
-        await assert_no_leftovers(system)
+        await until_all_deleted(system, within=300)
         await assert_no_rejected_writes(system)
         assert [event["message"] for event in await system.events() if "validation" in event["message"]] == []
 
@@ -55,10 +59,9 @@ async def test_an_inherited_project_needs_the_same_permissions(tenant: str, gran
         await system.annotate("Namespace", "default", tenants=OWN, allow_references_from=granted)
         await system.annotate("Namespace", "net", tenants=OWN, allow_references_from="app")
         await system.annotate("Namespace", "app", tenants=tenant)
-        await system.apply(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
-        await system.until(system.all_active)
+        await system.apply_until_active(kinds.subject("Project"), in_namespace(kinds.subject("VPC"), "net"))
         subnet = kinds.subject("Subnet", vpcReference={"name": "shop", "namespace": "net"})
-        await system.apply(in_namespace(short(subnet), "app"))
+        await system.apply(in_namespace(in_short_form(subnet), "app"))
         assert "projectReference" not in (await until_ready_reason(system, "Subnet", reason, "app"))["status"]
         assert await kinds.create_requests(system, "Subnet") == []
         await system.annotate("Namespace", "app", tenants=OWN)
@@ -68,43 +71,39 @@ async def test_an_inherited_project_needs_the_same_permissions(tenant: str, gran
 
 async def test_a_server_keeps_its_project_if_another_vpc_takes_the_name() -> None:
     async with running_system() as system:
-        await system.apply(
-            short(await kinds.create_prerequisites(system, "CloudServer")), cloud_object("Project", "other", {})
+        await system.apply_until_active(
+            in_short_form(await kinds.create_prerequisites(system, "CloudServer")), cloud_object("Project", "other", {})
         )
-        await system.until(system.all_active)
-        await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/delete-policy": "orphan"}}})
-        await system.delete("VPC", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "VPC"))
+        await system.annotate("VPC", "shop", delete_policy="orphan")
+        await delete_subject(system, "VPC")
         await system.apply(cloud_object("VPC", "shop", {"projectReference": {"name": "other"}}))
         server = await until_ready_reason(system, "CloudServer", "IntentionValidationFailed")
         assert "spec.projectReference is 'default/shop', but VPC" in server["status"]["message"]
         # The orphaned VPC would stop the deletion before it begins.
-        await system.patch("Project", "shop", {"metadata": {"annotations": {"arubacloud.com/allow-delete": "shop"}}})
+        await system.annotate("Project", "shop", allow_delete="shop")
         await system.delete("Project", "shop")
         await system.until(lambda: kinds.is_subject_gone(system, "CloudServer"))
 
 
-async def test_the_owner_label_does_not_make_a_stranger_a_child() -> None:
+async def test_the_owner_label_does_not_make_an_unrelated_object_a_child() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
         await kinds.create_subject(system, "Project")
-        stranger = in_namespace(short(kinds.subject("CloudServer")), "team")
+        unrelated = in_namespace(in_short_form(kinds.subject("CloudServer")), "team")
         uid = (await kinds.live_subject(system, "Project"))["metadata"]["uid"]
-        stranger["metadata"]["labels"] = {"arubacloud.com/owner-project": uid}
-        await system.apply(stranger)
-        await system.delete("Project", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "Project"))
+        unrelated["metadata"]["labels"] = {"arubacloud.com/owner-project": uid}
+        await system.apply(unrelated)
+        await delete_subject(system, "Project")
         assert ["deletionTimestamp" in item["metadata"] for item in await system.objects()] == [False]
 
 
-async def test_a_rule_waits_for_its_target_group_and_holds_its_deletion() -> None:
+async def test_a_rule_waits_for_its_target_group_and_blocks_its_deletion() -> None:
     async with running_system() as system:
         await system.apply(
             *kinds.prerequisites("SecurityRule"), rule("shop", "data"), rule("data", "shop"), rule("shop", "shop")
         )
         await asyncio.sleep(20)
         assert "correct spec.target.securityG" in (await system.status("SecurityRule", "data-to-shop"))["message"]
-        await system.apply(cloud_object("SecurityGroup", "data", {"vpcReference": {"name": "shop"}}))
-        await system.until(system.all_active)
+        await system.apply_until_active(cloud_object("SecurityGroup", "data", {"vpcReference": {"name": "shop"}}))
         group = (await system.status("SecurityGroup", "data"))["resourceID"]
         sent = {call["requestBody"]["metadata"]["name"]: call["requestBody"] for call in await system.writes()}
         assert sent["data-to-shop"]["properties"]["target"]["value"].endswith(f"/securityGroups/{group}")
@@ -113,6 +112,5 @@ async def test_a_rule_waits_for_its_target_group_and_holds_its_deletion() -> Non
         assert "SecurityRule default/data-to-shop" in (await system.status("SecurityGroup", "data"))["message"]
         assert await kinds.deleted_paths(system, "SecurityGroup") == []
         await system.delete("Project", "shop")
-        await system.until(system.all_gone, within=300)
-        await assert_no_leftovers(system)
+        await until_all_deleted(system, within=300)
         await assert_no_rejected_writes(system)

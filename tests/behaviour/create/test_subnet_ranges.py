@@ -1,4 +1,4 @@
-"""Impossible or overlapping address ranges of subnets."""
+"""The operator reports impossible or overlapping address ranges of subnets."""
 
 from __future__ import annotations
 
@@ -6,11 +6,14 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.create.test_invalid_values import of_collection, told
+from tests.behaviour.create.test_invalid_values import calls_to_collection, rejection_message
 from tests.support import kinds
 from tests.support.checks import condition
-from tests.support.system import System, running_system
+from tests.support.shop import renamed
+from tests.support.system import running_system
 from tests.support.types import Object
+
+pytestmark = [pytest.mark.field_case(27), pytest.mark.kinds("Subnet")]
 
 IMPOSSIBLE = {
     "not-an-address": ("999.168.1.0/24", "is not an IPv4 range"),
@@ -19,42 +22,35 @@ IMPOSSIBLE = {
     "half-public": ("172.0.0.0/8", "is not inside 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"),
     "longer-than-all": ("10.0.0.0/33", "is not an IPv4 range"),
 }
+"""For each name of a subnet: its range, and a part of the message about it."""
 
 
 def subnet(name: str, cidr: str) -> Object:
-    item = kinds.subject("Subnet", cidr=cidr)
-    item["metadata"]["name"] = name
-    return item
+    return renamed(kinds.subject("Subnet", cidr=cidr), name)
 
 
-@pytest.mark.field_case(27)
 async def test_an_impossible_range_is_rejected_before_any_call() -> None:
     """The message says what is wrong. The schema already rejects a value that is not an IPv4 range."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "Subnet")
         for cidr in ("fd00::/64", "10.0.0.0", "10.0.0.0/24,10.1.0.0/24"):
-            answer = await system.kube.post(system.path(subnet("sixth", cidr)), json=subnet("sixth", cidr))
-            assert (answer.status_code, "spec.cidr" in answer.json()["message"]) == (422, True)
+            response = await system.kube.post(system.path(subnet("sixth", cidr)), json=subnet("sixth", cidr))
+            assert (response.status_code, "spec.cidr" in response.json()["message"]) == (422, True)
         await system.apply(*(subnet(name, cidr) for name, (cidr, _) in IMPOSSIBLE.items()))
         await asyncio.sleep(40)
-        assert await of_collection(system, "Subnet") == []
-        for name, (cidr, words) in IMPOSSIBLE.items():
-            message = await told(system, "Subnet", name)
+        assert await calls_to_collection(system, "Subnet") == []
+        for name, (cidr, text) in IMPOSSIBLE.items():
+            message = await rejection_message(system, "Subnet", name)
             assert message.startswith(f"validation failed: [CidrMustBeValid] spec.cidr {cidr} ")
-            assert words in message
+            assert text in message
         for number, name in enumerate(IMPOSSIBLE):
             await system.patch("Subnet", name, {"spec": {"cidr": f"10.0.{number}.0/24"}})
         await system.until(system.all_active, within=30)
         assert len(await system.calls(method="POST", path="/subnets")) == len(IMPOSSIBLE)
 
 
-async def subnet_phase(system: System, name: str, phase: str) -> bool:
-    return (await system.status("Subnet", name)).get("phase") == phase
-
-
 @pytest.mark.parametrize("by_hand", [False, True], ids=["of an object", "made by hand"])
-@pytest.mark.field_case(27)
-async def test_a_range_overlaps_another_subnet(by_hand: bool) -> None:
+async def test_a_range_that_overlaps_another_subnet_is_not_sent(by_hand: bool) -> None:
     """Nothing is sent, since the cloud's message would not name the other subnet.
 
     The operator's message names it. The subnet is created automatically when the other one is gone.
@@ -67,24 +63,22 @@ async def test_a_range_overlaps_another_subnet(by_hand: bool) -> None:
             body = {"kind": "Subnet", "projectId": project, "name": "first-here", "properties": network}
             other = (await system.admin("POST", "resources", body))["id"]
         else:
-            await system.apply(subnet("first-here", "10.7.0.0/16"))
-            await system.until(system.all_active)
+            await system.apply_until_active(subnet("first-here", "10.7.0.0/16"))
             other = (await system.status("Subnet", "first-here"))["resourceID"]
         posts = len(await system.calls(method="POST", path="/subnets"))
         await system.apply(subnet("second-here", "10.7.9.0/24"))
-        await system.until(lambda: subnet_phase(system, "second-here", "Failed"), within=10)
+        await system.until_reason("Subnet", "second-here", "IntentionValidationFailed", within=10)
         await asyncio.sleep(60)
-        message = await told(system, "Subnet", "second-here")
+        message = await rejection_message(system, "Subnet", "second-here")
         assert message.startswith("validation failed: [CidrMustNotOverlap] spec.cidr 10.7.9.0/24 overlaps 10.7.0.0/16 ")
         assert f"of subnet 'first-here' ({other}) in the same VPC" in message
         assert len(await system.calls(method="POST", path="/subnets")) == posts
         await (system.admin("DELETE", f"resources/{other}") if by_hand else system.delete("Subnet", "first-here"))
-        await system.until(lambda: subnet_phase(system, "second-here", "Active"), within=120)
+        await system.until(system.all_active, within=120)
         assert len(await system.calls(method="POST", path="/subnets")) == posts + 1
 
 
-@pytest.mark.field_case(27)
-async def test_two_overlapping_subnets_are_created_at_the_same_time() -> None:
+async def test_one_of_two_overlapping_subnets_that_are_created_at_the_same_time_fails() -> None:
     """The cloud accepts one. The other shows the cloud's message, until its retry finds the overlap before any POST."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "Subnet")
@@ -93,13 +87,13 @@ async def test_two_overlapping_subnets_are_created_at_the_same_time() -> None:
         phases = {name: (await system.status("Subnet", name))["phase"] for name in ("one-half", "the-whole")}
         assert sorted(phases.values()) == ["Active", "Failed"]
         [loser] = [name for name, phase in phases.items() if phase == "Failed"]
-        shown = await system.get("Subnet", loser) or {}
-        assert condition(shown, "Failed")["reason"] == "ValidationFailed"
-        assert "Network.Address: subnet.cidr overlaps with an existing subnet" in shown["status"]["message"]
+        live = await system.get("Subnet", loser) or {}
+        assert condition(live, "Failed")["reason"] == "ValidationFailed"
+        assert "Network.Address: subnet.cidr overlaps with an existing subnet" in live["status"]["message"]
         await asyncio.sleep(80)
-        shown = await system.get("Subnet", loser) or {}
-        assert condition(shown, "Failed")["reason"] == "IntentionValidationFailed"
-        assert "[CidrMustNotOverlap]" in shown["status"]["message"]
+        live = await system.get("Subnet", loser) or {}
+        assert condition(live, "Failed")["reason"] == "IntentionValidationFailed"
+        assert "[CidrMustNotOverlap]" in live["status"]["message"]
         assert len(await system.calls(method="POST", path="/subnets")) == 2
         await system.patch("Subnet", loser, {"spec": {"cidr": "10.8.0.0/24"}})
         await system.until(system.all_active, within=20)

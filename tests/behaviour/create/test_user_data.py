@@ -19,7 +19,7 @@ TEXT = "#cloud-config\nruncmd: [echo canary-è-canary]\n"
 ENCODED = b64encode(TEXT.encode()).decode()
 
 
-def listen(system: System, refusal: str = "") -> list[str]:
+def record_user_data(system: System, refusal: str = "") -> list[str]:
     """Collects the user data of the requests, which the simulator's log hides."""
     sent, pass_on = [], system.net.handle_async_request
 
@@ -34,52 +34,58 @@ def listen(system: System, refusal: str = "") -> list[str]:
     return sent
 
 
-async def nothing_shown(system: System) -> None:
-    shown = (
+async def assert_user_data_not_reported(system: System) -> None:
+    reports = (
         f"{(await kinds.live_subject(system, 'CloudServer'))['status']} {await system.events()} {system.log.getvalue()}"
     )
-    assert "canary" not in shown
-    assert ENCODED[:20] not in shown
+    assert "canary" not in reports
+    assert ENCODED[:20] not in reports
 
 
-async def secret(system: System, namespace: str, kind: str) -> None:
-    body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, "type": kind, "data": {"text": ENCODED}}
+async def create_secret(system: System, namespace: str, secret_type: str) -> None:
+    body = {
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {"name": "init"},
+        "type": secret_type,
+        "data": {"text": ENCODED},
+    }
     assert (await system.kube.post(f"/api/v1/namespaces/{namespace}/secrets", json=body)).status_code == 201
 
 
 @pytest.mark.quick
 async def test_inline_data_is_not_shown_even_if_the_cloud_quotes_it() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
-        sent = listen(system, f"cannot use {ENCODED[:30]}")
+        sent = record_user_data(system, f"cannot use {ENCODED[:30]}")
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userData=TEXT))
         await until_ready_reason(system, "CloudServer", "ValidationFailed")
         assert sent == [ENCODED]
-        await nothing_shown(system)
+        await assert_user_data_not_reported(system)
 
 
 async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
-        sent = listen(system)
-        await secret(system, "default", "Opaque")
-        await secret(system, "kube-system", USER_DATA)
+        sent = record_user_data(system)
+        await create_secret(system, "default", "Opaque")
+        await create_secret(system, "kube-system", USER_DATA)
         source = {"secretKeyRef": {"name": "init", "key": "text", "namespace": "kube-system"}}
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
         waiting = await until_ready_reason(system, "CloudServer", "DependencyNotReady")
         assert f"Secret default/init, but no such Secret has the type {USER_DATA}" in waiting["status"]["message"]
         assert sent == []
         await system.kube.delete("/api/v1/namespaces/default/secrets/init")
-        await secret(system, "default", USER_DATA)
+        await create_secret(system, "default", USER_DATA)
         await system.until(system.all_active)
         assert sent == [ENCODED]
-        await nothing_shown(system)
+        await assert_user_data_not_reported(system)
 
 
 async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume() -> None:
     async with running_system() as system:
-        sent = listen(system)
-        await secret(system, "default", USER_DATA)
-        path, merge = "/api/v1/namespaces/default/secrets/init", MERGE_PATCH_HEADERS
-        await system.kube.patch(path, json={"data": {"text": "Cg=="}}, headers=merge)
+        sent = record_user_data(system)
+        await create_secret(system, "default", USER_DATA)
+        path, headers = "/api/v1/namespaces/default/secrets/init", MERGE_PATCH_HEADERS
+        await system.kube.patch(path, json={"data": {"text": "Cg=="}}, headers=headers)
         spec = {
             "userDataFrom": {"secretKeyRef": {"name": "init", "key": "text"}},
             "dataVolumeReferences": [{"name": "no"}],
@@ -89,8 +95,6 @@ async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume()
         waiting = await until_ready_reason(system, "CloudServer", "WaitingForReferences")
         assert "BlockStorage default/no does not exist" in waiting["status"]["message"]
         await system.patch("CloudServer", kinds.name("CloudServer"), {"spec": {"dataVolumeReferences": None}})
-        assert (
-            "whose key is empty"
-            in (await until_ready_reason(system, "CloudServer", "DependencyNotReady"))["status"]["message"]
-        )
+        waiting = await until_ready_reason(system, "CloudServer", "DependencyNotReady")
+        assert "whose key is empty" in waiting["status"]["message"]
         assert sent == []

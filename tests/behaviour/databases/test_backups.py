@@ -1,4 +1,4 @@
-"""Backups of databases: the cloud names them, and they are kept like those of volumes."""
+"""The cloud chooses the name of a database backup, and the operator protects the backup like that of a volume."""
 
 from __future__ import annotations
 
@@ -25,18 +25,18 @@ from tests.support.types import Object
 from tests.unit.cli.test_plan_report import plan
 
 BACKUP = "DBaaSBackup"
-LOST = {"match": {"method": "POST", "path": "/backups$"}, "times": 1, "then": {"drop": "after"}}
+LOST_RESPONSE = {"match": {"method": "POST", "path": "/backups$"}, "times": 1, "then": {"drop": "after"}}
 pytestmark = pytest.mark.kinds(BACKUP)
 
 
-def backup(name: str = "shop", of: str = "shop") -> Object:
-    return cloud_object(BACKUP, name, {"databaseReference": ref(of)})
+def backup(name: str = "shop", database_name: str = "shop") -> Object:
+    return cloud_object(BACKUP, name, {"databaseReference": ref(database_name)})
 
 
-async def theirs(system: System, of: str) -> None:
+async def create_foreign_backup(system: System, database_name: str) -> None:
     [service] = await system.resources("DBaaS")
     await create_in_console(
-        system, BACKUP, "theirs", dataCenter="ITBG-1", dbaas={"uri": service["uri"]}, database={"name": of}
+        system, BACKUP, "theirs", dataCenter="ITBG-1", dbaas={"uri": service["uri"]}, database={"name": database_name}
     )
 
 
@@ -56,31 +56,32 @@ async def test_a_backup_waits_without_failing_until_the_service_knows_its_databa
 
 
 @pytest.mark.quick
-async def test_without_tags_a_lost_reply_leads_to_a_question_and_not_to_a_second_backup() -> None:
+async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_causes_no_second_backup() -> None:
     async with running_system() as system:
         await system.set_quirks(databaseBackupDropsTags=True)
         await create_dbaas(system, database(), kinds.subject(BACKUP) | {"metadata": {"name": "first"}})
         await create_in_console(system, "DBaaSDatabase", "blog")
         await asyncio.sleep(70)
-        await theirs(system, "blog")
-        await system.inject_faults(LOST)
+        await create_foreign_backup(system, "blog")
+        await system.inject_faults(LOST_RESPONSE)
         await system.apply(backup())
         assert "without tags may belong to this object" in await until_reason(system, BACKUP, "AdoptionNotAllowed")
         await allow_any_adoption(system)
-        told = await until_reason(system, BACKUP, "Ambiguous")
+        message = await until_reason(system, BACKUP, "Ambiguous")
         await asyncio.sleep(120)
-        *_, made = await system.resources(BACKUP)
-        assert (f"resource-id={made['id']}" in told, len(await kinds.create_requests(system, BACKUP))) == (True, 1)
-        await system.annotate(BACKUP, "shop", resource_id=made["id"])
+        *_, resource = await system.resources(BACKUP)
+        assert f"resource-id={resource['id']}" in message
+        assert len(await kinds.create_requests(system, BACKUP)) == 1
+        await system.annotate(BACKUP, "shop", resource_id=resource["id"])
         await system.until(lambda: all_settled(system))
 
 
-async def test_without_tags_a_refused_request_that_had_an_effect_leads_to_a_question_too() -> None:
+async def test_without_tags_a_refused_request_that_had_an_effect_makes_the_object_ambiguous() -> None:
     async with running_system() as system:
         await system.set_quirks(databaseBackupDropsTags=True)
         await allow_any_adoption(system)
         await create_dbaas(system, database())
-        await system.inject_faults(LOST | {"then": {"status": 403, "work": True}})
+        await system.inject_faults(LOST_RESPONSE | {"then": {"status": 403, "work": True}})
         await system.apply(backup())
         await until_reason(system, BACKUP, "Ambiguous")
         assert len(await system.resources(BACKUP)) == 1
@@ -90,7 +91,7 @@ async def test_a_lost_reply_is_resolved_if_only_a_get_shows_the_tags() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await system.set_quirks(listsOmitTags=True)
-        await system.inject_faults(LOST)
+        await system.inject_faults(LOST_RESPONSE)
         await system.apply(backup())
         await system.until(lambda: all_settled(system), within=200)
         assert len(await system.resources(BACKUP)) == 1
@@ -101,8 +102,8 @@ async def test_the_deletion_of_an_original_waits_for_its_backup(source: str) -> 
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
         await system.delete(source, "shop")
-        told = await until_reason(system, source, "InUse")
-        assert "DBaaSBackup default/shop. Delete these first, if you no longer need their data" in told
+        message = await until_reason(system, source, "InUse")
+        assert "DBaaSBackup default/shop. Delete these first, if you no longer need their data" in message
         await asyncio.sleep(60)
         assert await kinds.deleted_paths(system) == []
         await system.delete(BACKUP, "shop")
@@ -110,18 +111,17 @@ async def test_the_deletion_of_an_original_waits_for_its_backup(source: str) -> 
         await assert_no_rejected_writes(system)
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("way_out", ["drop", "consent"])
-async def test_a_project_keeps_its_backups_while_their_service_cannot_go(way_out: str) -> None:
+@pytest.mark.parametrize("remedy", [pytest.param("drop", marks=pytest.mark.quick), "consent"])
+async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(remedy: str) -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
         blog = await create_in_console(system, "DBaaSDatabase", "blog")
         await system.delete("Project", "shop")
         await asyncio.sleep(20)
-        told = (await system.status("Project", "shop"))["message"]
-        assert "DBaaS default/shop has databases that no object manages ('blog')" in told
+        message = (await system.status("Project", "shop"))["message"]
+        assert "DBaaS default/shop has databases that no object manages ('blog')" in message
         assert await kinds.deleted_paths(system) == []
-        if way_out == "drop":
+        if remedy == "drop":
             await system.admin("DELETE", f"resources/{blog['id']}")
         else:
             await system.annotate("DBaaS", "shop", delete_policy="delete")
@@ -144,6 +144,7 @@ async def test_a_new_database_leaves_the_backup_of_the_lost_one_ready() -> None:
 
 @pytest.mark.parametrize("replaced", [False, True])
 @pytest.mark.parametrize("reason", ["Available", "ExternallyDeleted"])
+@pytest.mark.sample(2)
 async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: str, replaced: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
@@ -160,8 +161,8 @@ async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: st
         assert len(await kinds.create_requests(system, BACKUP)) == 1
 
 
-async def test_a_plan_marks_the_deletion() -> None:
+async def test_a_plan_marks_the_deletion_of_a_backup_as_irreversible() -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
-        made = await plan(system, backup(), delete=True)
-        assert [(change["kind"], change.get("irreversible")) for change in made.data["changes"]] == [(BACKUP, True)]
+        report = await plan(system, backup(), delete=True)
+        assert [(change["kind"], change.get("irreversible")) for change in report.data["changes"]] == [(BACKUP, True)]

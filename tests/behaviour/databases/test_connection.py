@@ -1,4 +1,4 @@
-"""A grant and a cluster write a connection Secret: only their own, and only what their Namespace may know."""
+"""A DBaaSGrant or KaaS writes only its own connection Secret, with only what its Namespace may know."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS
 from hooks.aruba.model import annotations
 from hooks.aruba.model.marks import CONNECTION
 from tests.support import kinds
+from tests.support.adoption import with_annotations
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
     create_dbaas,
@@ -23,119 +23,118 @@ from tests.support.databases import (
     until_reason,
     valid_password,
 )
-from tests.support.faults import FaultyKubernetes, respond_with_status
+from tests.support.faults import forbid, matching
 from tests.support.manifests import ref
 from tests.support.manual_calls import HookCaller
+from tests.support.second_cluster import restore_status
 from tests.support.system import HOOKS, System, running_system
-from tests.support.types import MERGE_PATCH_HEADERS, Object
+from tests.support.tenants import in_namespace
+from tests.support.types import MERGE_PATCH_HEADERS
 
 GRANT, KAAS = "DBaaSGrant", "KaaS"
-OUT = {"connectionSecret": {"name": "out"}}
+WITH_SECRET = {"connectionSecret": {"name": "out"}}
 
 DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
 databases, clusters = pytest.mark.kinds(*DBAAS_CHILD_KINDS), pytest.mark.kinds(KAAS)
 
 
-def url(name: str = "out", namespace: str = "default") -> str:
+def secret_url(name: str = "out", namespace: str = "default") -> str:
     return f"/api/v1/namespaces/{namespace}/secrets/{name}"
 
 
-async def values(system: System, name: str = "out", namespace: str = "default") -> dict[str, str]:
-    data = (await system.kube.get(url(name, namespace))).json().get("data") or {}
+async def secret_values(system: System, name: str = "out", namespace: str = "default") -> dict[str, str]:
+    data = (await system.kube.get(secret_url(name, namespace))).json().get("data") or {}
     return {key: b64decode(value).decode() for key, value in data.items()}
 
 
-async def until_value(system: System, key: str, text: str | None, name: str = "out", within: float = 25) -> None:
-    async def there() -> bool:
-        return (await values(system, name)).get(key) == text
+async def until_secret_value(system: System, key: str, text: str | None, name: str = "out", within: float = 25) -> None:
+    async def has_value() -> bool:
+        return (await secret_values(system, name)).get(key) == text
 
-    await system.until(there, within=within)
-
-
-async def annotate(system: System, namespace: str, key: str, value: str) -> None:
-    patch = {"metadata": {"annotations": {key: value}}}
-    assert (
-        await system.kube.patch(f"/api/v1/namespaces/{namespace}", json=patch, headers=MERGE_PATCH_HEADERS)
-    ).is_success
+    await system.until(has_value, within=within)
 
 
-async def granted(system: System) -> None:
-    await create_dbaas(system, database(), dbaas_user(), grant(**OUT))
+async def create_grant(system: System) -> None:
+    await create_dbaas(system, database(), dbaas_user(), grant(**WITH_SECRET))
     await until_reason(system, GRANT, "Available")
 
 
-async def cluster(system: System, **spec: Any) -> str:
+async def create_cluster(system: System, **spec: Any) -> str:
     await system.apply(*kinds.prerequisites(KAAS), kinds.subject(KAAS, **spec))
     await until_reason(system, KAAS, "Available")
     return (await system.status(KAAS, "shop"))["resourceID"]
 
 
-async def kubeconfig(system: System, made: str, method: str = "GET") -> str:
-    return (await system.admin(method, f"resources/{made}/kubeconfig", {} if method == "POST" else None))["content"]
+async def kubeconfig(system: System, cluster_id: str, method: str = "GET") -> str:
+    """Returns the kubeconfig that the cloud has for the cluster. With POST, the cloud first issues a new one."""
+    return (await system.admin(method, f"resources/{cluster_id}/kubeconfig", {} if method == "POST" else None))[
+        "content"
+    ]
 
 
-async def downloads(system: System) -> int:
+async def count_downloads(system: System) -> int:
     return len(await system.calls(path="/download"))
 
 
-async def shown(system: System) -> str:
+async def all_reports(system: System) -> str:
+    """Returns all that the operator reports: objects, Events and log."""
     return f"{await system.objects()} {await system.events()} {system.log.getvalue()}"
+
+
+async def assert_not_reported(system: System, *secrets: str) -> None:
+    reports = await all_reports(system)
+    assert [text for text in secrets if text in reports or b64encode(text.encode()).decode() in reports] == []
 
 
 @databases
 @pytest.mark.quick
 async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() -> None:
     async with running_system(environ=DEBUG) as system:
-        await granted(system)
+        await create_grant(system)
         service = await system.status("DBaaS", "shop")
         login = {"host": service["privateIP"], "port": "3306", "database": "shop", "username": "shop"}
         public = {"publicHost": service["publicIP"]} if "publicIP" in service else {}
-        assert await values(system) == login | public | {"password": valid_password()}
-        assert (await system.kube.get(url())).json()["type"] == CONNECTION
+        assert await secret_values(system) == login | public | {"password": valid_password()}
+        assert (await system.kube.get(secret_url())).json()["type"] == CONNECTION
 
         await set_password(system, "weak")
-        await system.clock.sleep(45)
-        assert (await values(system))["password"] == valid_password()
-        await system.kube.delete(url())
+        await asyncio.sleep(45)
+        assert (await secret_values(system))["password"] == valid_password()
+        await system.kube.delete(secret_url())
         assert "DBaaSUser default/shop" in await until_reason(system, GRANT, "WaitingForSecret")
-        await until_value(system, "username", "shop")
-        assert await values(system) == login | public
+        await until_secret_value(system, "username", "shop")
+        assert await secret_values(system) == login | public
 
         await set_password(system, valid_password(2))
-        await until_value(system, "password", valid_password(2))
+        await until_secret_value(system, "password", valid_password(2))
         await until_reason(system, GRANT, "Available")
-        text = await shown(system)
-        assert [
-            item
-            for item in (valid_password(), valid_password(2), b64encode(valid_password(2).encode()).decode())
-            if item in text
-        ] == []
+        await assert_not_reported(system, valid_password(), valid_password(2))
         await system.delete(GRANT, "shop")
-        await until_value(system, "host", None, within=120)
+        await until_secret_value(system, "host", None, within=120)
 
 
 @databases
 async def test_the_secret_is_restored_renamed_and_removed() -> None:
     async with running_system() as system:
-        await granted(system)
-        right = await values(system)
+        await create_grant(system)
+        expected = await secret_values(system)
         await system.kube.patch(
-            url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE_PATCH_HEADERS
+            secret_url(), json={"data": {"password": "eA==", "more": "eA==", "host": None}}, headers=MERGE_PATCH_HEADERS
         )
-        await until_value(system, "more", None)
-        assert await values(system) == right
-        await system.kube.delete(url())
-        await until_value(system, "password", valid_password())
+        await until_secret_value(system, "more", None)
+        assert await secret_values(system) == expected
+        await system.kube.delete(secret_url())
+        await until_secret_value(system, "password", valid_password())
 
-        before = (await system.kube.get(url())).json(), await system.get(GRANT, "shop")
-        await system.clock.sleep(100)
-        assert ((await system.kube.get(url())).json(), await system.get(GRANT, "shop")) == before
+        before = (await system.kube.get(secret_url())).json(), await system.get(GRANT, "shop")
+        await asyncio.sleep(100)
+        assert ((await system.kube.get(secret_url())).json(), await system.get(GRANT, "shop")) == before
 
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": {"name": "new"}}})
-        await until_value(system, "host", None)
-        assert await values(system, "new") == right
+        await until_secret_value(system, "host", None)
+        assert await secret_values(system, "new") == expected
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
-        await until_value(system, "host", None, "new")
+        await until_secret_value(system, "host", None, "new")
         await until_reason(system, GRANT, "Available")
         assert "connection" not in await system.status(GRANT, "shop")
 
@@ -144,20 +143,21 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
 @pytest.mark.quick
 async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
     async with running_system() as system:
-        await granted(system)
-        owners = (await system.kube.get(url())).json()["metadata"]["ownerReferences"]
+        await create_grant(system)
+        owners = (await system.kube.get(secret_url())).json()["metadata"]["ownerReferences"]
         for name, kind, owned in (("opaque", "Opaque", owners), ("foreign", CONNECTION, [])):
             body = {"metadata": {"name": name, "ownerReferences": owned}, "type": kind, "data": {"own": "eA=="}}
-            assert (await system.kube.post(url("")[:-1], json={"apiVersion": "v1", "kind": "Secret"} | body)).is_success
+            body |= {"apiVersion": "v1", "kind": "Secret"}
+            assert (await system.kube.post("/api/v1/namespaces/default/secrets", json=body)).is_success
             await system.patch(GRANT, "shop", {"spec": {"connectionSecret": {"name": name}}})
-            await system.clock.sleep(5)
+            await asyncio.sleep(5)
             assert f"{name} of spec.connectionSecret" in await until_reason(system, GRANT, "SecretConflict")
-            assert (await values(system))["password"] == valid_password(), (
+            assert (await secret_values(system))["password"] == valid_password(), (
                 "the old Secret stays until there is a new one"
             )
         await system.patch(GRANT, "shop", {"spec": {"connectionSecret": None}})
-        await until_value(system, "host", None)
-        assert await values(system, "opaque") == await values(system, "foreign") == {"own": "x"}
+        await until_secret_value(system, "host", None)
+        assert await secret_values(system, "opaque") == await secret_values(system, "foreign") == {"own": "x"}
 
 
 @databases
@@ -165,13 +165,11 @@ async def test_the_password_of_another_namespace_is_left_out() -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), dbaas_user())
         await system.ensure_namespace("other")
-        await annotate(system, "default", REFERENCE_GRANTS, "other")
+        await system.annotate("Namespace", "default", allow_references_from="other")
         await set_password(system, valid_password(3), "other")
-        elsewhere = grant(**OUT)
-        elsewhere["metadata"]["namespace"] = "other"
-        await system.apply(elsewhere)
+        await system.apply(in_namespace(grant(**WITH_SECRET), "other"))
         assert "another Namespace" in await until_reason(system, GRANT, "Available", namespace="other")
-        assert {"host", "password"} & (await values(system, namespace="other")).keys() == {"host"}
+        assert {"host", "password"} & (await secret_values(system, namespace="other")).keys() == {"host"}
 
 
 @databases
@@ -179,28 +177,28 @@ async def test_an_adopted_user_gives_its_password_after_the_first_change() -> No
     async with running_system() as system:
         await create_dbaas(system, database())
         await create_in_console(system, "DBaaSUser")
-        await annotate(system, "default", ADOPTION_GRANTS, (await system.status("DBaaS", "shop"))["projectID"])
-        adopting = dbaas_user()
-        adopting["metadata"]["annotations"] = {annotations.ADOPTION_POLICY: "if-unowned"}
-        await system.apply(adopting, grant(**OUT))
+        await system.annotate(
+            "Namespace", "default", allow_adoption_in=(await system.status("DBaaS", "shop"))["projectID"]
+        )
+        await system.apply(with_annotations(dbaas_user(), adoption_policy="if-unowned"), grant(**WITH_SECRET))
         assert "adopted" in await until_reason(system, GRANT, "Available")
-        assert "password" not in await values(system)
+        assert "password" not in await secret_values(system)
         await set_password(system, valid_password(2))
-        await until_value(system, "password", valid_password(2))
+        await until_secret_value(system, "password", valid_password(2))
 
 
 @databases
 async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
     async with running_system() as system:
-        await granted(system)
+        await create_grant(system)
         await system.apply(dbaas_user("second", username="second"))
         await until_reason(system, "DBaaSUser", "Available", "second")
         no_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
         crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/dbaasgrants.arubacloud.com"
         await system.kube.patch(crd, json=no_rules, headers={"Content-Type": "application/json-patch+json"})
         await system.patch(GRANT, "shop", {"spec": {"userReference": ref("second")}})
-        await system.clock.sleep(60)
-        assert (await values(system))["username"] == "shop"
+        await asyncio.sleep(60)
+        assert (await secret_values(system))["username"] == "shop"
 
 
 @clusters
@@ -208,80 +206,74 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
 async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_download(form: str | None) -> None:
     async with running_system(environ=DEBUG) as system:
         await system.set_quirks(kubeconfigForm=form)
-        made = await cluster(system, **OUT)
-        first = await kubeconfig(system, made)
-        await system.clock.sleep(100)
-        assert (await values(system), await downloads(system)) == ({"value": first}, 1)
+        cluster_id = await create_cluster(system, **WITH_SECRET)
+        first = await kubeconfig(system, cluster_id)
+        await asyncio.sleep(100)
+        assert (await secret_values(system), await count_downloads(system)) == ({"value": first}, 1)
 
         for then in ({"status": 500}, {"status": 200, "body": {"content": "PGh0bWw+"}}):
             await system.admin("DELETE", "faults")
             await system.inject_faults({"match": {"path": ".*/download"}, "then": then})
             await system.patch(KAAS, "shop", {"spec": {"kubernetesVersion": "1.33.2"}})
-            before = await downloads(system)
-            await system.clock.sleep(100)
-            assert 0 < await downloads(system) - before < 20
+            before = await count_downloads(system)
+            await asyncio.sleep(100)
+            assert 0 < await count_downloads(system) - before < 20
             assert "keeps its last value" in await until_reason(system, KAAS, "Available")
-            assert await values(system) == {"value": first}
+            assert await secret_values(system) == {"value": first}
         await system.admin("DELETE", "faults")
-        second = await kubeconfig(system, made)
-        await until_value(system, "value", second)
+        second = await kubeconfig(system, cluster_id)
+        await until_secret_value(system, "value", second)
         assert first != second
-        assert "kaas.invalid" not in await shown(system)
+        assert "kaas.invalid" not in await all_reports(system)
 
 
 @clusters
-async def test_the_kubeconfig_goes_only_with_the_proof_that_its_cluster_is_lost() -> None:
+async def test_the_kubeconfig_is_deleted_only_with_the_proof_that_its_cluster_is_lost() -> None:
     async with running_system() as system:
-        made = await cluster(system, **OUT)
+        cluster_id = await create_cluster(system, **WITH_SECRET)
         await system.inject_faults(
             {"match": {"method": "GET", "path": "/projects"}, "times": 1000, "then": {"status": 404}}
         )
         await asyncio.sleep(900)
-        assert await values(system), "a gateway that finds nothing proves nothing"
+        assert await secret_values(system), "a gateway that finds nothing proves nothing"
         await system.admin("DELETE", "faults")
-        await system.admin("DELETE", f"resources/{made}")
-        await until_value(system, "value", None, within=900)
+        await system.admin("DELETE", f"resources/{cluster_id}")
+        await until_secret_value(system, "value", None, within=900)
         await asyncio.sleep(5)
         before = await system.get(KAAS, "shop")
         await asyncio.sleep(600)
-        assert await system.get(KAAS, "shop") == before, "the status comes to rest"
+        assert await system.get(KAAS, "shop") == before, "the status no longer changes"
 
 
 @clusters
 async def test_the_kubeconfig_is_renewed_daily() -> None:
     async with running_system() as system:
-        made = await cluster(system, **OUT)
-        second = await kubeconfig(system, made, "POST")
-        await system.clock.sleep(60)
-        assert await values(system) != {"value": second}
-        yesterday = {"status": {"connection": {"time": f"{system.clock.now().year - 1}-01-01T00:00:00Z"}}}
-        await system.kube.patch(
-            f"{system.path(kinds.subject(KAAS))}/shop/status", json=yesterday, headers=MERGE_PATCH_HEADERS
-        )
-        await until_value(system, "value", second)
+        cluster_id = await create_cluster(system, **WITH_SECRET)
+        second = await kubeconfig(system, cluster_id, "POST")
+        await asyncio.sleep(60)
+        assert await secret_values(system) != {"value": second}
+        last_year = {"connection": {"time": f"{system.clock.now().year - 1}-01-01T00:00:00Z"}}
+        await restore_status(kinds.subject(KAAS) | {"status": last_year}, system)
+        await until_secret_value(system, "value", second)
 
 
 @clusters
 @pytest.mark.parametrize("policy", [{annotations.MODE: "observe"}, {annotations.SUSPEND: "true"}])
 async def test_an_object_that_may_change_nothing_writes_no_secret(policy: dict[str, str]) -> None:
     async with running_system() as system:
-        await cluster(system)
-        await system.patch(KAAS, "shop", {"metadata": {"annotations": policy}, "spec": OUT})
-        await system.clock.sleep(60)
-        assert (await values(system), await downloads(system)) == ({}, 0)
+        await create_cluster(system)
+        await system.patch(KAAS, "shop", {"metadata": {"annotations": policy}, "spec": WITH_SECRET})
+        await asyncio.sleep(60)
+        assert (await secret_values(system), await count_downloads(system)) == ({}, 0)
 
 
 @clusters
-async def test_without_the_right_the_message_names_the_command() -> None:
+async def test_without_the_permission_for_secrets_the_message_names_the_command() -> None:
     async with running_system() as system:
-        await cluster(system)
-        faulty, refuse = FaultyKubernetes(system), respond_with_status(403, "Forbidden")
+        await create_cluster(system)
 
-        async def no_secrets(app: Any, scope: Object, receive: Any, send: Any) -> None:
-            await (refuse(app, scope, receive, send) if "/secrets" in scope["path"] else app(scope, receive, send))
-
-        faulty.begin(no_secrets)
-        await system.patch(KAAS, "shop", {"spec": OUT})
+        forbid(system, matching(path="/secrets"))
+        await system.patch(KAAS, "shop", {"spec": WITH_SECRET})
         assert "kubectl create rolebinding" in await until_reason(system, KAAS, "SecretUnavailable")
         await system.patch(KAAS, "shop", {"spec": {"connectionSecret": None}})
         assert not await until_reason(system, KAAS, "Available")
@@ -290,13 +282,13 @@ async def test_without_the_right_the_message_names_the_command() -> None:
 @clusters
 async def test_a_forged_call_gets_no_kubeconfig() -> None:
     async with running_system() as system:
-        await cluster(system)
+        await create_cluster(system)
         caller = HookCaller(system, KAAS, "shop")
         parent = await caller.parent()
-        parent["spec"] |= OUT
+        parent["spec"] |= WITH_SECRET
         parent["status"]["connection"] = {"names": ["out"]}
         await caller.call("sync", parent, HOOKS)
-        assert (await values(system), await downloads(system)) == ({}, 0)
+        assert (await secret_values(system), await count_downloads(system)) == ({}, 0)
 
 
 @clusters
@@ -304,36 +296,36 @@ async def test_a_forged_call_gets_no_kubeconfig() -> None:
 async def test_another_namespace_gets_no_kubeconfig_without_a_grant_to_adopt(may_refer: bool) -> None:
     """The cluster has no object any more, and all settings have their defaults."""
     async with running_system() as system:
-        made = await cluster(system)
+        cluster_id = await create_cluster(system)
         await system.patch(KAAS, "shop", {"metadata": {"annotations": {annotations.DELETE_POLICY: "orphan"}}})
         old = await system.get(KAAS, "shop") or {}
         await system.delete(KAAS, "shop")
-        await system.clock.sleep(30)
-        await annotate(system, "default", REFERENCE_GRANTS, "other" if may_refer else "")
+        await asyncio.sleep(30)
+        await system.annotate("Namespace", "default", allow_references_from="other" if may_refer else "")
         named = {annotations.RESOURCE_NAME: "shop"}
         records = {
             key: text for key, text in old["metadata"]["annotations"].items() if key != annotations.DELETE_POLICY
         }
         attempts = {
             "by-name": named | {annotations.ADOPTION_POLICY: "always"},
-            "by-id": {annotations.RESOURCE_ID: made, annotations.ADOPTION_POLICY: "always"},
+            "by-id": {annotations.RESOURCE_ID: cluster_id, annotations.ADOPTION_POLICY: "always"},
             "copied": named | records,
             "forged": named | records | {annotations.OWNER_TAG: annotations.owner_tag(old["metadata"]["uid"])},
         }
-        for name, said in attempts.items():
+        for name, own_annotations in attempts.items():
             item = kinds.subject(KAAS, connectionSecret={"name": name})
-            item["metadata"] = {"name": name, "namespace": "other", "annotations": said}
+            item["metadata"] = {"name": name, "namespace": "other", "annotations": own_annotations}
             await system.apply(item)
         uid = (await system.get(KAAS, "forged", "other") or {})["metadata"]["uid"]
         forged = {key: text.replace(old["metadata"]["uid"], uid) for key, text in attempts["forged"].items()}
         await system.patch(KAAS, "forged", {"metadata": {"annotations": forged}}, "other")
-        await system.clock.sleep(200)
-        assert not await system.calls(path=f"{made}/download")
-        assert [name for name in attempts if await values(system, name, "other")] == []
+        await asyncio.sleep(200)
+        assert not await system.calls(path=f"{cluster_id}/download")
+        assert [name for name in attempts if await secret_values(system, name, "other")] == []
 
         if may_refer:
             for name in attempts.keys() - {"by-id"}:
                 await system.patch(KAAS, name, {"metadata": {"annotations": {annotations.SUSPEND: "true"}}}, "other")
-            await annotate(system, "other", ADOPTION_GRANTS, old["status"]["projectID"])
+            await system.annotate("Namespace", "other", allow_adoption_in=old["status"]["projectID"])
             await until_reason(system, KAAS, "Available", "by-id", "other")
-            assert await values(system, "by-id", "other") == {"value": await kubeconfig(system, made)}
+            assert await secret_values(system, "by-id", "other") == {"value": await kubeconfig(system, cluster_id)}

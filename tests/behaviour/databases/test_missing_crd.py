@@ -6,8 +6,10 @@ import pytest
 
 from hooks.aruba.model.catalog import Catalog
 from tests.support import kinds
+from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import condition
 from tests.support.faults import forbid
+from tests.support.kinds import delete_subject
 from tests.support.system import System, running_system
 from tests.unit.cli.test_plan_report import plan
 
@@ -18,7 +20,7 @@ def lists_restores(scope) -> bool:
     return scope["path"].endswith("/dbaasrestores")
 
 
-def upgrade(system: System) -> None:
+def upgrade_webhooks(system: System) -> None:
     """Replaces the webhooks with those that know the kind. The cluster stays as it is."""
     installed, system.catalog = system.catalog, Catalog([*system.catalog, kinds.KINDS["DBaaSRestore"]])
     system.operator = system.start_hooks()
@@ -29,17 +31,15 @@ def upgrade(system: System) -> None:
 async def test_deletions_do_not_wait_for_a_kind_without_a_crd(forbidden):
     async with running_system(kinds=[BACKUP]) as system:
         await kinds.create_subject(system, BACKUP)
-        upgrade(system)
+        upgrade_webhooks(system)
         if forbidden:  # the API server checks the permission before it looks for the kind
             forbid(system, lists_restores)
-        await system.delete(BACKUP, "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, BACKUP), within=20)
+        await delete_subject(system, BACKUP, within=20)
         await system.delete("Project", "shop")
-        await system.until(system.all_gone, within=60)
-        assert await system.resources() == []
+        await until_all_deleted(system, within=60)
 
 
-async def test_restores_that_may_exist_but_cannot_be_listed_hold_the_backup_until_the_permission_arrives():
+async def test_restores_that_cannot_be_listed_block_the_deletion_of_a_backup_until_the_permission_arrives():
     async with running_system(kinds=["DBaaSRestore"]) as system:
         await kinds.create_subject(system, BACKUP)
         injection = forbid(system, lists_restores)
@@ -51,9 +51,9 @@ async def test_restores_that_may_exist_but_cannot_be_listed_hold_the_backup_unti
         await system.until(lambda: kinds.is_subject_gone(system, BACKUP))
 
 
-async def test_a_plan_leaves_the_kind_out():
+async def test_a_plan_ignores_the_kind_without_a_crd():
     async with running_system(kinds=[BACKUP]) as system:
         await kinds.create_subject(system, BACKUP)
         forbid(system, lists_restores)
-        made = await plan(system, kinds.subject(BACKUP), delete=True)
-        assert made.lines[0].startswith("- DBaaSBackup default/shop")
+        report = await plan(system, kinds.subject(BACKUP), delete=True)
+        assert report.lines[0].startswith("- DBaaSBackup default/shop")

@@ -1,7 +1,8 @@
-"""Databases, users and grants have only a name. Nothing of another person is taken or deleted for that."""
+"""Databases, users and grants have a name but no ID or tag. The operator still never takes over somebody else's."""
 
 from __future__ import annotations
 
+import asyncio
 import re
 
 import pytest
@@ -18,6 +19,8 @@ from tests.support.databases import (
     grant,
     until_reason,
 )
+from tests.support.kinds import fail_creates
+from tests.support.shop import renamed, until_gone
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
@@ -26,30 +29,28 @@ QUIRKS = [
     {"flatDates": "noZone", "namesIgnoreCase": True, "usersLag": 45.0, "emptyListIs404": True, "readLag": 3.0},
     {"flatDates": "null", "secondCreate": 201, "hyphensAllowed": True, "listLag": 5.0, "pageLimit": 2},
 ]
+"""Combinations of settings of the simulated cloud, for behaviour that the real cloud may have."""
 
 
-async def gone(system: System, kind: str, name: str = "shop") -> None:
+async def delete_and_wait(system: System, kind: str, name: str = "shop") -> None:
     await system.delete(kind, name)
-    await system.until(lambda: absent(system, kind, name), within=600, every=1)
+    await until_gone(system, kind, name)
 
 
-async def absent(system: System, kind: str, name: str = "shop") -> bool:
-    return await system.get(kind, name) is None
-
-
-async def names(system: System, kind: str = "DBaaSDatabase") -> list[str]:
+async def cloud_names(system: System, kind: str = "DBaaSDatabase") -> list[str]:
     return sorted(row["name"] for row in await system.resources(kind))
 
 
 @pytest.mark.parametrize("quirks", [pytest.param({}, marks=pytest.mark.quick), *QUIRKS], ids=str)
-async def test_a_life_creates_each_once_and_leaves_nothing(quirks: dict[str, object]) -> None:
+@pytest.mark.sample(1)
+async def test_each_resource_is_created_once_and_deleted_with_the_project(quirks: dict[str, object]) -> None:
     async with running_system() as system:
         await system.set_quirks(**quirks)
         await create_dbaas(system, grant(), dbaas_user(), database())
-        assert [await names(system, kind) for kind in DBAAS_CHILD_KINDS] == [["shop"]] * 3
-        await system.clock.sleep(700)
+        assert [await cloud_names(system, kind) for kind in DBAAS_CHILD_KINDS] == [["shop"]] * 3
+        await asyncio.sleep(400)
         assert await system.all_active()
-        await gone(system, "Project")
+        await delete_and_wait(system, "Project")
         assert (await system.resources(), await system.objects()) == ([], [])
         refused = [call for call in await system.writes() if call["status"] >= 400]
         assert refused == [] or "usersLag" in quirks
@@ -57,40 +58,38 @@ async def test_a_life_creates_each_once_and_leaves_nothing(quirks: dict[str, obj
 
 async def test_two_services_can_have_the_same_name() -> None:
     async with running_system() as system:
-        second = kinds.subject("DBaaS")
-        second["metadata"]["name"] = "second"
+        second = renamed(kinds.subject("DBaaS"), "second")
         second["spec"].pop("elasticIPReference", None)
         await create_dbaas(system, second, database(), database("other", service="second"))
-        await gone(system, "DBaaSDatabase")
-        assert (await names(system), await system.all_active()) == (["shop"], True)
+        await delete_and_wait(system, "DBaaSDatabase")
+        assert (await cloud_names(system), await system.all_active()) == (["shop"], True)
 
 
 async def test_of_two_objects_with_one_name_the_older_gets_it() -> None:
     async with running_system() as system:
         await system.apply(database("older"))
-        await system.clock.sleep(2)
+        await asyncio.sleep(2)
         await system.apply(database("a-younger"), *kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"))
         await until_reason(system, "DBaaSDatabase", "Available", "older")
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists", "a-younger")
         assert "belongs to DBaaSDatabase default/older. Nothing was changed" in message
         assert all(text in message for text in ("moved-from=older", "change spec.name"))
-        await gone(system, "DBaaSDatabase", "a-younger")
-        assert await names(system) == ["shop"]
+        await delete_and_wait(system, "DBaaSDatabase", "a-younger")
+        assert await cloud_names(system) == ["shop"]
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("noticed", [True, False])
-async def test_a_database_that_a_person_has_made_again_stays(noticed: bool) -> None:
+@pytest.mark.parametrize("noticed", [True, pytest.param(False, marks=pytest.mark.quick)])
+async def test_a_database_that_a_person_has_created_again_is_kept(noticed: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
-        await system.clock.sleep(100)
+        await asyncio.sleep(100)
         await delete_in_console(system, "DBaaSDatabase")
         await create_in_console(system, "DBaaSDatabase")
         if noticed:
             assert "was not created at the time" in await until_reason(system, "DBaaSDatabase", "Ambiguous")
         await system.delete("DBaaSDatabase", "shop")
-        await system.clock.sleep(600)
-        assert (await names(system), await kinds.deleted_paths(system)) == (["shop"], [])
+        await asyncio.sleep(600)
+        assert (await cloud_names(system), await kinds.deleted_paths(system)) == (["shop"], [])
 
 
 async def test_a_name_in_another_case_is_another_database() -> None:
@@ -99,36 +98,34 @@ async def test_a_name_in_another_case_is_another_database() -> None:
         await create_in_console(system, "DBaaSDatabase", "Shop")
         await system.apply(database())
         await until_reason(system, "DBaaSDatabase", "Available")
-        await gone(system, "DBaaSDatabase")
-        assert await names(system) == ["Shop"]
+        await delete_and_wait(system, "DBaaSDatabase")
+        assert await cloud_names(system) == ["Shop"]
 
 
-async def test_a_lost_database_is_made_again_only_at_the_word_of_its_own_object() -> None:
+async def test_a_lost_database_is_created_again_only_with_an_annotation_on_its_own_object() -> None:
     async with running_system(environ={"ARUBA_ON_EXTERNAL_DELETE": "recreate"}) as system:
         await create_dbaas(system, database(), dbaas_user())
-        await system.clock.sleep(100)
+        await asyncio.sleep(100)
         for kind in DBAAS_CHILD_KINDS[:2]:
             await delete_in_console(system, kind)
         await until_reason(system, "DBaaSDatabase", "ExternallyDeleted")
-        await system.clock.sleep(600)
-        assert (await names(system), await names(system, "DBaaSUser")) == ([], ["shop"])
+        await asyncio.sleep(600)
+        assert (await cloud_names(system), await cloud_names(system, "DBaaSUser")) == ([], ["shop"])
         await system.annotate("DBaaSDatabase", "shop", on_external_delete="recreate")
         await system.until(system.all_active, within=600)
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("alone", [True, False])
-async def test_a_database_that_is_found_after_a_lost_answer_goes_only_with_its_service(alone: bool) -> None:
+async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_with_its_dbaas(alone: bool) -> None:
     async with running_system() as system:
         await create_dbaas(system)
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": "/databases$"}, "then": {"status": 500, "work": True}}
-        )
+        await fail_creates(system, "DBaaSDatabase", {"status": 500, "work": True})
         await system.apply(database())
         assert "somebody else may have created" in await until_reason(system, "DBaaSDatabase", "Available")
         assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
-        await gone(system, "DBaaSDatabase" if alone else "Project")
-        assert await names(system) == ["shop"] * alone
+        await delete_and_wait(system, "DBaaSDatabase" if alone else "Project")
+        assert await cloud_names(system) == ["shop"] * alone
 
 
 async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_message_says() -> None:
@@ -136,7 +133,7 @@ async def test_a_database_that_appears_after_a_refusal_can_be_adopted_as_the_mes
         await create_dbaas(system)
         await allow_any_adoption(system)
         refusal = {"status": 422, "work": True, "body": {"title": "No", "status": 422}}
-        await system.inject_faults({"match": {"method": "POST", "path": "/databases$"}, "then": refusal})
+        await fail_creates(system, "DBaaSDatabase", refusal)
         await system.apply(database())
         message = await until_reason(system, "DBaaSDatabase", "AlreadyExists")
         await system.annotate("DBaaSDatabase", "shop", resource_id=re.findall(r"resource-id=([^\s`']+)", message)[0])
@@ -148,54 +145,53 @@ async def test_a_database_whose_object_has_lost_its_annotations_is_deleted_only_
     async with running_system() as system:
         await create_dbaas(system, database())
         await system.replace(database())
-        await system.clock.sleep(60)
+        await asyncio.sleep(60)
         await system.delete("DBaaSDatabase", "shop")
         assert "is recorded only in the status" in await until_reason(system, "DBaaSDatabase", "Ambiguous")
         await system.annotate("DBaaSDatabase", "shop", delete_policy="delete")
-        await system.until(lambda: absent(system, "DBaaSDatabase"), within=600)
-        assert await names(system) == []
+        await until_gone(system, "DBaaSDatabase")
+        assert await cloud_names(system) == []
 
 
 @pytest.mark.quick
-async def test_a_service_with_a_database_without_an_object_is_not_deleted_unasked() -> None:
+async def test_a_dbaas_with_an_unmanaged_database_is_deleted_only_with_consent() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await create_in_console(system, "DBaaSDatabase", "theirs")
         await system.delete("DBaaS", "shop")
         message = await until_reason(system, "DBaaS", "DatabasesExist")
         assert "databases that no object manages ('theirs')" in message
-        assert "theirs" in await names(system)
+        assert "theirs" in await cloud_names(system)
         await system.annotate("DBaaS", "shop", delete_policy="delete")
-        await system.until(lambda: absent(system, "DBaaS"), within=600)
+        await until_gone(system, "DBaaS")
 
 
-async def test_a_name_with_a_hyphen_is_refused_and_the_next_edit_mends_it() -> None:
+async def test_a_name_with_a_hyphen_is_refused_until_it_is_edited() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await system.apply(database() | {"spec": database()["spec"] | {"name": "my-shop"}})
         assert "use _ instead of a hyphen" in await until_reason(system, "DBaaSDatabase", "IntentionValidationFailed")
         await system.patch("DBaaSDatabase", "shop", {"spec": {"name": "my_shop"}})
         await system.until(system.all_active)
-        assert await names(system) == ["my_shop"]
+        assert await cloud_names(system) == ["my_shop"]
 
 
 @pytest.mark.quick
 async def test_another_namespace_needs_a_grant_whatever_the_settings_are() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
-        await system.ensure_namespace("team")
         await system.apply(dbaas_user(namespace="team"))
         await until_reason(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
 
-        victim = await system.get("DBaaSDatabase", "shop")
+        owner = await system.get("DBaaSDatabase", "shop")
         await system.apply(database("thief", "team"))
         uid = (await system.get("DBaaSDatabase", "thief", "team"))["metadata"]["uid"]
-        records = victim["metadata"]["annotations"].items()
-        forged = {name: text.replace(victim["metadata"]["uid"], uid) for name, text in records}
+        records = owner["metadata"]["annotations"].items()
+        forged = {name: text.replace(owner["metadata"]["uid"], uid) for name, text in records}
         await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
-        await gone(system, "DBaaSDatabase")
+        await delete_and_wait(system, "DBaaSDatabase")
         await system.patch("DBaaSDatabase", "thief", {"metadata": {"annotations": forged}}, "team")
-        await system.clock.sleep(5)
+        await asyncio.sleep(5)
         await system.delete("DBaaSDatabase", "thief", "team")
-        await system.clock.sleep(600)
-        assert (await names(system), await names(system, "DBaaSUser")) == (["shop"], [])
+        await asyncio.sleep(600)
+        assert (await cloud_names(system), await cloud_names(system, "DBaaSUser")) == (["shop"], [])

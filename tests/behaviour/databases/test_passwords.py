@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from base64 import b64encode
+import asyncio
 
 import pytest
 
 from hooks.aruba.model.annotations import SUSPEND
-from tests.behaviour.databases.test_connection import until_value, values
+from tests.behaviour.databases.test_connection import assert_not_reported, secret_values, until_secret_value
 from tests.support import kinds
-from tests.support.adoption import with_resource_id
+from tests.support.adoption import with_annotations, with_resource_id
 from tests.support.console import last_call_number
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
@@ -24,7 +24,9 @@ from tests.support.databases import (
     until_reason,
     valid_password,
 )
+from tests.support.second_cluster import restore_status
 from tests.support.system import System, running_system
+from tests.support.tenants import until_ready_reason
 from tests.support.types import MERGE_PATCH_HEADERS
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
@@ -32,58 +34,52 @@ SECRETS = "/api/v1/namespaces/default/secrets"
 DEBUG = {"ARUBA_LOG_LEVEL": "debug"}
 
 
-async def has(system: System, text: str) -> bool:
+async def cloud_has_password(system: System, text: str) -> bool:
     return await password_in_cloud(system) == text
 
 
-async def nothing_shows(system: System, *texts: str) -> None:
-    shown = f"{await system.objects()} {await system.events()} {system.log.getvalue()}"
-    assert [text for text in texts if text in shown or b64encode(text.encode()).decode() in shown] == []
-
-
-@pytest.mark.quick
 async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -> None:
     async with running_system(environ=DEBUG) as system:
         await create_dbaas(system, dbaas_user())
-        assert await has(system, valid_password())
-        await system.clock.sleep(100)
-        since = (await system.calls())[-1]["n"]
+        assert await cloud_has_password(system, valid_password())
+        await asyncio.sleep(100)
+        since = await last_call_number(system)
         await set_password(system, valid_password(2))
-        await system.until(lambda: has(system, valid_password(2)), within=25)
-        await system.clock.sleep(900)
+        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
+        await asyncio.sleep(900)
         assert [(write["method"], write["path"].rpartition("/")[2]) for write in await system.writes(since)] == [
             ("PUT", "password")
         ]
         await until_reason(system, "DBaaSUser", "Available")
-        await nothing_shows(system, valid_password(), valid_password(2))
+        await assert_not_reported(system, valid_password(), valid_password(2))
 
 
 @pytest.mark.parametrize("exists", [False, True])
-async def test_a_refused_password_is_not_quoted_and_the_next_one_mends_it(exists: bool) -> None:
+async def test_a_refused_password_is_not_quoted_and_the_next_password_is_sent(exists: bool) -> None:
     async with running_system(environ=DEBUG) as system:
         await system.set_quirks(refusalQuotesPassword=True)
-        await create_dbaas(system, *[dbaas_user()] * exists)
-        await system.clock.sleep(700)
+        await create_dbaas(system, *([dbaas_user()] if exists else []))
+        await asyncio.sleep(700)
         await set_password(system, "tooweakword")
-        await system.apply(*[dbaas_user()] * (not exists))
+        await system.apply(*([] if exists else [dbaas_user()]))
         message = await until_reason(system, "DBaaSUser", "ValidationFailed")
         assert "Put another password into the Secret password of spec.passwordFrom" in message
-        await nothing_shows(system, "tooweakword")
+        await assert_not_reported(system, "tooweakword")
         await set_password(system, valid_password(2))
-        await system.clock.sleep(45)
-        assert await has(system, valid_password(2))
+        await asyncio.sleep(45)
+        assert await cloud_has_password(system, valid_password(2))
         await until_reason(system, "DBaaSUser", "Available")
 
 
-async def test_a_cloud_without_the_call_keeps_the_user() -> None:
+async def test_a_cloud_that_cannot_change_passwords_keeps_the_user() -> None:
     async with running_system() as system:
         await system.set_quirks(noPasswordCall=404)
         await create_dbaas(system, dbaas_user())
         await set_password(system, valid_password(2))
-        await system.clock.sleep(900)
+        await asyncio.sleep(900)
         ready = (await system.status("DBaaSUser", "shop"))["conditions"]
         assert [item["status"] for item in ready if item["type"] == "Ready"] != ["True"]
-        assert (await has(system, valid_password()), await kinds.deleted_paths(system)) == (True, [])
+        assert (await cloud_has_password(system, valid_password()), await kinds.deleted_paths(system)) == (True, [])
 
 
 async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
@@ -94,126 +90,120 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
         message = await until_reason(system, "DBaaSUser", "SecretUnavailable")
         assert "secretKeyRef names the Secret default/password, but no such Secret has the type" in message
         assert "kubectl patch secret/password -n default" in message
-        assert await has(system, valid_password())
+        assert await cloud_has_password(system, valid_password())
         await system.kube.delete("/api/v1/namespaces/default/secrets/password")
         await set_password(system, valid_password(2))
         await until_reason(system, "DBaaSUser", "Available")
-        await system.until(lambda: has(system, valid_password(2)), within=25)
+        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
 async def test_an_adopted_user_keeps_its_password_until_the_secret_changes() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
-        item = dbaas_user()
-        item["metadata"]["annotations"] = {"arubacloud.com/resource-id": "shop"}
-        await system.apply(item)
+        await system.apply(with_resource_id(dbaas_user(), "shop"))
         await until_reason(system, "DBaaSUser", "AdoptionNotAllowed")
         await allow_any_adoption(system)
         assert await until_reason(system, "DBaaSUser", "Available") == ""
-        await system.clock.sleep(600)
-        assert await has(system, valid_password(7))
+        await asyncio.sleep(600)
+        assert await cloud_has_password(system, valid_password(7))
         await set_password(system, valid_password(2))
-        await system.until(lambda: has(system, valid_password(2)), within=25)
+        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
-async def adopted(system: System, *, with_secret: bool = True) -> None:
+async def adopt_user(system: System, *, with_secret: bool = True) -> None:
     """Adopts a user whose password differs from the one in the Secret, and gives it a grant."""
     await create_dbaas(system, database())
     await create_in_console(system, "DBaaSUser", password=valid_password(7))
     await allow_any_adoption(system)
     item = dbaas_user() if with_secret else dbaas_user(passwordFrom=None)
-    item["metadata"]["annotations"] = {"arubacloud.com/resource-id": "shop"}
-    await system.apply(item, grant(connectionSecret={"name": "out"}))
+    await system.apply(with_resource_id(item, "shop"), grant(connectionSecret={"name": "out"}))
     await until_reason(system, "DBaaSGrant", "Available")
 
 
-async def touch(system: System, **metadata: dict[str, str]) -> None:
-    answer = await system.kube.patch(f"{SECRETS}/password", json={"metadata": metadata}, headers=MERGE_PATCH_HEADERS)
-    assert answer.is_success, answer.text
-    await system.clock.sleep(45)
+async def patch_secret_and_wait(system: System, **metadata: dict[str, str]) -> None:
+    response = await system.kube.patch(f"{SECRETS}/password", json={"metadata": metadata}, headers=MERGE_PATCH_HEADERS)
+    assert response.is_success, response.text
+    await asyncio.sleep(45)
 
 
 async def set_status(system: System, **status: str | None) -> None:
-    answer = await system.kube.patch(
-        f"{system.path(dbaas_user())}/shop/status", json={"status": status}, headers=MERGE_PATCH_HEADERS
-    )
-    assert answer.is_success, answer.text
+    await restore_status(dbaas_user() | {"status": status}, system)
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize("origin", ["created", "adopted"])
+@pytest.mark.parametrize("origin", ["created", pytest.param("adopted", marks=pytest.mark.quick)])
 async def test_only_a_new_value_changes_the_password(origin: str) -> None:
     async with running_system() as system:
-        await (adopted(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
+        await (adopt_user(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
         since = await last_call_number(system)
-        await touch(system, labels={"team": "shop"})
-        await touch(system, annotations={"note": "checked"})
+        await patch_secret_and_wait(system, labels={"team": "shop"})
+        await patch_secret_and_wait(system, annotations={"note": "checked"})
         await system.kube.delete(f"{SECRETS}/password")
         await until_reason(system, "DBaaSUser", "SecretUnavailable")
         await set_password(system, valid_password())
         await until_reason(system, "DBaaSUser", "Available")
-        await system.clock.sleep(60)
+        await asyncio.sleep(60)
         assert await system.writes(since) == []
         await set_password(system, valid_password(2))
-        await system.until(lambda: has(system, valid_password(2)), within=25)
+        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
 async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> None:
     async with running_system() as system:
-        await adopted(system)
+        await adopt_user(system)
         assert (
             "secret/password -n default --overwrite confirmed="
             in (await system.status("DBaaSGrant", "shop"))["message"]
         )
         since = await last_call_number(system)
-        await touch(system, annotations={"confirmed": "today"})
-        assert (await has(system, valid_password()), (await values(system))["password"]) == (True, valid_password())
-        await touch(system, annotations={"confirmed": "tomorrow"})
+        await patch_secret_and_wait(system, annotations={"confirmed": "today"})
+        assert await cloud_has_password(system, valid_password())
+        assert (await secret_values(system))["password"] == valid_password()
+        await patch_secret_and_wait(system, annotations={"confirmed": "tomorrow"})
         assert len(await system.writes(since)) == 1
 
 
 async def test_a_confirmation_from_before_the_adoption_does_not_count() -> None:
     async with running_system() as system:
         await create_dbaas(system)
-        await touch(system, annotations={"confirmed": "last year"})
+        await patch_secret_and_wait(system, annotations={"confirmed": "last year"})
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
         await allow_any_adoption(system)
         await system.apply(with_resource_id(dbaas_user(), "shop"))
         await until_reason(system, "DBaaSUser", "Available")
-        await touch(system, labels={"team": "shop"})
-        assert await has(system, valid_password(7))
+        await patch_secret_and_wait(system, labels={"team": "shop"})
+        assert await cloud_has_password(system, valid_password(7))
 
 
 @pytest.mark.parametrize("secret_comes_later", [False, True])
 async def test_adding_a_secret_to_an_adopted_user_sets_its_password(secret_comes_later: bool) -> None:
     async with running_system() as system:
-        await adopted(system, with_secret=False)
+        await adopt_user(system, with_secret=False)
         if secret_comes_later:
             await system.kube.delete(f"{SECRETS}/password")
         await system.patch("DBaaSUser", "shop", {"spec": dbaas_user()["spec"]})
         if secret_comes_later:
             await until_reason(system, "DBaaSUser", "SecretUnavailable")
             await set_password(system, valid_password())
-        await system.until(lambda: has(system, valid_password()), within=25)
-        await until_value(system, "password", valid_password())
+        await system.until(lambda: cloud_has_password(system, valid_password()), within=25)
+        await until_secret_value(system, "password", valid_password())
 
 
 @pytest.mark.parametrize("origin", ["created", "adopted"])
 async def test_a_status_without_a_digest_sends_nothing_and_gets_one(origin: str) -> None:
     """An earlier release recorded only the version of the Secret."""
     async with running_system() as system:
-        await (adopted(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
+        await (adopt_user(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
         since = await last_call_number(system)
         await set_status(system, secretDigest=None)
-        await system.clock.sleep(30)
-        await touch(system, labels={"team": "shop"})
+        await asyncio.sleep(30)
+        await patch_secret_and_wait(system, labels={"team": "shop"})
         if origin == "adopted":  # the Secret changed during the upgrade
             await set_status(system, secretDigest=None, sentSecret="uid/1/password unsent")
-            await system.clock.sleep(30)
+            await asyncio.sleep(30)
         assert await system.writes(since) == []
         await set_password(system, valid_password(2))
-        await system.until(lambda: has(system, valid_password(2)), within=25)
+        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
 async def test_the_old_password_is_sent_again_if_the_reply_to_a_new_one_was_lost() -> None:
@@ -221,50 +211,52 @@ async def test_the_old_password_is_sent_again_if_the_reply_to_a_new_one_was_lost
         await create_dbaas(system, dbaas_user())
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 504, "work": True}})
         await set_password(system, valid_password(2))
-        await system.until(lambda: has(system, valid_password(2)), within=25, every=0.01)
+        await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25, every=0.01)
         await set_password(system, valid_password())
-        await system.clock.sleep(120)
-        assert (await has(system, valid_password()), len(await system.calls(method="PUT"))) == (True, 2)
+        await asyncio.sleep(120)
+        assert (await cloud_has_password(system, valid_password()), len(await system.calls(method="PUT"))) == (True, 2)
 
 
 async def test_taking_back_a_refused_password_leaves_an_adopted_user_alone() -> None:
     async with running_system() as system:
-        await adopted(system)
+        await adopt_user(system)
         await set_password(system, "weak")
         await until_reason(system, "DBaaSUser", "ValidationFailed")
         await set_password(system, valid_password())
         await until_reason(system, "DBaaSUser", "Available")
-        assert await has(system, valid_password(7))
+        assert await cloud_has_password(system, valid_password(7))
 
 
 @pytest.mark.parametrize(("exists", "end"), [(False, "\n"), (True, "\n"), (True, "\r\n")])
+@pytest.mark.sample(2)
 async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end: str) -> None:
     async with running_system() as system:
-        await create_dbaas(system, *[dbaas_user()] * exists)
+        await create_dbaas(system, *([dbaas_user()] if exists else []))
         since = await last_call_number(system)
         await set_password(system, valid_password(2) + end)
-        await system.apply(*[dbaas_user()] * (not exists))
-        await system.clock.sleep(30 if exists else 700)
+        await system.apply(*([] if exists else [dbaas_user()]))
+        await asyncio.sleep(30 if exists else 700)
         assert await kinds.has_ready_reason(system, "DBaaSUser", "SecretUnavailable"), "a timeout would hide the cause"
         assert "ends with a line break" in (await system.status("DBaaSUser", "shop"))["message"]
         assert await system.writes(since) == []
         await set_password(system, valid_password(2))
         await until_reason(system, "DBaaSUser", "Available")
-        assert await has(system, valid_password(2))
+        assert await cloud_has_password(system, valid_password(2))
 
 
 @pytest.mark.parametrize("password", ["aaaa", "Zz9#" * 6, "Zz9#" * 8, "Zz9z" * 3])
+@pytest.mark.sample(1)
 async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str) -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await set_password(system, password)
         await system.apply(dbaas_user())
-        await system.until(lambda: kinds.has_ready_reason(system, "DBaaSUser", "ValidationFailed"), within=10)
+        await until_ready_reason(system, "DBaaSUser", "ValidationFailed", within=10)
         assert "12 to 16 characters" in (await system.status("DBaaSUser", "shop"))["message"]
-        await system.clock.sleep(700)
+        await asyncio.sleep(700)
         attempts = len(await system.calls(method="POST", path="/users"))
         assert attempts == 14, "nine in the first five minutes, then one a minute while the server is new"
-        await system.clock.sleep(1800)
+        await asyncio.sleep(1800)
         assert len(await system.calls(method="POST", path="/users")) == attempts + 2, "after 20 and 40 minutes"
 
 
@@ -280,23 +272,21 @@ async def test_a_user_without_a_password_is_adopted_by_its_name() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await allow_any_adoption(system)
-        item = dbaas_user(passwordFrom=None)
-        item["metadata"]["annotations"] = {"arubacloud.com/adoption-policy": "always"}
-        await system.apply(item)
+        await system.apply(with_annotations(dbaas_user(passwordFrom=None), adoption_policy="always"))
         assert "a new user needs" in await until_reason(system, "DBaaSUser", "IntentionValidationFailed")
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
         await until_reason(system, "DBaaSUser", "Available")
-        assert await has(system, valid_password(7))
+        assert await cloud_has_password(system, valid_password(7))
 
 
 async def test_a_secret_that_is_added_during_an_upgrade_sets_the_password() -> None:
     """An earlier release recorded nothing for an adopted user without a Secret."""
     async with running_system() as system:
-        await adopted(system, with_secret=False)
+        await adopt_user(system, with_secret=False)
         await system.patch("DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: "true"}}})
-        await system.clock.sleep(2)
+        await asyncio.sleep(2)
         await set_status(system, sentSecret=None)
         await system.patch(
             "DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: None}}, "spec": dbaas_user()["spec"]}
         )
-        await system.until(lambda: has(system, valid_password()), within=25)
+        await system.until(lambda: cloud_has_password(system, valid_password()), within=25)

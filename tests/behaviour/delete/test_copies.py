@@ -7,7 +7,6 @@ import asyncio
 import pytest
 import yaml
 
-from tests.behaviour.adopt.test_restored import annotate_namespace
 from tests.kinds.samples import sample, with_needs
 from tests.support import kinds
 from tests.support.apply_and_delete import all_settled
@@ -177,7 +176,7 @@ async def test_a_restore_makes_no_new_copy_under_an_old_name() -> None:
             for key in (SNAPSHOT, BACKUP):
                 await lose(first, key)
             await apply_backup(saved, second)
-            await annotate_namespace(second, adoption_policy="always")
+            await second.annotate("Namespace", "default", adoption_policy="always")
             for key in (SNAPSHOT, BACKUP):
                 assert "it would not have the same data" in await told(second, key, "ExternallyDeleted")
                 assert await first.resources(key[0]) == []

@@ -6,7 +6,6 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.connectivity.test_peerings import up
 from tests.behaviour.databases import test_restores as restores
 from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
 from tests.support import kinds, schedules
@@ -41,7 +40,7 @@ async def test_a_volume_waits_until_its_backups_are_known() -> None:
 @pytest.mark.kinds("Backup")
 async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_status() -> None:
     async with running_system() as system:
-        await up(system, *kinds.prerequisites("Backup"), backup("kept", delete_policy="orphan"))
+        await system.apply_until_active(*kinds.prerequisites("Backup"), backup("kept", delete_policy="orphan"))
         await system.patch(*VOLUME, annotations_patch(on_external_delete="misspelt"))
         await delete(system, ("Backup", "kept"), VOLUME)
         await until_reason(system, "BlockStorage", "BackupsExist")
@@ -72,9 +71,9 @@ async def test_an_orphaned_backup_keeps_its_database_with_the_grants(kind: str) 
 @pytest.mark.kinds("Backup")
 async def test_a_backup_waits_for_the_later_increments_of_its_chain() -> None:
     async with running_system() as system:
-        await up(system, *kinds.prerequisites("Backup"))
+        await system.apply_until_active(*kinds.prerequisites("Backup"))
         for name in ("full-1", "incremental-1", "incremental-2", "full-2", "incremental-3", "full-3"):
-            await up(system, backup(name, name.partition("-")[0].capitalize()))
+            await system.apply_until_active(backup(name, name.partition("-")[0].capitalize()))
             await asyncio.sleep(1)
         await delete(system, *(("Backup", name) for name in ("full-1", "incremental-1", "full-3")))
         message = await until_reason(system, "Backup", "BackupsExist", "full-1")
@@ -90,7 +89,7 @@ async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(keep=1))
         await schedules.run_nights(system, 2)
-        await up(system, backup("changes", "Incremental"))
+        await system.apply_until_active(backup("changes", "Incremental"))
         await schedules.run_nights(system, 3, 4)
         assert (
             await schedules.copy_names(system)
@@ -119,25 +118,25 @@ async def test_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str,
 async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_a_kept_one(kept: dict) -> None:
     async with running_system() as system:
         await system.apply(restores.database("ledger", **kept), restores.database("scratch"))
-        await restores.prepare(system)
+        await restores.create_stack(system)
         await system.apply(restores.restore())
-        assert "other databases untouched: 'ledger', 'scratch'" in await restores.shows(system, "ConsentMissing")
+        assert "other databases untouched: 'ledger', 'scratch'" in await restores.until_reason(system, "ConsentMissing")
         for name in ("shop", "ledger"):
             await system.patch("DBaaSDatabase", name, annotations_patch(allow_restore="undo"))
         await asyncio.sleep(45)
-        message = await restores.shows(system, "ConsentMissing")
+        message = await restores.until_reason(system, "ConsentMissing")
         uid = (await system.get("DBaaSRestore", "undo"))["metadata"]["uid"]
         assert message.endswith(f"/ledger -n default --overwrite arubacloud.com/allow-restore={uid}`")
-        assert await restores.sent(system) == []
+        assert await restores.restore_requests(system) == []
         await system.patch("DBaaSDatabase", "ledger", annotations_patch(allow_restore=uid))
-        await restores.shows(system, "Available")
+        await restores.until_reason(system, "Available")
 
 
 @pytest.mark.kinds("DBaaSRestore")
 @pytest.mark.parametrize("cause", ["must be kept with DBaaS default/shop", "is in another Namespace"])
 async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_or_another_team(cause: str) -> None:
     async with running_system() as system:
-        await restores.prepare(system)
+        await restores.create_stack(system)
         ledger = restores.database("ledger")
         if "Namespace" in cause:
             await system.ensure_namespace("team")
@@ -149,5 +148,5 @@ async def test_a_restore_needs_the_consent_of_a_database_of_a_protected_server_o
         await system.until(system.all_active)
         await system.patch("DBaaSDatabase", "shop", annotations_patch(allow_restore="undo"))
         await system.apply(restores.restore())
-        assert f"/ledger {cause}" in await restores.shows(system, "ConsentMissing")
-        assert await restores.sent(system) == []
+        assert f"/ledger {cause}" in await restores.until_reason(system, "ConsentMissing")
+        assert await restores.restore_requests(system) == []

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from hooks.aruba.model.annotations import PROTECTION
-from tests.behaviour.connectivity.test_peerings import foreign_mirror, peering, up, vpc
+from tests.behaviour.connectivity.test_peerings import create_foreign_mirror, peering, vpc
 from tests.support import kinds
 from tests.support.adoption import annotations_patch
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason
@@ -51,7 +51,7 @@ def rule(name: str, owner: str, target: str) -> Object:
 @pytest.mark.parametrize("order", [1, -1], ids=["owner first", "owner last"])
 async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
     async with running_system() as system:
-        await up(system, *stack_of("server"))
+        await system.apply_until_active(*stack_of("server"))
         await delete(system, *(GROUP, *RULES)[::order], pause=2)
         await nothing_is_deleted(system)
         message = await until_reason(system, "SecurityRule", "WaitingForOwner", "egress-shop")
@@ -65,7 +65,7 @@ async def test_a_group_in_use_keeps_its_rules(order: int) -> None:
 async def test_a_person_can_still_delete_single_children() -> None:
     """With `allow-delete`, or by deleting one later."""
     async with running_system() as system:
-        await up(system, *stack_of("server"))
+        await system.apply_until_active(*stack_of("server"))
         await delete(system, GROUP, RULES[0])
         await nothing_is_deleted(system)
         await delete(system, RULES[1])
@@ -77,7 +77,7 @@ async def test_a_person_can_still_delete_single_children() -> None:
 async def test_a_protected_server_keeps_everything_that_is_deleted_with_its_project() -> None:
     async with running_system() as system:
         items = stack_of("server")
-        await up(system, *items, cloud_object("KeyPair", "spare", kinds.subject("KeyPair")["spec"]))
+        await system.apply_until_active(*items, cloud_object("KeyPair", "spare", kinds.subject("KeyPair")["spec"]))
         await system.patch(*SERVER, annotations_patch(deletion_protection="true"))
         await delete(system, ("KeyPair", "spare"), *((item["kind"], item["metadata"]["name"]) for item in items))
         await nothing_is_deleted(system)
@@ -101,7 +101,7 @@ async def test_a_dbaas_that_waits_for_a_backup_keeps_its_contents() -> None:
 
 async def test_an_owner_that_skips_its_check_leaves_the_check_to_its_children() -> None:
     async with running_system() as system:
-        await up(system, *stack_of("server"))
+        await system.apply_until_active(*stack_of("server"))
         await system.patch(*SERVER, annotations_patch(delete_policy="orphan"))
         await system.patch("VPC", "shop", annotations_patch(allow_delete="shop"))
         await delete(system, SERVER, ("VPC", "shop"), GROUP, *RULES)
@@ -112,7 +112,7 @@ async def test_an_owner_that_skips_its_check_leaves_the_check_to_its_children() 
 
 async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> None:
     async with running_system() as system:
-        await up(system, *stack_of("rules"), group("admins"), rule("from-shop", "admins", "shop"))
+        await system.apply_until_active(*stack_of("rules"), group("admins"), rule("from-shop", "admins", "shop"))
         await delete(system, GROUP)
         assert "used by SecurityRule default/from-shop" in await until_reason(system, GROUP[0], "DeletionBlocked")
         await nothing_is_deleted(system)
@@ -129,7 +129,7 @@ async def test_groups_that_name_each_other_wait_together_and_finish_together(wit
     kept["metadata"]["annotations"] = {PROTECTION: "true"}
     groups = [("SecurityGroup", name) for name in names]
     async with running_system() as system:
-        await up(system, *stack_of("vpc"), *(group(name) for _, name in groups), *rules, kept)
+        await system.apply_until_active(*stack_of("vpc"), *(group(name) for _, name in groups), *rules, kept)
         await delete(system, *groups, *[("SecurityRule", f"of-{name}") for name in names if with_rules])
         await nothing_is_deleted(system)
         await system.patch("SecurityRule", "kept", annotations_patch(deletion_protection=None))
@@ -140,7 +140,7 @@ async def test_groups_that_name_each_other_wait_together_and_finish_together(wit
 async def test_projects_that_are_peered_with_each_other_wait_together_and_finish_together() -> None:
     async with running_system() as system:
         networks = (*stack_of("subnet"), *stack_of("subnet", "tools"), vpc("spare"))
-        await up(system, *networks, peering("there", "shop", "tools"), peering("back", "tools", "spare"))
+        await system.apply_until_active(*networks, peering("there", "shop", "tools"), peering("back", "tools", "spare"))
         await system.patch("Subnet", "tools", annotations_patch(suspend="true"))
         await delete(system, *((item["kind"], item["metadata"]["name"]) for item in await system.objects()))
         await nothing_is_deleted(system)
@@ -153,8 +153,8 @@ async def test_projects_that_are_peered_with_each_other_wait_together_and_finish
 @pytest.mark.kinds("VPCPeering", "Subnet")
 async def test_a_peering_without_an_object_keeps_the_subnets_of_the_other_vpc() -> None:
     async with running_system() as system:
-        await up(system, *stack_of("subnet"), vpc("remote"))
-        mirror = await foreign_mirror(system)
+        await system.apply_until_active(*stack_of("subnet"), vpc("remote"))
+        mirror = await create_foreign_mirror(system)
         await delete(system, ("VPC", "shop"))
         assert mirror["id"] in await until_reason(system, "VPC", "DeletionBlocked")
         await nothing_is_deleted(system)
@@ -163,7 +163,7 @@ async def test_a_peering_without_an_object_keeps_the_subnets_of_the_other_vpc() 
 @pytest.mark.parametrize("owner", [GROUP, ("VPC", "shop")], ids=lambda key: key[0])
 async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tuple[str, str]) -> None:
     async with running_system() as system:
-        await up(system, *stack_of("server"))
+        await system.apply_until_active(*stack_of("server"))
         server = (await system.status(*SERVER))["resourceID"]
         await system.patch(*SERVER, annotations_patch(delete_policy="orphan"))
         await delete(system, SERVER, owner, *RULES)
@@ -181,7 +181,7 @@ async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tu
 @pytest.mark.parametrize("together", [False, True])
 async def test_an_ambiguous_child_keeps_its_siblings(together: bool) -> None:
     async with running_system() as system:
-        await up(system, *stack_of("address"))
+        await system.apply_until_active(*stack_of("address"))
         await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"status": 504}})
         await system.apply(vpc("shop"))
         await system.until(lambda: system.calls(method="POST", path="/vpcs"))
@@ -204,7 +204,7 @@ async def test_an_ambiguous_child_keeps_its_siblings(together: bool) -> None:
 async def test_a_project_does_not_wait_in_a_circle_for_a_vpc_whose_reference_is_broken() -> None:
     async with running_system() as system:
         items = stack_of("server")
-        await up(system, *items)
+        await system.apply_until_active(*items)
         await system.patch("VPC", "shop", {"spec": {"projectReference": {"name": "typo"}}})
         await asyncio.sleep(5)
         await delete(system, *((item["kind"], item["metadata"]["name"]) for item in items))

@@ -6,14 +6,14 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.create.test_concurrent_calls import Lagging
 from tests.support import kinds
 from tests.support.checks import assert_no_leftovers
 from tests.support.console import last_call_number
+from tests.support.faults import DelayedEvents
 from tests.support.kinds import is_subject_gone, live_subject
 from tests.support.manual_calls import MANUAL_HOOKS, HookCaller
 from tests.support.reports import parse_log
-from tests.support.system import System, running_system
+from tests.support.system import PLURALS, System, running_system
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
@@ -117,7 +117,7 @@ async def _finalize_again(system: System, kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None:
     """`kubectl replace` removed it, and the operator sees that late. Nothing is left behind."""
-    async with running_system(delivery=Lagging(kind, 3)) as system:
+    async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(10)
         await system.patch(kind, kinds.name(kind), {"metadata": {"finalizers": None}})
@@ -129,7 +129,7 @@ async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None
 async def test_the_finalizer_of_another_metacontroller_controller_is_not_ours() -> None:
     """That controller may let the child go at once, and its resource would stay."""
     theirs, name = "metacontroller.io/decoratorcontroller-backup", kinds.name("VPC")
-    async with running_system(delivery=Lagging("VPC", 3)) as system:
+    async with running_system(delivery=DelayedEvents(3, PLURALS["VPC"])) as system:
         await kinds.create_subject(system, "VPC")
         await asyncio.sleep(10)
         await system.patch("VPC", name, {"metadata": {"finalizers": [theirs]}})

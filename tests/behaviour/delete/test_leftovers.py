@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.connectivity.test_peerings import peering, up
+from tests.behaviour.connectivity.test_peerings import peering
 from tests.behaviour.delete.test_deleted_together import delete, nothing_is_deleted, until_gone
 from tests.support import kinds
 from tests.support.databases import until_reason
@@ -32,7 +32,7 @@ async def test_parts_and_mirrors_are_deleted_also_after_a_restart_and_a_lost_res
         await system.set_quirks(partsLinger=FOREVER, partsWithoutUri=True, mirrorStays=True)
         item = await kinds.create_prerequisites(system, kind)
         before = await ids(system)
-        await up(system, item)
+        await system.apply_until_active(item)
         for group in await system.resources("SecurityGroup"):
             rule = {"kind": "SecurityRule", "name": "nodes", "projectId": group["projectId"], "parentId": group["id"]}
             await system.admin("POST", "resources", rule)
@@ -73,7 +73,7 @@ async def test_parts_are_kept_while_another_cluster_has_the_owner_tag() -> None:
 async def test_the_mirror_in_another_project_is_deleted() -> None:
     async with running_system() as system:
         await system.set_quirks(mirrorStays=True)
-        await up(system, *stack_of("vpc"), *stack_of("vpc", "tools"), peering("there", "shop", "tools"))
+        await system.apply_until_active(*stack_of("vpc"), *stack_of("vpc", "tools"), peering("there", "shop", "tools"))
         await delete(system, ("VPCPeering", "there"))
         await until_gone(system, ("VPCPeering", "there"))
         assert {row["kind"] for row in await system.resources()} == {"Project", "VPC"}
@@ -101,7 +101,7 @@ async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
 async def test_the_presets_of_a_created_project_are_deleted(stack: str, lists_omit_tags: bool) -> None:
     async with running_system() as system:
         await system.set_quirks(projectPreset=True, listsOmitTags=lists_omit_tags)
-        await up(system, *stack_of(stack))
+        await system.apply_until_active(*stack_of(stack))
         await delete(system, ("Project", "shop"))
         await system.until(system.all_gone, within=200)
         assert await system.resources() == []
@@ -110,7 +110,7 @@ async def test_the_presets_of_a_created_project_are_deleted(stack: str, lists_om
 async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
     async with running_system() as system:
         await system.set_quirks(projectPreset=True, listsOmitTags=True)
-        await up(system, *stack_of("address"))
+        await system.apply_until_active(*stack_of("address"))
         [preset] = await system.resources("VPC")
         await system.admin("POST", f"resources/{preset['id']}", {"metadata": {"tags": ["mine"]}})
         await delete(system, ("Project", "shop"))
@@ -121,7 +121,7 @@ async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
 async def test_a_preset_to_which_somebody_has_added_is_kept_and_named() -> None:
     async with running_system() as system:
         await system.set_quirks(projectPreset=True)
-        await up(system, *stack_of("address"))
+        await system.apply_until_active(*stack_of("address"))
         await asyncio.sleep(60)
         [preset] = await system.resources("VPC")
         await system.admin("POST", "resources", {"kind": "Subnet", "name": "mine", "projectId": preset["projectId"]})

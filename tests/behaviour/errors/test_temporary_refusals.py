@@ -8,9 +8,9 @@ from datetime import datetime
 
 import pytest
 
-from tests.behaviour.create.test_concurrent_calls import CHANGED
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
 from tests.behaviour.errors.test_every_refusal import NAME, entries
-from tests.behaviour.status.test_while_waiting import History
+from tests.behaviour.status.test_while_waiting import SubjectRecorder
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject
@@ -43,11 +43,11 @@ FAILURES = {
 
 
 @pytest.mark.parametrize("reason", sorted(FAILURES))
-@pytest.mark.parametrize("kind", sorted(CHANGED))
+@pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
 @pytest.mark.field_case(97)
 async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> None:
     """Every write has exactly one Ready condition. It becomes True only when the cloud has accepted the update."""
-    history = History(kind)
+    history = SubjectRecorder(kind)
     async with running_system(delivery=history) as system:
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(5)
@@ -57,7 +57,7 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
             *({"match": {**match, "method": m}, "then": FAILURES[reason]} for m in ("PUT", "POST"))
         )
         since = (await system.calls())[-1]["n"]
-        await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
+        await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})
         await asyncio.sleep(40)
         assert len(history.samples) >= 2
         assert [waited_for(sample.item) for sample in history.samples] == [False] * len(history.samples)
@@ -89,7 +89,7 @@ async def test_a_429_does_not_change_ready(kind: str, where: str) -> None:
 
     The operator retries each collection only as often as the cloud allows.
     """
-    history = History(kind)
+    history = SubjectRecorder(kind)
     async with running_system(delivery=history, environ={"ARUBA_LISTING_AGE": "20s"}) as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(45)
@@ -128,7 +128,7 @@ async def _paused(system: System, since: int) -> float:
     return (second - first).total_seconds()
 
 
-@pytest.mark.parametrize("kind", sorted(CHANGED))
+@pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
 @pytest.mark.field_case(7)
 async def test_a_429_to_an_update_or_delete(kind: str) -> None:
     """The object shows `Throttled`. The operator waits as long as the cloud asks and then repeats the request once."""
@@ -138,7 +138,7 @@ async def test_a_429_to_an_update_or_delete(kind: str) -> None:
         once = {"path": f"/{resource}(/|$)"}, {"times": 1, "then": limit}
         await system.inject_faults(*({"match": {**once[0], "method": verb}, **once[1]} for verb in ("PUT", "POST")))
         since = (await system.calls())[-1]["n"]
-        await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
+        await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})
         await system.until(lambda: has_ready_reason(system, kind, "Throttled"), within=15)
         assert condition(await live_subject(system, kind), "Stalled")["status"] == "False"
         await system.until(lambda: has_ready_reason(system, kind, "Available"), within=45)

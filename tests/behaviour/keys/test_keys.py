@@ -9,8 +9,8 @@ import pytest
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC
-from tests.behaviour.commands.test_probe import Cloud
-from tests.behaviour.databases.test_connection import OUT, until_value, url, values
+from tests.behaviour.commands.test_probe import ProbedCloud
+from tests.behaviour.databases.test_connection import WITH_SECRET, secret_url, secret_values, until_secret_value
 from tests.support import kinds
 from tests.support.adoption import allow_adoption, with_resource_id
 from tests.support.apply_and_delete import until_all_deleted
@@ -162,24 +162,24 @@ async def test_certificate_and_key_come_from_one_download() -> None:
     async with running_system() as system:
         half = {"status": 200, "body": {"cert": "-----BEGIN A-----\n-----END A-----", "key": "pending"}}
         await system.inject_faults({"match": {"path": "/download$"}, "then": half})
-        await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP", **OUT))
+        await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP", **WITH_SECRET))
         await system.until(lambda: system.calls(path="/download"))
         assert "download" in await until_reason(system, "KMIP", "WaitingForSecret")
-        assert await values(system) == {}
+        assert await secret_values(system) == {}
 
         await system.admin("DELETE", "faults")
         before = len(await system.calls(path="/download"))
         await until_reason(system, "KMIP", "Available")
         await system.clock.sleep(400)
-        right = await values(system)
+        right = await secret_values(system)
         assert (right.keys(), len(await system.calls(path="/download"))) == ({"tls.crt", "tls.key"}, before + 1)
         assert ("BEGIN CERTIFICATE" in right["tls.crt"], "KEY" in right["tls.key"]) == (True, True)
         assert right["tls.key"].split("\n")[1] not in f"{await system.objects()}{system.log.getvalue()}"
 
-        await system.kube.delete(url())
-        await until_value(system, "tls.key", right["tls.key"], within=400)
+        await system.kube.delete(secret_url())
+        await until_secret_value(system, "tls.key", right["tls.key"], within=400)
         await system.admin("DELETE", f"resources/{(await system.status('KMIP', 'shop'))['resourceID']}")
-        await until_value(system, "tls.key", None, within=400)
+        await until_secret_value(system, "tls.key", None, within=400)
         await until_reason(system, "KMIP", "ExternallyDeleted")
 
 
@@ -214,7 +214,7 @@ async def test_plan_and_import() -> None:
 
 
 async def test_the_probe_reports_the_shape_of_keys_without_their_names(tmp_path) -> None:
-    cloud, place = Cloud(tmp_path), {}
+    cloud, place = ProbedCloud(tmp_path), {}
     for kind in ("Project", "KMS", "KMSKey", "KMIP"):
         made = await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **place})
         place = {"projectId": made.json()["projectId"]}

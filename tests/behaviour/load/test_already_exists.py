@@ -10,10 +10,12 @@ import pytest
 from hooks.aruba.model.annotations import owner_tag
 from tests.support import kinds
 from tests.support.adoption import create_foreign_resource, with_resource_id
-from tests.support.faults import forbid, is_watch
+from tests.support.faults import forbid, is_watch, record_requests
 from tests.support.manifests import project
-from tests.support.system import API, running_system
+from tests.support.system import API, KUBE, running_system
 from tests.support.tenants import until_ready_reason
+
+pytestmark = pytest.mark.kinds("Project")
 
 TEAMS = ("team-a", "team-b", "team-c")
 
@@ -23,23 +25,23 @@ def lists_projects(scope: Any) -> bool:
 
 
 @pytest.mark.parametrize("by_id", [False, True])
-@pytest.mark.parametrize("owned_here", [False, True])
-async def test_waiting_objects_list_nothing(by_id: bool, owned_here: bool) -> None:
+@pytest.mark.parametrize("has_object", [False, True])
+async def test_waiting_objects_list_nothing(by_id: bool, has_object: bool) -> None:
     async with running_system() as system:
-        taken = await (
+        resource_id = await (
             kinds.create_subject(system, "Project")
-            if owned_here
+            if has_object
             else create_foreign_resource(system, "Project", [owner_tag("x")])
         )
         for team in TEAMS:
-            await system.apply(with_resource_id(project("shop", team), taken) if by_id else project("shop", team))
+            await system.apply(with_resource_id(project("shop", team), resource_id) if by_id else project("shop", team))
         before = [await until_ready_reason(system, "Project", "AlreadyExists", team) for team in TEAMS]
-        requests: list[Any] = []
-        forbid(system, lambda scope: bool(requests.append(scope)))
+        scopes: list[Any] = []
+        record_requests(system.net, KUBE, scopes.append)
         await asyncio.sleep(125)
-        assert sum(map(lists_projects, requests)) == 0
-        # A pass reads object, owner and Namespace, and Metacontroller the object.
-        assert len(requests) <= len(TEAMS) * 5 * 4
+        assert sum(map(lists_projects, scopes)) == 0
+        # Five passes of four reads: the webhook reads object, owner and Namespace, and Metacontroller the object.
+        assert len(scopes) <= len(TEAMS) * 5 * 4
         assert [await system.get("Project", "shop", team) for team in TEAMS] == before
 
 

@@ -1,4 +1,4 @@
-"""What a life costs in passes, reads, writes and lookups (docs/design.md#cheap-passes)."""
+"""Creating and deleting objects costs few passes, reads, writes and lookups (docs/design.md#cheap-passes)."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from itertools import pairwise
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME
 from hooks.fakes.aruba_cloud import FAST, REALISTIC
 from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng
-from tests.support.faults import FaultyKubernetes, delay_request, pass_through
+from tests.support.faults import delay_request, inject, matching
 from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.stacks import stack_of
-from tests.support.system import System, running_system
+from tests.support.system import KUBE, System, running_system
 from tests.support.watch_events import watching
 
 
-def reads(system: System) -> float:
+def count_kubernetes_reads(system: System) -> float:
     """Returns how often the hooks have read the Kubernetes API."""
     lines = system.operator.telemetry.metrics.render().decode().splitlines()
     return sum(
@@ -26,29 +26,28 @@ def reads(system: System) -> float:
 
 
 async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
-    chance, items = seeded_rng(1), stack_of("full")
+    rng, items = seeded_rng(1), stack_of("full")
     async with running_system() as system:
-        assert await apply_all(system, items, chance) <= 3.5
-        assert await delete_all(system, chance) <= 5 + 3.25  # with the setting deletion-delay
+        assert await apply_all(system, items, rng) <= 3.5
+        assert await delete_all(system, rng) <= 5 + 3.25  # with the setting deletion-delay
         passes = sum(count for (_, hook), count in system.metacontroller.calls.items() if hook != "customize")
         assert passes <= 22 * len(items)
-        assert len(items) < reads(system) <= 16 * len(items)
+        assert len(items) < count_kubernetes_reads(system) <= 16 * len(items)
 
 
 async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> None:
-    async with running_system(timings=REALISTIC) as system, watching(system) as seen:
-        await system.apply(*stack_of("full"))
-        await system.until(system.all_active, within=300)
+    async with running_system(timings=REALISTIC) as system, watching(system) as events:
+        await system.apply_until_active(*stack_of("full"), within=300)
         await system.delete("Project", "shop")
         await system.until(system.all_gone)
-    for key in {event.key for event in seen}:
-        statuses = [event.item["status"] for event in seen if event.key == key and event.phase]
+    for key in {event.key for event in events}:
+        statuses = [event.item["status"] for event in events if event.key == key and event.phase]
         for before, after in pairwise(statuses):
             if before["phase"] == after["phase"]:
                 assert before.get("phaseStartTime") == after.get("phaseStartTime"), key
         # After a minute, the server's message drops what it no longer waits for.
-        for words, most in ((" Active", 1 + ("CloudServer" in str(key))), ("these are deleted", 1)):
-            assert len({repr(status) for status in statuses if words in status.get("message", "")}) <= most, key
+        for text, limit in ((" Active", 1 + ("CloudServer" in str(key))), ("these are deleted", 1)):
+            assert len({repr(status) for status in statuses if text in status.get("message", "")}) <= limit, key
 
 
 async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
@@ -58,12 +57,12 @@ async def test_a_long_wait_names_only_what_is_left_and_reads_nothing() -> None:
         await asyncio.sleep(MESSAGE_HOLD_TIME.total_seconds() + 35)
         message = (await system.status("CloudServer", "shop"))["message"]
         assert message == "Waiting until Subnet default/shop is Active"
-        before = reads(system)
+        before = count_kubernetes_reads(system)
         await asyncio.sleep(120)
-        assert reads(system) == before
+        assert count_kubernetes_reads(system) == before
 
 
-async def lookups(system: System, name: str) -> tuple[int, float]:
+async def create_and_count_lookups(system: System, name: str) -> tuple[int, float]:
     """Creates a VPC. Returns the lookups after the request, and the seconds until it was Active."""
     await system.apply(vpc(name))
     took = await system.seconds_until(system.all_active, every=0.1)
@@ -74,25 +73,23 @@ async def lookups(system: System, name: str) -> tuple[int, float]:
 async def test_lookups_follow_the_speed_of_the_cloud_in_both_directions() -> None:
     async with running_system(timings=REALISTIC) as system:
         await system.apply(project())
-        slow = [await lookups(system, f"slow-{number}") for number in range(6)]
+        slow = [await create_and_count_lookups(system, f"slow-{number}") for number in range(6)]
         assert slow[0][0] == 5
         assert all(count <= 2 and took < 6 for count, took in slow[1:]), slow
         system.simulator.world.timings = FAST
-        quick = [await lookups(system, f"quick-{number}") for number in range(14)]
+        quick = [await create_and_count_lookups(system, f"quick-{number}") for number in range(14)]
         assert quick[-1][1] < 1.1, quick
 
 
 async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted() -> None:
-    async def slow_deletes(app, scope, receive, send) -> None:
-        await (delay_request(4) if scope["method"] == "DELETE" else pass_through)(app, scope, receive, send)
 
     async with running_system() as system:
-        await system.inject_faults({"match": {"method": "POST"}, "times": None, "then": {"status": 429}})
+        await system.inject_faults({"match": {"method": "POST"}, "then": {"status": 429}})
         spec = {"tenant": "t-100", "projectReference": ref("prj-a")}
         await system.apply(project(), *(cloud_object("ElasticIP", f"ip-{number}", spec) for number in range(60)))
         await asyncio.sleep(10)
-        FaultyKubernetes(system).begin(slow_deletes)
+        inject(system.net, KUBE, delay_request(4), matching("DELETE"))
         await system.delete("Project", "prj-a")
-        await asyncio.sleep(5 + 21)
+        await asyncio.sleep(5 + 21)  # the setting deletion-delay, and one pass
         assert (await system.status("Project", "prj-a"))["message"].startswith("Waiting until these are deleted")
         await system.until(system.all_gone)

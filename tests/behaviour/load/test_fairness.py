@@ -1,4 +1,4 @@
-"""Users of one API key cannot stop each other. A low rate limit lets a small crowd exceed it."""
+"""Users of one API key cannot stop each other. The rate limit is low, so that a few objects exceed it."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ import pytest
 from tests.support.checks import assert_no_duplicates
 from tests.support.noisy_neighbor import NOISY_NAMESPACE, OTHER_NAMESPACE, NoisyNeighbor
 from tests.support.system import running_system
+
+pytestmark = pytest.mark.kinds("ElasticIP")
 
 LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}
 
@@ -21,56 +23,58 @@ LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}
         pytest.param(False, 1, NOISY_NAMESPACE, "prj-other", id="two projects of one Namespace"),
     ],
 )
-async def test_a_crowd_does_not_delay_another_user(failing: bool, projects: int, namespace: str, project: str) -> None:
+async def test_many_objects_of_one_user_do_not_delay_another_user(
+    failing: bool, projects: int, namespace: str, project: str
+) -> None:
     async with running_system(environ=LOW_RATE) as system:
-        crowd = NoisyNeighbor(system, failing=failing)
-        usual = await crowd.prepare(projects)
-        await crowd.apply_addresses(70)
+        neighbor = NoisyNeighbor(system, failing=failing)
+        undisturbed_seconds = await neighbor.prepare(projects)
+        await neighbor.apply_addresses(70)
         for _ in range(2):
-            assert await crowd.time_to_active(namespace, project) <= 2 * usual
+            assert await neighbor.time_to_active(namespace, project) <= 2 * undisturbed_seconds
             await asyncio.sleep(1)
 
 
 async def test_failing_objects_leave_half_of_the_rate_and_recover() -> None:
     async with running_system(environ={"ARUBA_RATE_LIMIT": "2"}) as system:
-        crowd = NoisyNeighbor(system)
-        await crowd.prepare(12)
-        await crowd.apply_addresses(24)
+        neighbor = NoisyNeighbor(system)
+        await neighbor.prepare(12)
+        await neighbor.apply_addresses(24)
         await asyncio.sleep(40)
-        before = crowd.requests
+        before = neighbor.requests
         await asyncio.sleep(60)
-        assert 10 <= crowd.requests - before <= 60
-        crowd.failing = False
+        assert 10 <= neighbor.requests - before <= 60
+        neighbor.failing = False
         await system.until(system.all_active, within=300)
         await assert_no_duplicates(system)
 
 
 @pytest.mark.parametrize("hanging", ["reads", "creates"])
 @pytest.mark.field_case(52)
-async def test_a_hanging_project_holds_the_workers_only_once(hanging: str) -> None:
+async def test_a_hanging_project_occupies_the_workers_only_once(hanging: str) -> None:
     async with running_system() as system:
-        crowd = NoisyNeighbor(system, delay=8)
-        usual = await crowd.prepare()
+        neighbor = NoisyNeighbor(system, delay=8)
+        undisturbed_seconds = await neighbor.prepare()
         if hanging == "reads":
             stuck = (await system.status("Project", "prj-0"))["resourceID"]
             await system.inject_faults({"match": {"path": stuck}, "then": {"delay": 1e6}})
-        await crowd.apply_addresses(20)
+        await neighbor.apply_addresses(20)
         await asyncio.sleep(10 if hanging == "reads" else 16)
         for _ in range(6):
-            assert await crowd.time_to_active() <= 2 * usual
+            assert await neighbor.time_to_active() <= 2 * undisturbed_seconds
             await asyncio.sleep(5)
 
 
 @pytest.mark.field_case(89)
 async def test_a_throttled_project_does_not_pause_another() -> None:
     async with running_system() as system:
-        crowd = NoisyNeighbor(system, failing=False)
-        usual = await crowd.prepare()
+        neighbor = NoisyNeighbor(system, failing=False)
+        undisturbed_seconds = await neighbor.prepare()
         limited = (await system.status("Project", "prj-0"))["resourceID"]
         then = {"status": 429, "body": {}, "headers": {"Retry-After": "60"}}
         await system.inject_faults({"match": {"path": limited}, "then": then})
-        await crowd.apply_addresses(2)
+        await neighbor.apply_addresses(2)
         await asyncio.sleep(1)
-        assert await crowd.time_to_active() <= 2 * usual
+        assert await neighbor.time_to_active() <= 2 * undisturbed_seconds
         await asyncio.sleep(50)
         assert [row["status"] for row in await system.calls(path=f"{limited}/")] == [429]

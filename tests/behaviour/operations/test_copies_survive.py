@@ -1,8 +1,12 @@
-"""A scheduled copy outlives its source, its schedule, its Namespace and its cluster."""
+"""A copy (a backup or snapshot) of a BackupSchedule outlives its source, its schedule, its Namespace and its cluster.
+
+The numbers in `run_nights` and `copy_name` are days of July 2026.
+"""
 
 from __future__ import annotations
 
 import asyncio
+from contextlib import asynccontextmanager
 from copy import deepcopy
 from itertools import product
 
@@ -12,11 +16,13 @@ from hooks.aruba.model.annotations import SCHEDULE_LABEL
 from tests.support import databases, kinds
 from tests.support.checks import condition
 from tests.support.importing import run_import
+from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, name_of, ref
 from tests.support.schedules import (
     KINDS,
     RESYNC,
     SCHEDULE,
+    copy_name,
     copy_names,
     copy_names_of_days,
     create_schedule,
@@ -26,26 +32,32 @@ from tests.support.schedules import (
     skip_to,
 )
 from tests.support.second_cluster import apply_backup, second_cluster
-from tests.support.shop import until_ready
+from tests.support.shop import resource_ids, until_ready
 from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS, "DBaaSBackup")
 
 
-async def ids(system, kind="Backup"):
-    return {row["id"] for row in await system.resources(kind)}
-
-
-async def saved_objects(system):
-    return deepcopy(await system.objects())
+async def has_no_resources(system, *of_kinds):
+    return not await resource_ids(system, *of_kinds)
 
 
 async def lose_cluster(system):
+    """Keeps this cluster's operator from doing anything more."""
     await system.annotate("Namespace", "default", suspend="true")
     await asyncio.sleep(10)
 
 
+@asynccontextmanager
+async def new_cluster(first):
+    """Starts a second cluster with the cloud account and the date of the first."""
+    async with second_cluster(first) as second:
+        second.clock.skipped = first.clock.skipped
+        yield second
+
+
 async def restore(system, *manifests, saved=()):
+    """Follows the guide to restoring a cluster: allows the adoption, and applies manifests and saved objects."""
     await system.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
     await system.apply(*deepcopy(manifests))
     await apply_backup(list(saved), system)
@@ -56,24 +68,20 @@ async def end_restore(system):
     await system.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
 
 
-def after(first, second):
-    second.clock.skipped = first.clock.skipped
-    return second
-
-
-async def more_nights(first, second, *days):
-    """The cloud has the clock of the first cluster."""
+async def run_nights_in_both(first, second, *days):
+    """Lets the second cluster run on these nights. The cloud has the clock of the first cluster."""
     for day in days:
         skip_to(first, f"2026-07-{day:02}T02:24:00Z")
         await run_nights(second, day)
 
 
-async def reasons(system, kind):
+async def ready_reasons(system, kind):
     return {name_of(item): condition(item, "Ready").get("reason") for item in await system.list(kind)}
 
 
 @pytest.mark.parametrize("way", ["git", "saved"])
-async def test_the_worst_day(way):
+@pytest.mark.sample(1)
+async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_cluster(way):
     """The volume, the database server and the cluster are lost. The data comes back from Git and the cloud alone."""
     objects = [*kinds.prerequisites("DBaaSBackup"), kinds.subject("BlockStorage")]
     schedules = [schedule(), schedule("dumps", "DBaaSBackup")]
@@ -82,65 +90,59 @@ async def test_the_worst_day(way):
         await until_ready(first)
         await first.apply(*deepcopy(schedules))
         await run_nights(first, 2, 3)
-        saved = await saved_objects(first)
+        saved = deepcopy(await first.objects())
         await run_nights(first, 4)
         await lose_cluster(first)
         await databases.delete_in_console(first, "BlockStorage")
         await databases.delete_in_console(first, "DBaaS")
-        backups, dumps = await ids(first), await ids(first, "DBaaSBackup")
+        backups, dumps = await resource_ids(first, "Backup"), await resource_ids(first, "DBaaSBackup")
 
-        async with second_cluster(first) as second:
-            after(first, second)
+        async with new_cluster(first) as second:
             await (restore(second, *objects, *schedules) if way == "git" else restore(second, *schedules, saved=saved))
             for kind, stem in (("Backup", "nightly"), ("DBaaSBackup", "dumps")):
-                usable = [name for name, reason in (await reasons(second, kind)).items() if reason == "Available"]
+                usable = [name for name, reason in (await ready_reasons(second, kind)).items() if reason == "Available"]
                 assert usable == copy_names_of_days(3, 4, stem=stem)
                 assert ", ".join(reversed(usable)) in (await reason_and_message(second, stem))[1]
             assert "spec.backupReference" in (await second.status("BlockStorage", "shop"))["message"]
 
-            await second.patch(
-                "BlockStorage", "shop", {"spec": {"backupReference": ref(copy_names_of_days(4)[0]), "image": None}}
-            )
+            await second.patch("BlockStorage", "shop", {"spec": {"backupReference": ref(copy_name(4)), "image": None}})
             await end_restore(second)
             for kind in ("DBaaS", "DBaaSDatabase") if way == "saved" else ():  # as their messages advise
                 await second.annotate(kind, "shop", on_external_delete="recreate")
-            await more_nights(first, second, 5, 6, 7)
+            await run_nights_in_both(first, second, 5, 6, 7)
             await until_ready(second)
             *_, create = await first.calls(method="POST", path="blockStorages")
-            assert (await second.status("Backup", copy_names_of_days(4)[0]))["resourceID"] in str(create["requestBody"])
+            assert (await second.status("Backup", copy_name(4)))["resourceID"] in str(create["requestBody"])
             assert await copy_names(second) == copy_names_of_days(3, 4, 6, 7)
             assert await copy_names(second, "DBaaSBackup") == copy_names_of_days(3, 4, 6, 7, stem="dumps")
-            assert backups | dumps < await ids(first) | await ids(first, "DBaaSBackup")
+            assert backups | dumps < await resource_ids(first, "Backup") | await resource_ids(first, "DBaaSBackup")
             assert "of an earlier source" in (await reason_and_message(second, "dumps"))[1]
             assert "deletes the first of these copies at 2026-08-05" in (await reason_and_message(second))[1]
 
 
 @pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
+@pytest.mark.sample(1)
 async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_that_was_kept(kind):
     async with running_system() as first:
         await create_schedule(first, schedule(kind=kind))
         await run_nights(first, 2)
-        await first.annotate(kind, copy_names_of_days(2)[0], deletion_protection="true")
+        await first.annotate(kind, copy_name(2), deletion_protection="true")
         await run_nights(first, 3, 4)
         await lose_cluster(first)
         await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.tags", "responses": ["list"]}])
-        async with second_cluster(first) as second:
+        async with new_cluster(first) as second:
             requested = cloud_object(SCHEDULE, "nightly", schedule(kind=kind)["spec"], run_at="long ago")
-            await restore(after(first, second), *kinds.prerequisites(kind), requested)
+            await restore(second, *kinds.prerequisites(kind), requested)
             status = await second.status(SCHEDULE, "nightly")
-            assert (status["copies"], status["lastCompleteCopy"]) == (2, copy_names_of_days(4)[0])
-            await more_nights(first, second, 5)  # a copy that retention deletes during the restore stays deleted
-            assert (await copy_names(second, kind), len(await ids(first, kind))) == (copy_names_of_days(2, 4, 5), 3)
-            assert (
-                f"outside the retention, and are kept until you delete them: {kind} {copy_names_of_days(2)[0]}"
-                in str(await reason_and_message(second))
+            assert (status["copies"], status["lastCompleteCopy"]) == (2, copy_name(4))
+            await run_nights_in_both(first, second, 5)  # a copy that retention deletes during the restore stays deleted
+            assert await copy_names(second, kind) == copy_names_of_days(2, 4, 5)
+            assert len(await resource_ids(first, kind)) == 3
+            assert f"outside the retention, and are kept until you delete them: {kind} {copy_name(2)}" in str(
+                await reason_and_message(second)
             )
             await second.delete("Project", "shop")
-            await second.until(lambda: no_resources(first), within=900, every=5)
-
-
-async def no_resources(system):
-    return not await system.resources()
+            await second.until(lambda: has_no_resources(first), within=900, every=5)
 
 
 async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
@@ -148,28 +150,26 @@ async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
         await create_schedule(first)
         await run_nights(first, 2)
         await lose_cluster(first)
-        async with second_cluster(first) as second:
+        async with new_cluster(first) as second:
             await first.inject_faults({"match": {"method": "GET", "path": "/backups"}, "then": {"status": 500}})
-            await restore(after(first, second), *kinds.prerequisites("Backup"), schedule())
+            await restore(second, *kinds.prerequisites("Backup"), schedule())
             reason, message = await reason_and_message(second)
             assert (reason, "cloud cannot be read" in message) == ("Recovering", True)
             await first.admin("DELETE", "faults")
             await asyncio.sleep(RESYNC)
-            assert (await reason_and_message(second), await copy_names(second)) == (
-                ("Available", ""),
-                copy_names_of_days(2),
-            )
+            assert await reason_and_message(second) == ("Available", "")
+            assert await copy_names(second) == copy_names_of_days(2)
 
 
 async def test_saved_objects_that_arrive_last_keep_their_protection():
     async with running_system() as first:
         await create_schedule(first)
         await run_nights(first, 2)
-        await first.annotate("Backup", copy_names_of_days(2)[0], deletion_protection="true")
+        await first.annotate("Backup", copy_name(2), deletion_protection="true")
         saved = await first.list("Backup")
         await lose_cluster(first)
-        async with second_cluster(first) as second:
-            await after(first, second).annotate("Namespace", "default", adoption_policy="restore")
+        async with new_cluster(first) as second:
+            await second.annotate("Namespace", "default", adoption_policy="restore")
             await second.apply(*kinds.prerequisites("Backup"), schedule())
             await asyncio.sleep(12)
             await apply_backup(saved, second)  # fails if the name is taken
@@ -182,18 +182,16 @@ async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentio
         await create_schedule(first, schedule("dumps", "DBaaSBackup"))
         await first.apply(kinds.subject("BlockStorage"), schedule())
         await run_nights(first, 2)
-        await first.patch("Backup", copy_names_of_days(2)[0], {"spec": {"tags": []}})
+        await first.patch("Backup", copy_name(2), {"spec": {"tags": []}})
         await asyncio.sleep(60)
         await lose_cluster(first)
-        async with second_cluster(first) as second:
+        async with new_cluster(first) as second:
             sources = (*kinds.prerequisites("DBaaSBackup"), kinds.subject("BlockStorage"))
-            await restore(after(first, second), *sources, schedule(), schedule("dumps", "DBaaSBackup"))
-            assert (await second.status(SCHEDULE, "nightly"))["lastCompleteCopy"] == copy_names_of_days(2)[0]
-            [dump] = await ids(first, "DBaaSBackup")
-            assert (
-                dump in (await reason_and_message(second, "dumps"))[1],
-                await copy_names(second, "DBaaSBackup"),
-            ) == (True, [])
+            await restore(second, *sources, schedule(), schedule("dumps", "DBaaSBackup"))
+            assert (await second.status(SCHEDULE, "nightly"))["lastCompleteCopy"] == copy_name(2)
+            [dump] = await resource_ids(first, "DBaaSBackup")
+            assert dump in (await reason_and_message(second, "dumps"))[1]
+            assert await copy_names(second, "DBaaSBackup") == []
 
 
 async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_see_nothing():
@@ -204,15 +202,13 @@ async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_
             cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")}, "other", resource_name="theirs")
         )
         await run_nights(system, 2)
-        await system.annotate("Backup", copy_names_of_days(2)[0], delete_policy="orphan")
-        await system.delete("Backup", copy_names_of_days(2)[0])
+        await system.annotate("Backup", copy_name(2), delete_policy="orphan")
+        await system.delete("Backup", copy_name(2))
         await system.apply(cloud_object(SCHEDULE, "nightly", schedule(schedule="0 9 1 1 *")["spec"], "other"))
         await system.annotate("Namespace", "other", adoption_policy="restore")
         await run_nights(system, 3)
-        assert (await copy_names(system), len(await ids(system))) == (copy_names_of_days(3), 2)
-        assert (
-            f"have no object, and they are billed: {copy_names_of_days(2)[0]}" in (await reason_and_message(system))[1]
-        )
+        assert (await copy_names(system), len(await resource_ids(system, "Backup"))) == (copy_names_of_days(3), 2)
+        assert f"have no object, and they are billed: {copy_name(2)}" in (await reason_and_message(system))[1]
         assert "message" not in await system.status(SCHEDULE, "nightly", "other")
         await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"kind": "Snapshot"}}})
         await asyncio.sleep(30)
@@ -228,14 +224,14 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
         await databases.delete_in_console(first, "DBaaSDatabase")
         await first.annotate("DBaaSDatabase", "shop", on_external_delete="recreate", reconcile_at="1")
         await run_nights(first, 3)
-        saved = await saved_objects(first)
+        saved = deepcopy(await first.objects())
         await lose_cluster(first)
         if not shows_dates:
             await first.set_quirks(omitted=[{"kind": "DBaaSBackup", "member": "metadata.creationDate"}])
-        async with second_cluster(first) as second:
-            await restore(after(first, second), schedule(kind="DBaaSBackup", keep=1), saved=saved)
+        async with new_cluster(first) as second:
+            await restore(second, schedule(kind="DBaaSBackup", keep=1), saved=saved)
             await end_restore(second)
-            await more_nights(first, second, 4)
+            await run_nights_in_both(first, second, 4)
             assert await copy_names(second, "DBaaSBackup") == (
                 copy_names_of_days(2, 4) if shows_dates else copy_names_of_days(2, 3, 4)
             )
@@ -255,39 +251,34 @@ async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name(
         await system.annotate("BlockStorage", "data", moved_from=None, resource_name="shop")
         await system.patch(SCHEDULE, "nightly", {"spec": {"template": {"spec": {"volumeReference": {"name": "data"}}}}})
         await asyncio.sleep(RESYNC)
-        assert await reasons(system, "Backup") == {copy_names_of_days(2)[0]: "Available"}
+        assert await ready_reasons(system, "Backup") == {copy_name(2): "Available"}
 
         await system.apply(cloud_object("BlockStorage", "shop", spec, resource_name="unrelated"))
         await asyncio.sleep(RESYNC)
-        assert await reasons(system, "Backup") == {copy_names_of_days(2)[0]: "Available"}
-        assert (
-            "copy of another or an earlier resource"
-            in (await system.status("Backup", copy_names_of_days(2)[0]))["message"]
-        )
-        await system.delete("BlockStorage", "shop")
-        await system.until(lambda: kinds.is_subject_gone(system, "BlockStorage"))
-        await system.delete("Backup", copy_names_of_days(2)[0])
+        assert await ready_reasons(system, "Backup") == {copy_name(2): "Available"}
+        assert "copy of another or an earlier resource" in (await system.status("Backup", copy_name(2)))["message"]
+        await delete_subject(system, "BlockStorage")
+        await system.delete("Backup", copy_name(2))
         assert "BlockStorage default/data" in await databases.until_reason(
-            system, "Backup", "DeletionBlocked", copy_names_of_days(2)[0]
+            system, "Backup", "DeletionBlocked", copy_name(2)
         )
 
 
 @pytest.mark.parametrize("protected", [pytest.param("BlockStorage", marks=pytest.mark.quick), "Namespace", "DBaaS"])
+@pytest.mark.sample(1)
 async def test_protection_reaches_the_copies_and_retention_continues(protected):
     kind = "DBaaSBackup" if protected == "DBaaS" else "Backup"
     async with running_system() as system:
         await create_schedule(system, schedule(kind=kind, keep=1))
         await system.annotate(protected, "default" if protected == "Namespace" else "shop", deletion_protection="true")
         await run_nights(system, 2, 3)
-        assert (await copy_names(system, kind), await reason_and_message(system)) == (
-            copy_names_of_days(3),
-            ("Available", ""),
-        )
-        await system.delete(kind, copy_names_of_days(3)[0])
-        await databases.until_reason(system, kind, "DeletionBlocked", copy_names_of_days(3)[0])
-        assert len(await ids(system, kind)) == 1
-        await system.annotate(kind, copy_names_of_days(3)[0], deletion_protection="false")
-        await system.until(lambda: has_none(system, kind))
+        assert await copy_names(system, kind) == copy_names_of_days(3)
+        assert await reason_and_message(system) == ("Available", "")
+        await system.delete(kind, copy_name(3))
+        await databases.until_reason(system, kind, "DeletionBlocked", copy_name(3))
+        assert len(await resource_ids(system, kind)) == 1
+        await system.annotate(kind, copy_name(3), deletion_protection="false")
+        await system.until(lambda: has_no_resources(system, kind))
 
 
 async def test_the_protection_of_a_volume_also_reaches_the_copies_of_its_lost_data():
@@ -296,18 +287,14 @@ async def test_the_protection_of_a_volume_also_reaches_the_copies_of_its_lost_da
         await run_nights(system, 2)
         await databases.delete_in_console(system, "BlockStorage")
         await system.annotate("BlockStorage", "shop", deletion_protection="true", on_external_delete="recreate")
-        await system.until(lambda: ids(system, "BlockStorage"), within=900, every=5)
+        await system.until(lambda: resource_ids(system, "BlockStorage"), within=900, every=5)
         await asyncio.sleep(30)
-        await system.delete("Backup", copy_names_of_days(2)[0])
-        await databases.until_reason(system, "Backup", "DeletionBlocked", copy_names_of_days(2)[0])
-
-
-async def has_none(system, kind):
-    return not await ids(system, kind)
+        await system.delete("Backup", copy_name(2))
+        await databases.until_reason(system, "Backup", "DeletionBlocked", copy_name(2))
 
 
 @pytest.mark.parametrize("project_namespace", ["team", "default"])
-async def test_a_namespace_takes_the_copies_only_together_with_their_project(project_namespace):
+async def test_deleting_a_namespace_deletes_the_copies_only_together_with_their_project(project_namespace):
     async with running_system() as system:
         await system.annotate("Namespace", "default", allow_references_from="*")
         volume = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop", project_namespace)}, "team")
@@ -318,37 +305,39 @@ async def test_a_namespace_takes_the_copies_only_together_with_their_project(pro
         await system.kube.delete("/api/v1/namespaces/team")
         if project_namespace == "default":
             await asyncio.sleep(RESYNC)
-            assert (len(await ids(system)), len(await ids(system, "BlockStorage"))) == (1, 1)
+            assert len(await resource_ids(system, "Backup")) == 1
+            assert len(await resource_ids(system, "BlockStorage")) == 1
             await system.annotate("BlockStorage", "shop", "team", allow_delete="shop")
-        await system.until(lambda: has_none(system, "BlockStorage"), within=900)
+        await system.until(lambda: has_no_resources(system, "BlockStorage"), within=900)
 
 
-async def test_the_object_of_an_adopted_project_does_not_take_the_copies_of_a_volume_that_remains():
+async def test_deleting_an_adopted_project_does_not_delete_the_copies_of_a_volume_that_is_kept():
     async with running_system() as first:
         await create_schedule(first)
         await lose_cluster(first)
-        async with second_cluster(first) as second:
+        async with new_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="always", allow_adoption_in="*")
             await create_schedule(second)
             await run_nights(second, 2)
             await second.delete("Project", "shop")
-            assert copy_names_of_days(2)[0] in await databases.until_reason(second, "Project", "DeletionBlocked")
-            assert len(await ids(first)) == 1
+            assert copy_name(2) in await databases.until_reason(second, "Project", "DeletionBlocked")
+            assert len(await resource_ids(first, "Backup")) == 1
 
 
 @pytest.mark.parametrize(
     ("kind", "way"), [("Backup", "name"), *product(("Backup", "DBaaSBackup"), ("saved", "import", "rename"))]
 )
+@pytest.mark.sample(4)
 async def test_an_existing_copy_needs_no_source(kind, way):
     async with running_system() as first:
         copy_id = await kinds.create_subject(first, kind)
-        saved = [item for item in await saved_objects(first) if item["kind"] in ("Project", kind)]
-        [project] = await ids(first, "Project")
+        saved = [item for item in deepcopy(await first.objects()) if item["kind"] in ("Project", kind)]
+        [project] = await resource_ids(first, "Project")
         await lose_cluster(first)
         await databases.delete_in_console(first, "BlockStorage" if kind == "Backup" else "DBaaS")
         field = "volumeReference" if kind == "Backup" else "databaseReference"
         spec = {field: ref("gone"), "projectReference": ref("shop")}
-        async with second_cluster(first) as second:
+        async with new_cluster(first) as second:
             await second.annotate("Namespace", "default", adoption_policy="always", allow_adoption_in="*")
             if way == "import":
                 await second.annotate("Namespace", "adopted", allow_adoption_in="*")
@@ -377,33 +366,32 @@ async def test_an_existing_volume_needs_no_backup(way):
             await databases.until_reason(first, "BlockStorage", "Available", "data")
             return
         await lose_cluster(first)
-        async with second_cluster(first) as second:
+        async with new_cluster(first) as second:
             lost = cloud_object("BlockStorage", "lost", kinds.subject("BlockStorage")["spec"], moved_from="earlier")
             await restore(
                 second, kinds.subject("Project"), cloud_object("BlockStorage", "data", spec, moved_from="shop"), lost
             )
-            assert await reasons(second, "BlockStorage") == {"data": "Available", "lost": "NotRestored"}
+            assert await ready_reasons(second, "BlockStorage") == {"data": "Available", "lost": "NotRestored"}
             assert (await second.status("BlockStorage", "data"))["resourceID"] == volume_id
 
 
-async def labels(system):
+async def schedule_labels(system):
     return {name_of(item): item["metadata"]["labels"][SCHEDULE_LABEL] for item in await system.list("Backup")}
 
 
-async def rename(system, old, new, **spec):
+async def rename_schedule(system, old, new, **spec):
     await system.apply(cloud_object(SCHEDULE, new, schedule(**spec)["spec"], moved_from=old))
     await asyncio.sleep(30)
 
 
-@pytest.mark.quick
 async def test_a_rename_hands_the_copies_over_once():
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2)
-        await rename(system, "nightly", "daily")
+        await rename_schedule(system, "nightly", "daily")
         await run_nights(system, 3)
         assert (await reason_and_message(system))[0] == "Moved"
-        assert await labels(system) == dict.fromkeys(
+        assert await schedule_labels(system) == dict.fromkeys(
             copy_names_of_days(3, stem="daily") + copy_names_of_days(2), "daily"
         )
 
@@ -413,13 +401,12 @@ async def test_a_rename_hands_the_copies_over_once():
         await system.delete(SCHEDULE, "nightly")
         await run_nights(system, 7)
         assert await copy_names(system) == copy_names_of_days(6, 7, stem="daily") + copy_names_of_days(4, 5, 6)
-        assert (
-            f"of the deleted schedule nightly, and are kept until you delete them: {copy_names_of_days(4)[0]}"
-            in str(await reason_and_message(system, "daily"))
+        assert f"of the deleted schedule nightly, and are kept until you delete them: {copy_name(4)}" in str(
+            await reason_and_message(system, "daily")
         )
 
         await system.delete(SCHEDULE, "daily")
-        await rename(system, "daily", "shop-daily", keep=1)
+        await rename_schedule(system, "daily", "shop-daily", keep=1)
         await asyncio.sleep(60)
         assert await copy_names(system) == copy_names_of_days(7, stem="daily") + copy_names_of_days(4, 5, 6)
 
@@ -431,7 +418,7 @@ async def test_a_newer_schedule_is_no_predecessor_and_an_old_one_runs_again_with
         await system.annotate(SCHEDULE, "nightly", moved_from="weekly")
         await asyncio.sleep(30)
         assert (await reason_and_message(system, "weekly"))[0] == "Available"
-        await rename(system, "weekly", "sunday")
+        await rename_schedule(system, "weekly", "sunday")
         assert (await reason_and_message(system, "weekly"))[0] == "Moved"
         await system.delete(SCHEDULE, "sunday")
         await run_nights(system, 2)
@@ -443,11 +430,11 @@ async def test_a_restore_does_not_repeat_a_rename_whose_old_name_is_in_use_again
         await system.annotate("Namespace", "default", adoption_policy="restore")
         await system.apply(schedule())
         await asyncio.sleep(5)
-        await rename(system, "nightly", "daily")
+        await rename_schedule(system, "nightly", "daily")
         await end_restore(system)
         skip_to(system, "2026-07-02T01:00:00Z")
         await asyncio.sleep(RESYNC)
         assert (await reason_and_message(system))[0] != "Moved"
-        await system.annotate("Namespace", "default", adoption_policy="restore")  # somebody has left it on
-        await rename(system, "nightly", "later")
+        await system.annotate("Namespace", "default", adoption_policy="restore")  # the policy was not removed
+        await rename_schedule(system, "nightly", "later")
         assert (await reason_and_message(system))[0] == "Moved"

@@ -16,32 +16,29 @@ from tests.support.console import last_call_number
 from tests.support.databases import until_reason
 from tests.support.edits import edit, is_up_to_date, try_patch
 from tests.support.importing import check_adoption, run_import
+from tests.support.kinds import until_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.pages import steps
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
 JOB, HOUR = "ScheduledJob", 3600
-SOON = {"ARUBA_LISTING_AGE": "30s"}
+FREQUENT_READS = {"ARUBA_LISTING_AGE": "30s"}
 pytestmark = pytest.mark.kinds(JOB)
 
 
-def once(at: str = "2026-07-01T10:02:00+02:00", namespace: str = "default") -> Object:
+def one_time_job(at: str = "2026-07-01T10:02:00+02:00", namespace: str = "default") -> Object:
     return cloud_object(JOB, "shop", {"serverReference": ref("shop"), "action": "PowerOff", "at": at}, namespace)
 
 
-async def server_after(system: System, hours: float) -> str:
-    """Moves only the clock of the cloud, which spares the operator's passes."""
+async def server_state_after(system: System, hours: float) -> str:
+    """Returns the server's state after these hours.
+
+    Only the cloud's clock moves, which saves passes of the operator.
+    """
     await system.admin("POST", "clock", {"advance": hours * HOUR})
     [row] = await system.resources("CloudServer")
     return str(row["state"])
-
-
-async def until_told(system: System, text: str) -> None:
-    async def told() -> bool:
-        return text in (await system.status(JOB, "shop")).get("message", "")
-
-    await system.until(told, within=400, every=2)
 
 
 @pytest.mark.quick
@@ -54,7 +51,7 @@ async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None
         await system.until(lambda: all_settled(system))
         runs = [(await system.status(JOB, job["metadata"]["name"]))["nextExecution"] for job in jobs]
         assert runs == ["2026-07-01T20:00:00Z", "2026-07-02T06:00:00Z"]
-        states = [await server_after(system, hours) for hours in (11, 2, 8, 2, 48, 24, 24)]
+        states = [await server_state_after(system, hours) for hours in (11, 2, 8, 2, 48, 24, 24)]
         assert states == ["Active", "Stopped", "Stopped", "Active", "Stopped", "Stopped", "Active"]
         assert await system.calls(path="/power") == []
 
@@ -64,30 +61,29 @@ async def test_a_paused_job_is_ready_and_does_not_run() -> None:
         await system.apply(*kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *", enabled=False))
         await system.until(lambda: all_settled(system))
         assert (await system.status(JOB, "shop"))["cloudState"] == "Disabled"
-        assert await server_after(system, 2) == "Active"
+        assert await server_state_after(system, 2) == "Active"
         await edit(system, JOB, "enabled", True)
         await system.until(lambda: is_up_to_date(system, JOB))
-        assert await server_after(system, 24) == "Stopped"
+        assert await server_state_after(system, 24) == "Stopped"
 
 
 async def test_a_job_that_the_cloud_has_disabled_says_so() -> None:
-    async with running_system(environ=SOON) as system:
-        made = await kinds.create_subject(system, JOB)
-        await system.admin("POST", f"resources/{made}", {"state": "Disabled"})
-        await until_told(system, "Disabled although the job is enabled")
+    async with running_system(environ=FREQUENT_READS) as system:
+        job_id = await kinds.create_subject(system, JOB)
+        await system.admin("POST", f"resources/{job_id}", {"state": "Disabled"})
+        await until_message(system, JOB, "Disabled although the job is enabled", within=400)
 
 
-@pytest.mark.quick
 async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_created_again() -> None:
-    async with running_system(environ=SOON) as system:
-        await system.apply(*kinds.prerequisites(JOB), once())
+    async with running_system(environ=FREQUENT_READS) as system:
+        await system.apply(*kinds.prerequisites(JOB), one_time_job())
         await system.until(lambda: all_settled(system))
         since = await last_call_number(system)
         await system.annotate(JOB, "shop", on_external_delete="recreate")
-        await until_told(system, "time has passed")
+        await until_message(system, JOB, "time has passed", within=400)
         await asyncio.sleep(40)
         [row] = await system.resources(JOB)
-        assert (row["state"], await server_after(system, 0)) == ("Disabled", "Stopped")
+        assert (row["state"], await server_state_after(system, 0)) == ("Disabled", "Stopped")
         await system.admin("DELETE", f"resources/{row['id']}")
         await asyncio.sleep(120)
         assert is_settled(await kinds.live_subject(system, JOB))
@@ -98,22 +94,21 @@ async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_cr
 
 async def test_a_time_in_the_past_is_refused_and_a_later_one_replaces_the_job() -> None:
     async with running_system() as system:
-        await system.apply(*kinds.prerequisites(JOB), once("2026-07-01T07:00:00Z"))
-        await until_told(system, "spec.at is in the past: set a later time")
+        await system.apply(*kinds.prerequisites(JOB), one_time_job("2026-07-01T07:00:00Z"))
+        await until_message(system, JOB, "spec.at is in the past: set a later time", within=400)
         for at in ("2026-07-01T09:00:00Z", "2026-07-01T06:00:00Z", "2026-07-02T09:00:00Z"):
             await edit(system, JOB, "at", at)
-            past = "T06" in at
-            await (
-                until_told(system, "spec.at is in the past")
-                if past
-                else system.until(lambda: is_up_to_date(system, JOB))
-            )
+            if "T06" in at:
+                await until_message(system, JOB, "spec.at is in the past", within=400)
+            else:
+                await system.until(lambda: is_up_to_date(system, JOB))
         assert (len(await kinds.create_requests(system, JOB)), len(await system.resources(JOB))) == (2, 1)
-        assert [await server_after(system, hours) for hours in (2, 24)] == ["Active", "Stopped"]
+        assert [await server_state_after(system, hours) for hours in (2, 24)] == ["Active", "Stopped"]
         await assert_no_rejected_writes(system)
 
 
 @pytest.mark.parametrize("state", ["Deleted", "Deleting"])
+@pytest.mark.sample(1)
 async def test_a_deleted_job_that_stays_readable_blocks_nothing(state: str) -> None:
     async with running_system() as system:
         await system.set_quirks(deletedJob=state)
@@ -122,25 +117,24 @@ async def test_a_deleted_job_that_stays_readable_blocks_nothing(state: str) -> N
         await system.until(lambda: is_up_to_date(system, JOB), within=400, every=5)
         await system.delete(JOB, "shop")
         await system.until(lambda: kinds.is_subject_gone(system, JOB), within=400, every=5)
-        await system.apply(kinds.subject(JOB))
-        await system.until(system.all_active)
+        await system.apply_until_active(kinds.subject(JOB))
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=500, every=5)
         assert len(await kinds.create_requests(system, JOB)) == 3
         await assert_no_rejected_writes(system)
 
 
-async def test_a_power_state_of_the_server_is_told_before_and_after_the_create() -> None:
+async def test_a_power_state_of_the_server_is_reported_before_and_after_the_create() -> None:
     async with running_system() as system:
         job = await kinds.create_prerequisites(system, JOB)
         await edit(system, "CloudServer", "powerState", "On")
         await system.apply(job)
-        await until_told(system, "CloudServer default/shop has spec.powerState")
+        await until_message(system, JOB, "CloudServer default/shop has spec.powerState", within=400)
         assert not await kinds.was_create_sent(system, JOB)
         await edit(system, "CloudServer", "powerState", None)
         await system.until(lambda: is_up_to_date(system, JOB))
         await edit(system, "CloudServer", "powerState", "Off")
-        await until_told(system, "would undo each run")
+        await until_message(system, JOB, "would undo each run", within=400)
         await system.until(lambda: is_up_to_date(system, "CloudServer"))
         assert f"{JOB} default/{kinds.name(JOB)} is affected" in (await system.status("CloudServer", "shop"))["message"]
 
@@ -148,7 +142,7 @@ async def test_a_power_state_of_the_server_is_told_before_and_after_the_create()
 async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, JOB)
-        await system.apply(once("2027-01-01T00:00:00Z", "other"))
+        await system.apply(one_time_job("2027-01-01T00:00:00Z", "other"))
         assert "allow-references-from" in await until_reason(system, JOB, "ReferenceNotPermitted", namespace="other")
         assert not await kinds.was_create_sent(system, JOB)
 
@@ -156,16 +150,21 @@ async def test_another_namespace_needs_a_grant_to_switch_a_server() -> None:
 async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *"))
-        assert await server_after(system, 2) == "Stopped"
-        made, items = await run_import(system, ids["Project", "shop"])
-        assert (made.skipped, [item for item in items if "powerState" in item["spec"]]) == ((), [])
+        assert await server_state_after(system, 2) == "Stopped"
+        result, items = await run_import(system, ids["Project", "shop"])
+        assert (result.skipped, [item for item in items if "powerState" in item["spec"]]) == ((), [])
         await check_adoption(system, items)
 
 
 @pytest.mark.kinds("DBaaSBackup")
 async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api() -> None:
     async with running_system() as system:
-        items = (*kinds.prerequisites(JOB), *kinds.prerequisites("DBaaSBackup"), kinds.subject("DBaaSBackup"), once())
+        items = (
+            *kinds.prerequisites(JOB),
+            *kinds.prerequisites("DBaaSBackup"),
+            kinds.subject("DBaaSBackup"),
+            one_time_job(),
+        )
         await system.apply(
             *{kind_and_name(item): item for item in items}.values(),
             cloud_object(JOB, "daily", kinds.subject(JOB)["spec"]),
@@ -178,24 +177,35 @@ async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api(
             assert [request_violations(call, f"{file}-provider.json") for call in writes] == [[]] * count
 
 
-CRON = ("0 20 * *", "0 0 20 * * *", "60 20 * * *", "0 24 * * *", "0 0 0 * *", "0 0 * 13 *", "0 0 * * 8", "@daily", "")
-TIMES = ("2035-12-31", "2035-12-31T20:00Z", "2035-12-31T20:00:00", "2035-02-29T00:00:00Z", "2035-04-31T00:00:00Z")
+BAD_CRONS = (
+    "0 20 * *",
+    "0 0 20 * * *",
+    "60 20 * * *",
+    "0 24 * * *",
+    "0 0 0 * *",
+    "0 0 * 13 *",
+    "0 0 * * 8",
+    "@daily",
+    "",
+)
+BAD_TIMES = ("2035-12-31", "2035-12-31T20:00Z", "2035-12-31T20:00:00", "2035-02-29T00:00:00Z", "2035-04-31T00:00:00Z")
 REFUSED = [
-    *(({"cron": item}, "spec.cron needs five fields") for item in CRON),
-    *(({"until": time}, "spec.until needs a valid date") for time in TIMES),
+    *(({"cron": item}, "spec.cron needs five fields") for item in BAD_CRONS),
+    *(({"until": time}, "spec.until needs a valid date") for time in BAD_TIMES),
     ({"cron": None, "until": None, "at": "tomorrow"}, "spec.at needs a valid date"),
     ({"until": None}, "must be set together"),
     ({"at": "2035-01-01T00:00:00Z"}, "either spec.cron"),
     ({"cron": None, "until": None}, "either spec.cron"),
 ]
+"""Changes of the spec that the API server refuses, each with a part of its message."""
 ACCEPTED = [{"cron": "*/15 8-18/2,23 1,31 JAN-dec mon-Fri"}, {"until": "2036-02-29T23:59:59.5-03:30"}]
 
 
 async def test_the_api_server_refuses_a_bad_schedule() -> None:
     async with running_system() as system:
         await system.apply(kinds.subject(JOB))
-        for spec, told in REFUSED:
-            assert told in (await try_patch(system, JOB, spec)).json().get("message", ""), spec
+        for spec, message in REFUSED:
+            assert message in (await try_patch(system, JOB, spec)).json().get("message", ""), spec
         for spec in ACCEPTED:
             assert (await try_patch(system, JOB, spec)).status_code == 200, spec
 

@@ -1,23 +1,27 @@
-"""BackupSchedules as a user sees them. tests/properties/campaign/schedules.py adds random faults."""
+"""A BackupSchedule makes a copy (a backup or snapshot) each night, and deletes only the copies beyond `keep`.
+
+The numbers in `run_nights` and `copy_name` are days of July 2026. tests/properties/campaign/schedules.py adds random
+faults.
+"""
 
 from __future__ import annotations
 
 import asyncio
 
 import pytest
-from starlette.responses import Response
 
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.cloud_commands import run_command
 from tests.support.databases import allow_any_adoption
-from tests.support.faults import forbid
+from tests.support.faults import forbid, inject, matching, pass_through, respond_with_status
 from tests.support.manifests import cloud_object
 from tests.support.schedules import (
     KINDS,
     RESYNC,
     SCHEDULE,
+    copy_name,
     copy_names,
     copy_names_of_days,
     create_schedule,
@@ -26,36 +30,25 @@ from tests.support.schedules import (
     schedule,
     skip_to,
 )
+from tests.support.second_cluster import apply_backup, restore_status
 from tests.support.system import HOOKS, running_system
-from tests.support.types import MERGE_PATCH_HEADERS
 from tests.unit.cli.test_plan_report import plan
 
 pytestmark = pytest.mark.kinds(*KINDS)
-REFUSED = {"match": {"method": "POST", "path": "/backups$"}, "then": {"status": 503}}
+REFUSE_BACKUPS = {"match": {"method": "POST", "path": "/backups$"}, "then": {"status": 503}}
 
 
-async def in_cloud(system, kind="Backup"):
+async def cloud_names(system, kind="Backup"):
     return sorted(row["name"] for row in await system.resources(kind))
 
 
-async def edit(system, name="nightly", **spec):
+async def edit_and_wait(system, name="nightly", **spec):
     await system.patch(SCHEDULE, name, {"spec": spec})
     await asyncio.sleep(60)
 
 
-def refusing_restores(app):
-    async def serve(scope, receive, send):
-        await (Response(status_code=503) if "/volumerestores/" in scope["path"] else app)(scope, receive, send)
-
-    return serve
-
-
-async def annotate_namespace(system, key, value):
-    change = {"metadata": {"annotations": {f"arubacloud.com/{key}": value}}}
-    await system.kube.patch("/api/v1/namespaces/default", json=change, headers=MERGE_PATCH_HEADERS)
-
-
 @pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
+@pytest.mark.sample(1)
 async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
     async with running_system(kinds=(*KINDS, kind)) as system:
         await create_schedule(system, schedule(kind=kind))
@@ -63,38 +56,33 @@ async def test_each_night_makes_one_copy_and_the_oldest_is_deleted(kind):
         await run_nights(system, 2, 3, 4)
         assert await copy_names(system, kind) == copy_names_of_days(3, 4)
         assert len(await system.resources(kind)) == 2
-        assert (await system.get(kind, copy_names_of_days(4)[0]))["metadata"][
-            "creationTimestamp"
-        ] < "2026-07-04T02:30:03Z"
+        assert (await system.get(kind, copy_name(4)))["metadata"]["creationTimestamp"] < "2026-07-04T02:30:03Z"
         status = await system.status(SCHEDULE, "nightly")
         times = [status[f"{name}Time"][5:16] for name in ("lastSuccess", "nextSchedule", "overdue")]
         assert (status["copies"], times) == (2, ["07-04T02:30", "07-05T02:30", "07-05T04:30"])
 
 
-@pytest.mark.parametrize("fault", ["refused", pytest.param("failed", marks=pytest.mark.quick)])
+@pytest.mark.parametrize("fault", ["refused", "failed"])
 async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, capsys):
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2, 3)
-        await (system.inject_faults(REFUSED) if fault == "refused" else system.set_quirks(copyFails=True))
+        await (system.inject_faults(REFUSE_BACKUPS) if fault == "refused" else system.set_quirks(copyFails=True))
         await run_nights(system, 4, 5, 6)
         assert await copy_names(system) == copy_names_of_days(2, 3, 6)
         live = await system.get(SCHEDULE, "nightly")
         assert (condition(live, "Ready")["status"], condition(live, "LastRunFailed")["status"]) == ("True", "True")
-        assert (live["status"]["lastCopy"], live["status"]["lastCompleteCopy"]) == (
-            *copy_names_of_days(6),
-            *copy_names_of_days(3),
-        )
+        assert [live["status"]["lastCopy"], live["status"]["lastCompleteCopy"]] == [copy_name(6), copy_name(3)]
         await run_command(system, "why backupschedule/nightly")
-        assert f"because Backup default/{copy_names_of_days(6)[0]}" in (said := capsys.readouterr().out)
-        assert "arubacloud.com/run-at=" in said
+        assert f"because Backup default/{copy_name(6)}" in (output := capsys.readouterr().out)
+        assert "arubacloud.com/run-at=" in output
 
         # Copies that were made now for the missed nights would have today's data, and would replace all older data.
         await system.admin("DELETE", "faults")
         await system.set_quirks(copyFails=False)
         await run_nights(system, 7)
         assert (
-            await in_cloud(system)
+            await cloud_names(system)
             == await copy_names(system)
             == copy_names_of_days(*((6, 7) if fault == "refused" else (3, 7)))
         )
@@ -106,23 +94,24 @@ async def test_a_protected_copy_and_one_that_a_restore_uses_are_kept(operator_is
     async with running_system() as system:
         await create_schedule(system, schedule(keep=3))
         await run_nights(system, 2, 3, 4)
-        await system.annotate("Backup", copy_names_of_days(2)[0], deletion_protection="true")
-        references = {"backupReference": {"name": copy_names_of_days(3)[0]}, "volumeReference": {"name": "shop"}}
-        if operator_is_down:  # for restores, so this one gets no label
-            system.net.hosts[HOOKS] = refusing_restores(system.operator.app)
+        await system.annotate("Backup", copy_name(2), deletion_protection="true")
+        references = {"backupReference": {"name": copy_name(3)}, "volumeReference": {"name": "shop"}}
+        # If the webhooks fail for the restore, it does not get the label that names its backup.
+        fault = respond_with_status(503, "ServiceUnavailable") if operator_is_down else pass_through
+        injection = inject(system.net, HOOKS, fault, matching(path="/volumerestores/"))
         await system.apply(cloud_object("VolumeRestore", "undo", references))
-        await edit(system, keep=3)
-        await edit(system, keep=1)
-        system.net.hosts[HOOKS] = system.operator.app
+        await edit_and_wait(system, keep=3)
+        await edit_and_wait(system, keep=1)
+        injection.remove()
         assert not any("deletionTimestamp" in item["metadata"] for item in await system.list("Backup"))
         reason, message = await reason_and_message(system)
-        assert (reason, await in_cloud(system)) == ("Available", copy_names_of_days(2, 3, 4))
-        assert f"{copy_names_of_days(2)[0]} (arubacloud.com/deletion-protection)" in message
-        assert f"{copy_names_of_days(3)[0]} (used by VolumeRestore default/undo)" in message
+        assert (reason, await cloud_names(system)) == ("Available", copy_names_of_days(2, 3, 4))
+        assert f"{copy_name(2)} (arubacloud.com/deletion-protection)" in message
+        assert f"{copy_name(3)} (used by VolumeRestore default/undo)" in message
 
         await system.delete("VolumeRestore", "undo")
         await asyncio.sleep(2 * RESYNC)
-        assert await in_cloud(system) == copy_names_of_days(2, 4)
+        assert await cloud_names(system) == copy_names_of_days(2, 4)
 
 
 async def test_nothing_is_deleted_while_the_users_of_a_copy_cannot_be_listed():
@@ -130,7 +119,7 @@ async def test_nothing_is_deleted_while_the_users_of_a_copy_cannot_be_listed():
         await create_schedule(system)
         await run_nights(system, 2, 3)
         forbid(system, lambda scope: scope["path"].endswith("/volumerestores"))
-        await edit(system, keep=1)
+        await edit_and_wait(system, keep=1)
         assert not any("deletionTimestamp" in item["metadata"] for item in await system.list("Backup"))
         assert await copy_names(system) == copy_names_of_days(2, 3)
 
@@ -138,7 +127,7 @@ async def test_nothing_is_deleted_while_the_users_of_a_copy_cannot_be_listed():
 async def test_an_object_is_kept_if_its_resource_would_stay_billed():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
-        await annotate_namespace(system, "delete-policy", "orphan")
+        await system.annotate("Namespace", "default", delete_policy="orphan")
         await run_nights(system, 2, 3)
         assert await copy_names(system) == copy_names_of_days(2, 3)
         assert "delete-policy is not delete" in (await reason_and_message(system))[1]
@@ -155,9 +144,9 @@ async def test_copies_of_an_earlier_volume_are_not_replaced_by_copies_of_a_new_o
         assert (await reason_and_message(system))[0] == "WaitingForReferences"
         await system.annotate("BlockStorage", "shop", on_external_delete="recreate")
         await run_nights(system, 4, 5)
-        assert await in_cloud(system) == copy_names_of_days(2, 5)
+        assert await cloud_names(system) == copy_names_of_days(2, 5)
         assert (
-            f"earlier source, and are kept until you delete them: {copy_names_of_days(2)[0]}"
+            f"earlier source, and are kept until you delete them: {copy_name(2)}"
             in (await reason_and_message(system))[1]
         )
 
@@ -167,24 +156,24 @@ async def test_deleting_renaming_and_suspending_keep_the_copies():
         await create_schedule(system)
         await run_nights(system, 2, 3)
         assert await run_command(system, "suspend arusched/nightly") == 0
-        await edit(system, keep=1)
+        await edit_and_wait(system, keep=1)
         await run_nights(system, 4, 5)
-        assert await in_cloud(system) == copy_names_of_days(2, 3)
+        assert await cloud_names(system) == copy_names_of_days(2, 3)
         status = await system.status(SCHEDULE, "nightly")
         assert (status.get("nextScheduleTime"), status["overdueTime"]) == (None, "2026-07-11T04:30:00Z")
-        await edit(system, keep=3)
+        await edit_and_wait(system, keep=3)
         assert await run_command(system, "resume arusched/nightly") == 0
         await asyncio.sleep(60)
-        assert await in_cloud(system) == copy_names_of_days(2, 3, 5)
+        assert await cloud_names(system) == copy_names_of_days(2, 3, 5)
 
         await system.delete(SCHEDULE, "nightly")
         assert await system.get(SCHEDULE, "nightly") is None
         await system.apply(schedule("daily"))
         await run_nights(system, 6)
-        assert await in_cloud(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(2, 3, 5)
+        assert await cloud_names(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(2, 3, 5)
         await system.annotate(SCHEDULE, "daily", moved_from="nightly")
         await asyncio.sleep(60)
-        assert await in_cloud(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(5)
+        assert await cloud_names(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(5)
 
 
 async def test_a_schedule_follows_its_renamed_volume():
@@ -196,7 +185,8 @@ async def test_a_schedule_follows_its_renamed_volume():
         )
         await system.delete("BlockStorage", "shop")
         await run_nights(system, 3)
-        assert (await in_cloud(system), await reason_and_message(system)) == (copy_names_of_days(3), ("Available", ""))
+        assert await cloud_names(system) == copy_names_of_days(3)
+        assert await reason_and_message(system) == ("Available", "")
 
 
 async def test_a_volume_that_is_being_deleted_keeps_its_copies_and_gets_no_more():
@@ -204,35 +194,34 @@ async def test_a_volume_that_is_being_deleted_keeps_its_copies_and_gets_no_more(
         await create_schedule(system)
         await run_nights(system, 2, 3)
         await system.delete("BlockStorage", "shop")
-        await edit(system, keep=1)
+        await edit_and_wait(system, keep=1)
         await run_nights(system, 4)
         assert await copy_names(system) == copy_names_of_days(2, 3)
 
 
 @pytest.mark.parametrize("with_status", [False, True])
+@pytest.mark.sample(1)
 async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status):
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2, 3)
         saved = [item for kind in (SCHEDULE, "Backup", "BlockStorage", "Project") for item in await system.list(kind)]
-        await annotate_namespace(system, "delete-policy", "orphan")
+        await system.annotate("Namespace", "default", delete_policy="orphan")
         for item in saved:
             await system.delete(item["kind"], item["metadata"]["name"])
         await system.until(system.all_gone)
-        await annotate_namespace(system, "delete-policy", None)
+        await system.annotate("Namespace", "default", delete_policy=None)
         await allow_any_adoption(system)
-        await annotate_namespace(system, "adoption-policy", "restore")
+        await system.annotate("Namespace", "default", adoption_policy="restore")
         for item in reversed(saved):
-            kept = {name: item["metadata"].get(name) for name in ("name", "namespace", "labels", "annotations")}
-            await system.apply(item | {"metadata": {name: value for name, value in kept.items() if value}})
+            await apply_backup([item], system)
             if with_status:
-                url = f"{system.path(item)}/{kept['name']}/status"
-                await system.kube.patch(url, json={"status": item["status"]}, headers=MERGE_PATCH_HEADERS)
+                await restore_status(item, system)
         await asyncio.sleep(RESYNC)
-        assert await copy_names(system) == await in_cloud(system) == copy_names_of_days(2, 3)
-        await annotate_namespace(system, "adoption-policy", None)
+        assert await copy_names(system) == await cloud_names(system) == copy_names_of_days(2, 3)
+        await system.annotate("Namespace", "default", adoption_policy=None)
         await run_nights(system, 4)
-        assert await copy_names(system) == await in_cloud(system) == copy_names_of_days(3, 4)
+        assert await copy_names(system) == await cloud_names(system) == copy_names_of_days(3, 4)
 
 
 @pytest.mark.parametrize("unsaved", ["", "arubacloud.com/created-id"])
@@ -240,14 +229,12 @@ async def test_a_restored_copy_that_has_not_adopted_its_resource_yet_is_kept(uns
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2, 3)
-        old = await system.get("Backup", copy_names_of_days(2)[0])
+        old = await system.get("Backup", copy_name(2))
         old["metadata"]["annotations"].pop(unsaved, None)  # saved while its create was under way
-        await system.annotate("Backup", copy_names_of_days(2)[0], delete_policy="orphan")
-        await system.delete("Backup", copy_names_of_days(2)[0])
+        await system.annotate("Backup", copy_name(2), delete_policy="orphan")
+        await system.delete("Backup", copy_name(2))
         await asyncio.sleep(60)
-        await system.apply(
-            old | {"metadata": {name: old["metadata"][name] for name in ("name", "labels", "annotations")}}
-        )
+        await apply_backup([old], system)
         await asyncio.sleep(RESYNC)
         assert await copy_names(system) == copy_names_of_days(2, 3)
 
@@ -257,19 +244,19 @@ async def test_an_outage_is_followed_by_one_run_and_a_deleted_copy_is_not_made_a
         await create_schedule(system, schedule(keep=9))
         skip_to(system, "2026-07-09T11:00:00Z")
         await asyncio.sleep(RESYNC)
-        assert await in_cloud(system) == copy_names_of_days(9)
-        await system.delete("Backup", copy_names_of_days(9)[0])
+        assert await cloud_names(system) == copy_names_of_days(9)
+        await system.delete("Backup", copy_name(9))
         await asyncio.sleep(2 * RESYNC)
         assert await copy_names(system) == []
 
 
-async def test_an_annotation_runs_it_now_and_once():
+async def test_an_annotation_runs_the_schedule_now_and_once():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=9))
         for count, value in ((1, "a"), (1, "a"), (2, "b"), (3, "a"), (4, "b"), (4, None), (5, "b"), (6, "$(b) / é")):
             await system.annotate(SCHEDULE, "nightly", run_at=value)
             await asyncio.sleep(60)
-            assert len(await in_cloud(system)) == count
+            assert len(await cloud_names(system)) == count
         status = await system.status(SCHEDULE, "nightly")
         await system.delete("Backup", status["lastCopy"])
         await asyncio.sleep(2 * RESYNC)
@@ -280,13 +267,13 @@ async def test_copies_that_the_cloud_lets_expire_do_not_count():
     async with running_system() as system:
         await create_schedule(system)
         await run_nights(system, 2)
-        assert (await system.get("Backup", copy_names_of_days(2)[0]))["spec"]["retentionDays"] == 33
-        await edit(system, template={"spec": {"retentionDays": 1}})
+        assert (await system.get("Backup", copy_name(2)))["spec"]["retentionDays"] == 33
+        await edit_and_wait(system, template={"spec": {"retentionDays": 1}})
         reason, message = await reason_and_message(system)
         assert (reason, "2 copies need 3 days" in message) == ("RetentionTooShort", True)
         await run_nights(system, 3, 4)
-        assert await in_cloud(system) == copy_names_of_days(2, 3, 4)
-        expired = await system.status("Backup", copy_names_of_days(3)[0])
+        assert await cloud_names(system) == copy_names_of_days(2, 3, 4)
+        expired = await system.status("Backup", copy_name(3))
         await system.admin("DELETE", f"resources/{expired['resourceID']}")
         await asyncio.sleep(3 * RESYNC)
         assert await copy_names(system) == copy_names_of_days(2, 4)
@@ -331,8 +318,8 @@ async def test_the_api_server_refuses_what_it_can_check():
             (schedule(copy={"databaseReference": {"name": "shop"}}), "set only spec.volumeReference"),
             (schedule(template={"kind": "Backup", "spec": {}}), "set only spec.volumeReference"),
         ):
-            answer = await system.kube.post(system.path(item), json=item)
-            assert (answer.status_code, text in answer.text) == (422, True), answer.text
+            response = await system.kube.post(system.path(item), json=item)
+            assert (response.status_code, text in response.text) == (422, True), response.text
 
 
 async def test_other_bad_input_is_explained_and_removes_nothing():
@@ -363,9 +350,9 @@ async def test_other_bad_input_is_explained_and_removes_nothing():
 
 async def test_plan_and_tree_know_schedules(capsys):
     async with running_system() as system:
-        made = await plan(system, *kinds.prerequisites("Backup"), schedule())
-        assert "+ BackupSchedule default/nightly  (next run at 2026-07-02T02:30:00Z)" in made.lines
-        assert "3 of 3 objects would be Ready" in made.summary
+        report = await plan(system, *kinds.prerequisites("Backup"), schedule())
+        assert "+ BackupSchedule default/nightly  (next run at 2026-07-02T02:30:00Z)" in report.lines
+        assert "3 of 3 objects would be Ready" in report.summary
         await create_schedule(system)
         await run_nights(system, 2, 3)
         assert (await plan(system, *kinds.prerequisites("Backup"), schedule(), prune="")).summary.startswith(
@@ -373,17 +360,17 @@ async def test_plan_and_tree_know_schedules(capsys):
         )
 
         text = "\n".join(map(str, (await plan(system, schedule(keep=1))).lines))
-        assert f"- Backup default/{copy_names_of_days(2)[0]}" in text
-        assert ("keep: 2 → 1" in text, copy_names_of_days(3)[0] in text) == (True, False)
+        assert f"- Backup default/{copy_name(2)}" in text
+        assert ("keep: 2 → 1" in text, copy_name(3) in text) == (True, False)
         for options, items in (({"delete": True}, [schedule()]), ({"prune": ""}, kinds.prerequisites("Backup"))):
             lines = (await plan(system, *items, **options)).lines
             assert lines == ["= BackupSchedule default/nightly  (this deletes no copy)", ""]
         for wrong in (schedule(timeZone="Rome"), schedule(keep=0), schedule(copy={"volumeReference": {"name": "x"}})):
             assert (await plan(system, wrong)).lines[-3].startswith("! BackupSchedule default/nightly would be")
 
-        await edit(system, template={"spec": {"volumeReference": {"name": "shp"}}})
+        await edit_and_wait(system, template={"spec": {"volumeReference": {"name": "shp"}}})
         await run_command(system, "tree")
         await run_command(system, "why nightly")
-        said = " ".join(capsys.readouterr().out.split())
-        assert "BackupSchedule/nightly Pending False WaitingForReferences" in said
-        assert "correct spec.template.spec.volumeReference of BackupSchedule default/nightly. Did you mean" in said
+        output = " ".join(capsys.readouterr().out.split())
+        assert "BackupSchedule/nightly Pending False WaitingForReferences" in output
+        assert "correct spec.template.spec.volumeReference of BackupSchedule default/nightly. Did you mean" in output

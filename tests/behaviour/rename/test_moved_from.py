@@ -7,11 +7,12 @@ import asyncio
 import pytest
 
 from hooks.aruba.engine.observe import claimants
+from tests.behaviour.adopt.test_lost_cluster import create_sample_secrets
 from tests.support import kinds
-from tests.support.apply_and_delete import all_settled
+from tests.support.apply_and_delete import all_settled, until_all_deleted
 from tests.support.console import last_call_number
 from tests.support.databases import database, until_reason
-from tests.support.samples import all_samples, sample_secrets
+from tests.support.samples import all_samples
 from tests.support.shop import (
     KINDS,
     ORPHAN,
@@ -33,10 +34,12 @@ from tests.support.shop import (
 from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS)
+PROJECT, (VOLUME, BACKUP) = network()[0], volume()
 
 
 @pytest.mark.kinds(*kinds.KINDS)
 @pytest.mark.parametrize("prune_first", [False, True])
+@pytest.mark.sample(1)
 async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_first):
     old = all_samples()
     names = {(item["kind"], item["metadata"]["name"]): f"{item['metadata']['name']}-new" for item in old}
@@ -44,9 +47,7 @@ async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_fir
     for before, after in zip(old, new, strict=True):
         after["metadata"]["annotations"] |= before["metadata"].get("annotations", {})
     async with running_system() as system:
-        await system.ensure_namespace("default")
-        for secret in sample_secrets():
-            (await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)).raise_for_status()
+        await create_sample_secrets(system)
         await system.apply(*old)
         await system.until(lambda: all_settled(system), within=7200, every=1)
         since, ids = await last_call_number(system), await resource_ids(system)
@@ -67,7 +68,8 @@ async def test_one_commit_renames_objects_of_all_kinds_without_a_write(prune_fir
 @pytest.mark.parametrize(
     "kind", ["Project", "VPC", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant", "KMS", "BlockStorage", "DBaaS"]
 )
-async def test_children_and_references_follow(kind, edit_references):
+@pytest.mark.sample(4)
+async def test_children_and_references_follow_a_rename(kind, edit_references):
     async with running_system() as system:
         items = shop()
         await apply_and_wait(system, *items)
@@ -85,15 +87,14 @@ async def test_children_and_references_follow(kind, edit_references):
         assert await can_log_in(system)
         assert (await system.kube.get("/api/v1/namespaces/default/secrets/conn")).json()["metadata"]["uid"] == secret
         await system.delete("Project", "store" if kind == "Project" else "shop")
-        await system.until(system.all_gone, within=600, every=1)
-        assert await system.resources() == []
+        await until_all_deleted(system, within=600)
 
 
 @pytest.mark.quick
-async def test_a_backup_still_holds_its_renamed_volume():
+async def test_a_backup_still_blocks_the_deletion_of_its_renamed_volume():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], *volume())
-        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await apply_and_wait(system, PROJECT, *volume())
+        await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         assert "BlockStorage default/files" in await until_reason(system, "BlockStorage", "Moved")
         await system.delete("BlockStorage", "shop")
         await until_gone(system, "BlockStorage")
@@ -103,17 +104,16 @@ async def test_a_backup_still_holds_its_renamed_volume():
 
 
 @pytest.mark.parametrize("by", ["name", "ID"])
-@pytest.mark.parametrize(
-    "kind", [pytest.param("BlockStorage", marks=pytest.mark.quick), "Backup", "KMSKey", "KMS", "DBaaS", "Project"]
-)
+@pytest.mark.parametrize("kind", ["BlockStorage", "Backup", "KMSKey", "KMS", "DBaaS", "Project"])
+@pytest.mark.sample(4)
 async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
     async with running_system() as system:
         items = [item for item in shop() if (kind, item["kind"]) != ("BlockStorage", "Backup")]
         await apply_and_wait(system, *items)
         [old], since = [item for item in items if item["kind"] == kind], await last_call_number(system)
         resource = (await system.status(kind, "shop"))["resourceID"]
-        asking = {"resource_name": "shop"} if by == "name" else {"resource_id": resource}
-        await system.apply(renamed(old, "store", **asking))
+        annotations = {"resource_name": "shop"} if by == "name" else {"resource_id": resource}
+        await system.apply(renamed(old, "store", **annotations))
         await delete_objects(system, [old])
         message = await until_reason(system, kind, "DeletionBlocked")
         assert "/store -n default --overwrite arubacloud.com/moved-from=shop" in message
@@ -136,7 +136,7 @@ async def test_a_renamed_database_object_drops_neither_database_nor_grant():
         assert await system.writes(since) == []
 
 
-async def test_the_contents_of_a_server_that_is_asked_for_stay_too():
+async def test_the_contents_of_a_dbaas_that_another_object_asks_for_are_kept_too():
     async with running_system() as system:
         old = database_server()
         await apply_and_wait(system, *network(), *old)
@@ -149,11 +149,12 @@ async def test_the_contents_of_a_server_that_is_asked_for_stay_too():
         assert await system.writes(since) == []
 
 
+@pytest.mark.quick
 async def test_an_empty_successor_of_the_same_name_needs_consent():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
+        await apply_and_wait(system, PROJECT, VOLUME)
         before = await resource_ids(system, "BlockStorage")
-        await system.apply(renamed(volume()[0], "files", resource_name="shop"))
+        await system.apply(renamed(VOLUME, "files", resource_name="shop"))
         await system.delete("BlockStorage", "shop")
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         await system.annotate("BlockStorage", "shop", allow_delete="shop")
@@ -164,9 +165,9 @@ async def test_an_empty_successor_of_the_same_name_needs_consent():
 @pytest.mark.parametrize("value", ["shpo", "Not A Name", "files"])
 async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
+        await apply_and_wait(system, PROJECT, VOLUME)
         since = await last_call_number(system)
-        await system.apply(renamed(volume()[0], "files", moved_from=value))
+        await system.apply(renamed(VOLUME, "files", moved_from=value))
         await system.delete("BlockStorage", "shop")
         assert "refers to no existing object" in await until_reason(system, "BlockStorage", "DeletionBlocked")
         assert "moved-from" in (await system.status("BlockStorage", "files"))["message"]
@@ -177,8 +178,8 @@ async def test_a_wrong_old_name_creates_nothing_and_deletes_nothing(value):
 
 async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
-        await apply_and_wait(system, renamed(volume()[0], "files"))
+        await apply_and_wait(system, PROJECT, VOLUME)
+        await apply_and_wait(system, renamed(VOLUME, "files"))
         await system.annotate("BlockStorage", "files", moved_from="shop")
         await system.delete("BlockStorage", "shop")
         assert "created its own resource" in await until_reason(system, "BlockStorage", "DeletionBlocked")
@@ -187,14 +188,14 @@ async def test_an_annotation_that_comes_too_late_still_keeps_the_old_data():
         await system.delete("BlockStorage", "files")
         await until_gone(system, "BlockStorage", "files")
         await asyncio.sleep(60)
-        await apply_and_wait(system, renamed(volume()[0], "files", moved_from="shop"))
+        await apply_and_wait(system, renamed(VOLUME, "files", moved_from="shop"))
         assert await resource_ids(system, "BlockStorage") == {first}
 
 
 async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
-        await system.apply(renamed(volume()[0], "files", moved_from="shop", **ORPHAN))
+        await apply_and_wait(system, PROJECT, VOLUME)
+        await system.apply(renamed(VOLUME, "files", moved_from="shop", **ORPHAN))
         await until_reason(system, "BlockStorage", "Available", "files")
         await system.delete("BlockStorage", "files")
         await until_gone(system, "BlockStorage", "files")
@@ -205,11 +206,11 @@ async def test_the_old_object_never_deletes_what_the_new_one_has_orphaned():
 
 async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
-        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await apply_and_wait(system, PROJECT, VOLUME)
+        await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason(system, "BlockStorage", "Available", "files")
         await until_reason(system, "BlockStorage", "Moved")
-        assert await system.replace(volume()[0]) == 200
+        assert await system.replace(VOLUME) == 200
         await asyncio.sleep(10)
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
@@ -218,12 +219,12 @@ async def test_a_replace_of_the_old_object_does_not_give_it_the_resource_back():
 
 async def test_a_reverted_rename_keeps_the_data():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
+        await apply_and_wait(system, PROJECT, VOLUME)
         since = await last_call_number(system)
-        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
-        await system.apply(volume()[0])
+        await system.apply(VOLUME)
         await system.delete("BlockStorage", "files")
         assert "moved-from=files" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
         await system.annotate("BlockStorage", "shop", moved_from="files")
@@ -232,10 +233,10 @@ async def test_a_reverted_rename_keeps_the_data():
 
 
 @pytest.mark.parametrize("annotations", [ORPHAN, PROTECTED], ids=["orphan", "protected"])
-async def test_the_policy_of_the_old_object_does_not_take_its_children_along(annotations):
+async def test_the_policy_of_the_old_object_does_not_remove_its_children(annotations):
     async with running_system() as system:
         old = key_store(**annotations)
-        await apply_and_wait(system, network()[0], *old)
+        await apply_and_wait(system, PROJECT, *old)
         await delete_objects(system, old[:1])
         await asyncio.sleep(2)
         await system.apply(renamed(old[0], "store", moved_from="shop"))
@@ -245,13 +246,13 @@ async def test_the_policy_of_the_old_object_does_not_take_its_children_along(ann
 
 async def test_an_adopted_resource_stays_adopted():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0])
+        await apply_and_wait(system, PROJECT)
         [project] = await system.resources("Project")
         row = await system.admin(
             "POST", "resources", {"kind": "BlockStorage", "name": "shop", "projectId": project["id"]}
         )
-        await apply_and_wait(system, renamed(volume()[0], "shop", resource_id=row["id"]))
-        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await apply_and_wait(system, renamed(VOLUME, "shop", resource_id=row["id"]))
+        await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await system.delete("BlockStorage", "shop")
         await until_ready(system)
         await system.delete("BlockStorage", "files")
@@ -262,8 +263,8 @@ async def test_an_adopted_resource_stays_adopted():
 @pytest.mark.parametrize("consent", ["deleted", "moved-to"])
 async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
-        await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
+        await apply_and_wait(system, PROJECT, VOLUME)
+        await system.apply(renamed(VOLUME, "files", "team", moved_from="default/shop"))
         assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
         assert await until_reason(system, "BlockStorage", "Available") == ""
         if consent == "moved-to":
@@ -276,9 +277,9 @@ async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
 
 async def test_another_namespace_needs_the_permission_to_adopt():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
-        await apply_and_wait(system, network()[0], volume()[0])
+        await apply_and_wait(system, PROJECT, VOLUME)
         await system.annotate("BlockStorage", "shop", moved_to="team/files")
-        await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
+        await system.apply(renamed(VOLUME, "files", "team", moved_from="default/shop"))
         await until_reason(system, "BlockStorage", "AdoptionNotAllowed", "files", "team")
         await system.delete("BlockStorage", "shop")
         await until_reason(system, "BlockStorage", "DeletionBlocked")
@@ -289,18 +290,18 @@ async def test_another_namespace_needs_the_permission_to_adopt():
 
 async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_deletion_waits():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], renamed(volume()[0], "shop", **PROTECTED))
+        await apply_and_wait(system, PROJECT, renamed(VOLUME, "shop", **PROTECTED))
         await system.delete("BlockStorage", "shop")
-        await system.apply(renamed(volume()[0], "files", "team", moved_from="default/shop"))
+        await system.apply(renamed(VOLUME, "files", "team", moved_from="default/shop"))
         await asyncio.sleep(90)
         assert "does not allow the move" in await until_reason(system, "BlockStorage", "CannotMove", "files", "team")
 
 
 async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], volume()[0])
+        await apply_and_wait(system, PROJECT, VOLUME)
         since = await last_call_number(system)
-        await system.apply(renamed(volume()[0], "files", moved_from="shop"))
+        await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason(system, "BlockStorage", "Available", "files")
         await system.delete("BlockStorage", "files")
         assert "still exists" in await until_reason(system, "BlockStorage", "DeletionBlocked", "files")
@@ -315,9 +316,9 @@ async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
 
 async def test_an_object_in_another_namespace_cannot_capture_a_reference():
     async with running_system() as system:
-        await apply_and_wait(system, network()[0], renamed(volume()[0], "bait", "team"))
+        await apply_and_wait(system, PROJECT, renamed(VOLUME, "bait", "team"))
         await system.annotate("BlockStorage", "bait", "team", moved_from="default/shop")
-        await system.apply(volume()[1])
+        await system.apply(BACKUP)
         await asyncio.sleep(90)
         assert "BlockStorage default/shop does not exist" in await until_reason(
             system, "Backup", "WaitingForReferences"
@@ -327,18 +328,16 @@ async def test_an_object_in_another_namespace_cannot_capture_a_reference():
 async def test_deletions_of_a_large_kind_share_a_list_only_if_it_began_after_their_delay(monkeypatch):
     monkeypatch.setattr(claimants, "MIN_OBJECTS_TO_CACHE", 1)
     async with running_system() as system:
-        await apply_and_wait(
-            system, network()[0], *(renamed(volume()[0], name) for name in ("first", "second", "shop"))
-        )
-        lists, listed = [], claimants.ClaimCandidates.from_objects
+        await apply_and_wait(system, PROJECT, *(renamed(VOLUME, name) for name in ("first", "second", "shop")))
+        lists, from_objects = [], claimants.ClaimCandidates.from_objects
         monkeypatch.setattr(
-            claimants.ClaimCandidates, "from_objects", lambda *args: lists.append(args) or listed(*args)
+            claimants.ClaimCandidates, "from_objects", lambda *args: lists.append(args) or from_objects(*args)
         )
         await system.delete("BlockStorage", "first")
         await asyncio.sleep(2)
         await system.delete("BlockStorage", "shop")
         await asyncio.sleep(4)  # the first deletion has listed the kind
-        await system.apply(renamed(volume()[0], "files", resource_name="shop"))
+        await system.apply(renamed(VOLUME, "files", resource_name="shop"))
         await until_reason(system, "BlockStorage", "DeletionBlocked")
         count = len(lists)
         await system.annotate("BlockStorage", "shop", reconcile_at="now")

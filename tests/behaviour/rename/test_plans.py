@@ -1,4 +1,4 @@
-"""What `plan` says about a rename."""
+"""`plan` shows a rename as a move, and warns about a rename that would delete data."""
 
 from __future__ import annotations
 
@@ -22,22 +22,22 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
         old, *contents = database_server()
         await apply_and_wait(system, *network(), old, *contents)
         contents = [item | {"spec": with_references(item["spec"], {("DBaaS", "shop"): "store"})} for item in contents]
-        made = await plan(system, *network(), renamed(old, "store", moved_from="shop"), *contents, prune=prune)
-        [change] = made.data["changes"]
+        report = await plan(system, *network(), renamed(old, "store", moved_from="shop"), *contents, prune=prune)
+        [change] = report.data["changes"]
         assert (change["action"], change["name"], change["calls"]) == ("move", "store", [])
         assert "from DBaaS default/shop" in change["remark"]
-        assert (made.data["notes"], made.data["problems"], exit_codes(made)) == ([], [], (0, 2))
+        assert (report.data["notes"], report.data["problems"], exit_codes(report)) == ([], [], (0, 2))
 
 
 @pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
 async def test_a_plain_rename_gets_a_warning(prune, deletion):
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, VOLUME)
-        made = await plan(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
-        [note] = made.data["notes"]
+        report = await plan(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
+        [note] = report.data["notes"]
         assert note.startswith(f"{deletion} BlockStorage default/shop with its data")
         assert "arubacloud.com/moved-from: shop" in note
-        assert made.data["summary"]["destroy"] == (prune is not None)
+        assert report.data["summary"]["destroy"] == (prune is not None)
 
 
 async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warning():
@@ -52,9 +52,9 @@ async def test_another_volume_or_a_selector_that_spares_the_old_one_gets_no_warn
 async def test_a_rename_that_keeps_the_cloud_name_would_wait():
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, VOLUME)
-        made = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
-        assert (made.data["changes"], exit_codes(made)) == ([], (1, 1))
-        assert all("moved-from=shop" in problem["message"] for problem in made.data["problems"])
+        report = await plan(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
+        assert (report.data["changes"], exit_codes(report)) == ([], (1, 1))
+        assert all("moved-from=shop" in problem["message"] for problem in report.data["problems"])
 
 
 @pytest.mark.parametrize(("annotations", "warnings"), [({}, 1), ({"moved_from": "shop"}, 0)])

@@ -12,7 +12,10 @@ import pytest
 
 from hooks.aruba.model.annotations import REPLACED, SUSPEND
 from tests.support import kinds
+from tests.support.adoption import with_annotations
 from tests.support.checks import condition
+from tests.support.faults import inject, matching
+from tests.support.kinds import subject_message
 from tests.support.resizing import NEW, resize, running_server, stack
 from tests.support.shop import renamed
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
@@ -21,32 +24,35 @@ from tests.unit.cli.test_plan_report import plan
 
 RULE, JOB = "SecurityRule", "ScheduledJob"
 EDITS: dict[str, Object] = {RULE: {"port": 443}, JOB: {"cron": "0 5 * * *"}}
+"""For each kind, a change that the cloud cannot make in place, so that the operator replaces the resource."""
+CREATES = {"method": "POST", "path": "/projects/"}
 REFUSAL = {"status": 400, "body": {"title": "Refused", "errors": [{"field": "Target", "message": "no"}]}}
 
-pytestmark = pytest.mark.kinds(*EDITS)
+pytestmark = pytest.mark.kinds(RULE)
 
 
 @asynccontextmanager
-async def with_resource(kind: str, scope: str = "none") -> AsyncIterator[tuple[System, str]]:
+async def running_with_subject(kind: str, scope: str = "none") -> AsyncIterator[tuple[System, str]]:
+    """Yields a system with an Active subject, and the ID of its resource."""
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
         await system.set_quirks(uniqueNames=True)
-        await kinds.create_subject(system, kind)
-        yield system, (await system.status(kind, kinds.name(kind)))["resourceID"]
+        yield system, await kinds.create_subject(system, kind)
 
 
 def successor(kind: str, name: str = "second", **spec: Any) -> Object:
+    """Returns the subject under a new name, with the annotation moved-from."""
     return renamed(kinds.subject(kind, **spec), name, moved_from=kinds.name(kind))
 
 
-async def edit(system: System, kind: str) -> None:
+async def edit_to_replace(system: System, kind: str) -> None:
     await system.patch(kind, kinds.name(kind), {"spec": EDITS[kind]})
 
 
-async def existing(system: System, kind: str) -> list[str]:
+async def existing_ids(system: System, kind: str) -> list[str]:
     return [row["id"] for row in await system.resources(kind) if row["state"] != "Deleted"]
 
 
-async def until_ready(system: System, kind: str) -> str:
+async def until_successor_ready(system: System, kind: str) -> str:
     """Returns the ID of the new object's resource, which must be the only one."""
 
     async def is_ready() -> bool:
@@ -54,72 +60,71 @@ async def until_ready(system: System, kind: str) -> str:
 
     await system.until(is_ready, within=400, every=2)
     resource_id: str = (await system.status(kind, "second"))["resourceID"]
-    assert await existing(system, kind) == [resource_id]
+    assert await existing_ids(system, kind) == [resource_id]
     return resource_id
 
 
-async def check_replaced_once(system: System, kind: str, old: str) -> None:
-    assert await until_ready(system, kind) != old
+async def assert_replaced_once(system: System, kind: str, old: str) -> None:
+    assert await until_successor_ready(system, kind) != old
     assert len(await system.resources(kind, everything=True)) == 2
 
 
 @pytest.mark.parametrize("kind", [pytest.param(RULE, marks=pytest.mark.quick), JOB])
-async def test_one_apply_renames_and_edits(kind: str) -> None:
-    async with with_resource(kind) as (system, old):
+@pytest.mark.sample(1)
+async def test_one_apply_can_rename_and_edit(kind: str) -> None:
+    async with running_with_subject(kind) as (system, old):
         await system.apply(successor(kind, **EDITS[kind]))
         await asyncio.sleep(3)
         assert (await system.status(kind, "second"))["phase"] != "Pending"
-        await check_replaced_once(system, kind, old)
+        await assert_replaced_once(system, kind, old)
         await asyncio.sleep(400)
-        assert f"{kind} default/second has taken over" in (await system.status(kind, kinds.name(kind)))["message"]
+        assert f"{kind} default/second has taken over" in await subject_message(system, kind)
 
 
 async def test_plan_shows_the_move_and_the_replacement() -> None:
-    async with with_resource(RULE) as (system, _):
-        made = await plan(system, successor(RULE, **EDITS[RULE]))
-        assert made.summary.startswith("Plan: 1 to add, 0 to change, 1 to destroy, 1 to move.")
+    async with running_with_subject(RULE) as (system, _):
+        report = await plan(system, successor(RULE, **EDITS[RULE]))
+        assert report.summary.startswith("Plan: 1 to add, 0 to change, 1 to destroy, 1 to move.")
 
 
 @pytest.mark.parametrize(
     ("kind", "reverted"), [pytest.param(RULE, False, marks=pytest.mark.quick), (RULE, True), (JOB, False), (JOB, True)]
 )
 async def test_the_old_resource_is_kept_while_the_new_one_is_refused(kind: str, reverted: bool) -> None:
-    async with with_resource(kind) as (system, old):
-        await system.inject_faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
-        await edit(system, kind)
+    async with running_with_subject(kind) as (system, old):
+        await system.inject_faults({"match": CREATES, "then": REFUSAL})
+        await edit_to_replace(system, kind)
         await asyncio.sleep(40)
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(3)
         await system.apply(successor(kind, **({} if reverted else EDITS[kind])))
         await asyncio.sleep(100)
-        assert (await existing(system, kind), await system.get(kind, kinds.name(kind))) == ([old], None)
+        assert (await existing_ids(system, kind), await system.get(kind, kinds.name(kind))) == ([old], None)
         if reverted:
-            assert await until_ready(system, kind) == old
+            assert await until_successor_ready(system, kind) == old
         else:
             await system.admin("DELETE", "faults")
-            await check_replaced_once(system, kind, old)
+            await assert_replaced_once(system, kind, old)
 
 
 async def test_the_old_object_waits_for_a_slow_successor() -> None:
-    async with with_resource(RULE) as (system, old):
-        await system.inject_faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
-        await edit(system, RULE)
+    async with running_with_subject(RULE) as (system, old):
+        await system.inject_faults({"match": CREATES, "then": REFUSAL})
+        await edit_to_replace(system, RULE)
         await asyncio.sleep(40)
-        await system.apply(
-            renamed(successor(RULE, **EDITS[RULE]), "second", moved_from=kinds.name(RULE), suspend="true")
-        )
+        await system.apply(with_annotations(successor(RULE, **EDITS[RULE]), suspend="true"))
         await system.delete(RULE, kinds.name(RULE))
         await asyncio.sleep(60)
-        assert await existing(system, RULE) == [old]
+        assert await existing_ids(system, RULE) == [old]
         await system.admin("DELETE", "faults")
         await system.patch(RULE, "second", {"metadata": {"annotations": {SUSPEND: None}}})
-        await check_replaced_once(system, RULE, old)
+        await assert_replaced_once(system, RULE, old)
 
 
 async def test_a_replacement_is_handed_over_only_once() -> None:
-    async with with_resource(RULE) as (system, old):
-        await system.inject_faults({"match": {"method": "POST", "path": "/projects/"}, "then": REFUSAL})
-        await edit(system, RULE)
+    async with running_with_subject(RULE) as (system, old):
+        await system.inject_faults({"match": CREATES, "then": REFUSAL})
+        await edit_to_replace(system, RULE)
         await asyncio.sleep(10)
         await system.apply(successor(RULE, **EDITS[RULE]))
         await asyncio.sleep(10)
@@ -127,44 +132,41 @@ async def test_a_replacement_is_handed_over_only_once() -> None:
         await asyncio.sleep(10)
         assert "belongs to SecurityRule default/second" in (await system.status(RULE, "third"))["message"]
         await system.admin("DELETE", "faults")
-        await check_replaced_once(system, RULE, old)
+        await assert_replaced_once(system, RULE, old)
 
 
 async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
-    async with with_resource(RULE) as (system, old):
+    async with running_with_subject(RULE) as (system, old):
         await system.set_quirks(uniqueNames=False)
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": {"status": 500}}
-        )
-        await edit(system, RULE)
+        await system.inject_faults({"match": CREATES, "times": 1, "then": {"status": 500}})
+        await edit_to_replace(system, RULE)
         await asyncio.sleep(35)
-        kube, killed = system.net.hosts[KUBE], asyncio.Event()
+        killed = asyncio.Event()
 
-        async def dying(scope: Any, receive: Any, send: Any) -> None:
-            await kube(scope, receive, send)
-            is_patch = scope["method"] == "PATCH" and scope["path"].endswith("/second") and not killed.is_set()
-            if is_patch and REPLACED in (await system.get(RULE, "second"))["metadata"]["annotations"]:
+        async def kill_after_hand_over(app: Any, scope: Any, receive: Any, send: Any) -> None:
+            await app(scope, receive, send)
+            if not killed.is_set() and REPLACED in (await system.get(RULE, "second"))["metadata"]["annotations"]:
                 system.net.cut(HOOKS)
                 killed.set()
 
-        system.net.hosts[KUBE] = dying
+        inject(system.net, KUBE, kill_after_hand_over, matching("PATCH", "/second$"))
         await system.apply(successor(RULE, **EDITS[RULE]))
         await asyncio.wait_for(killed.wait(), 60)
         system.operator = system.start_hooks()
-        await check_replaced_once(system, RULE, old)
+        await assert_replaced_once(system, RULE, old)
 
 
 @pytest.mark.parametrize("kind", EDITS)
 async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> None:
-    async with with_resource(kind, scope="any") as (system, old):
+    async with running_with_subject(kind, scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
-        lost = {"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": {"delay": 2, "drop": "after"}}
+        lost = {"match": CREATES, "times": 1, "then": {"delay": 2, "drop": "after"}}
         await system.inject_faults(lost)
-        await edit(system, kind)
+        await edit_to_replace(system, kind)
         await asyncio.sleep(1.8)
         await system.delete(kind, kinds.name(kind))
         await system.apply(successor(kind, **EDITS[kind]))
-        await check_replaced_once(system, kind, old)
+        await assert_replaced_once(system, kind, old)
 
 
 @pytest.mark.kinds("CloudServer")
@@ -173,33 +175,34 @@ async def test_a_resize_ends_while_the_old_object_exists() -> None:
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.01)
         await system.apply(renamed(stack(flavorName=NEW, resizePolicy="Replace")[-1], "second", moved_from="shop"))
-        assert await until_ready(system, "CloudServer") != old
+        assert await until_successor_ready(system, "CloudServer") != old
 
 
 @pytest.mark.parametrize("rename_first", [False, True])
 @pytest.mark.parametrize("write", range(1, 9))
-async def test_a_kill_after_any_write(write: int, rename_first: bool) -> None:
+@pytest.mark.sample(6)
+async def test_a_rule_is_replaced_once_after_a_kill_at_any_write(write: int, rename_first: bool) -> None:
     """The writes are those of the replacement, or those of the hand-over of a refused replacement."""
-    async with with_resource(RULE, scope="any") as (system, old):
+    async with running_with_subject(RULE, scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
         if rename_first:
-            await system.inject_faults({"match": {"method": "POST", "path": "/projects/"}, "times": 1, "then": REFUSAL})
-            await edit(system, RULE)
+            await system.inject_faults({"match": CREATES, "times": 1, "then": REFUSAL})
+            await edit_to_replace(system, RULE)
             await asyncio.sleep(3)
         writes, killed = count(0), asyncio.Event()
+
+        async def kill_after_write(app: Any, scope: Any, receive: Any, send: Any) -> None:
+            await app(scope, receive, send)
+            if scope["method"] != "GET" and next(writes) == write:
+                system.net.cut(HOOKS)
+                killed.set()
+
         for host in (CLOUD, KUBE):
-
-            async def dying(scope: Any, receive: Any, send: Any, app: Any = system.net.hosts[host]) -> None:
-                await app(scope, receive, send)
-                if scope["method"] != "GET" and "securityrules" in scope["path"].lower() and next(writes) == write:
-                    system.net.cut(HOOKS)
-                    killed.set()
-
-            system.net.hosts[host] = dying
-        await (system.apply(successor(RULE, **EDITS[RULE])) if rename_first else edit(system, RULE))
+            inject(system.net, host, kill_after_write, matching(path="(?i)securityrules"))
+        await (system.apply(successor(RULE, **EDITS[RULE])) if rename_first else edit_to_replace(system, RULE))
         await asyncio.wait_for(killed.wait(), 60)
         if not rename_first:
             await system.apply(successor(RULE, **EDITS[RULE]))
         await system.delete(RULE, kinds.name(RULE))
         system.operator = system.start_hooks()
-        await check_replaced_once(system, RULE, old)
+        await assert_replaced_once(system, RULE, old)

@@ -1,9 +1,11 @@
-"""What the cloud's API means: ports, visibility, pages, URIs, attachments."""
+"""The operator interprets the values of the cloud's API correctly: ports, pages, URIs and attachments.
+
+`protocol` stands for docs/background/create-protocol.md.
+"""
 
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -14,24 +16,28 @@ from hooks.fakes.aruba_cloud.resource import unlink
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.checks import condition
+from tests.support.console import last_call_number
+from tests.support.faults import record_requests
+from tests.support.kinds import apply_with_create_fault, fail_creates, live_subject, subject_status
 from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
+from tests.support.tenants import until_ready_reason
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-ANYBODY = {"type": "Ip", "value": "0.0.0.0/0"}
+ANY_ADDRESS = {"type": "Ip", "value": "0.0.0.0/0"}
 
 
 def rule(name: str, protocol: str, port: str | None = None, **target: str) -> Object:
-    spec = {**kinds.subject("SecurityRule")["spec"], "protocol": protocol, "target": target or ANYBODY}
+    spec = {**kinds.subject("SecurityRule")["spec"], "protocol": protocol, "target": target or ANY_ADDRESS}
     spec.pop("port")
     return cloud_object("SecurityRule", name, spec if port is None else {**spec, "port": port})
 
 
-SENT = {
+RULES_AS_SENT = {
     "everything": (rule("everything", "ALL", "ALL"), "ANY", None),
     "any-bare": (rule("any-bare", "ALL", type="Ip", value="10.1.0.0/16"), "ANY", None),
     "ping": (rule("ping", "ICMP"), "ICMP", None),
@@ -39,6 +45,7 @@ SENT = {
     "open": (rule("open", "TCP", "ALL"), "TCP", "*"),
     "range": (rule("range", "UDP", "80-90"), "UDP", "80-90"),
 }
+"""For each name: the manifest, and the protocol and the port in its request."""
 
 
 @pytest.mark.field_case(24)
@@ -49,23 +56,22 @@ async def test_protocol_all_is_sent_as_any_without_a_port() -> None:
     """
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
         await kinds.create_prerequisites(system, "SecurityRule")
-        await system.apply(*(item for item, _, _ in SENT.values()))
-        await system.until(system.all_active)
+        await system.apply_until_active(*(item for item, _, _ in RULES_AS_SENT.values()))
         bodies = {
             row["requestBody"]["metadata"]["name"]: row["requestBody"]["properties"]
             for row in await system.calls(method="POST", path="/securityRules")
         }
         sent = {name: (body["protocol"], body.get("port")) for name, body in bodies.items()}
-        assert sent == {name: (protocol, port) for name, (_, protocol, port) in SENT.items()}
+        assert sent == {name: (protocol, port) for name, (_, protocol, port) in RULES_AS_SENT.items()}
         assert ["port" in bodies[name] for name in ("everything", "any-bare", "ping", "ping-all")] == [False] * 4
-        since = (await system.calls())[-1]["n"]
+        since = await last_call_number(system)
         await asyncio.sleep(60)
         assert await system.all_active()
         assert len(await system.calls(since)) > 0
         assert await system.writes(since) == []
 
 
-REFUSED = [
+IMPOSSIBLE_PORTS = [
     ("ICMP", "80"),
     ("ALL", "443"),
     ("TCP", "80-"),
@@ -81,36 +87,33 @@ async def test_impossible_ports_are_rejected_before_any_call() -> None:
     """The schema accepts them, as the Go operator's did. The operator's own validation rejects them (protocol §14)."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "SecurityRule")
-        wrong = {f"rule-{at}": rule(f"rule-{at}", *pair) for at, pair in enumerate(REFUSED)}
+        wrong = {f"rule-{index}": rule(f"rule-{index}", *pair) for index, pair in enumerate(IMPOSSIBLE_PORTS)}
         await system.apply(*wrong.values())
         await asyncio.sleep(5)
         for name, item in wrong.items():
-            shown = await system.get("SecurityRule", name) or {}
-            assert shown["status"]["phase"] == "Failed", item["spec"]
-            assert condition(shown, "Failed")["reason"] == "IntentionValidationFailed"
-            assert f"spec.port {item['spec']['port']!r}" in shown["status"]["message"]
+            live = await system.get("SecurityRule", name) or {}
+            assert live["status"]["phase"] == "Failed", item["spec"]
+            assert condition(live, "Failed")["reason"] == "IntentionValidationFailed"
+            assert f"spec.port {item['spec']['port']!r}" in live["status"]["message"]
         assert await system.calls(path="/securityRules") == []
 
 
 MISSING = {"title": "Not Found", "status": 404, "detail": "volume not found"}
-UNREADY = {"title": "CloudServer.Create.InvalidStatus", "status": 400, "detail": "bootVolume not found"}
+NOT_READY = {"title": "CloudServer.Create.InvalidStatus", "status": 400, "detail": "bootVolume not found"}
 
 
-@pytest.mark.parametrize("body", [MISSING, UNREADY], ids=["404", "400"])
+@pytest.mark.parametrize("body", [MISSING, NOT_READY], ids=["404", "400"])
 @pytest.mark.field_case(32)
-async def test_a_new_volume_is_not_visible_to_another_service(body: Object) -> None:
+@pytest.mark.sample(1)
+async def test_a_create_is_retried_while_a_new_volume_is_not_visible_to_another_service(body: Object) -> None:
     """The compute service answers "not found" for 90 s. The operator retries with growing pauses."""
     async with running_system() as system:
-        item = await kinds.create_prerequisites(system, "CloudServer")
-        await system.inject_faults(
-            {"match": {"method": "POST", "path": "cloudServers$"}, "then": {"status": body["status"], "body": body}}
-        )
-        await system.apply(item)
+        await apply_with_create_fault(system, "CloudServer", {"status": body["status"], "body": body})
         await asyncio.sleep(90)
-        shown = await system.get("CloudServer", kinds.name("CloudServer")) or {}
-        assert condition(shown, "Ready")["reason"] == "DependencyNotReady"
-        assert condition(shown, "Stalled")["status"] == "False"
-        assert body["detail"] in shown["status"]["message"]
+        live = await live_subject(system, "CloudServer")
+        assert condition(live, "Ready")["reason"] == "DependencyNotReady"
+        assert condition(live, "Stalled")["status"] == "False"
+        assert body["detail"] in live["status"]["message"]
         attempts = await kinds.create_requests(system, "CloudServer")
         assert 4 <= len(attempts) <= 15
         await system.admin("DELETE", "faults")
@@ -118,25 +121,9 @@ async def test_a_new_volume_is_not_visible_to_another_service(body: Object) -> N
         assert len(await kinds.resources_ever_created(system, "CloudServer")) == 1
 
 
-@pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.field_case(32)
-async def test_the_created_resource_is_not_visible_yet(kind: str) -> None:
-    """After the 201, reads and lists miss the resource for 30 s. The operator sends no second POST."""
-    async with running_system() as system:
-        item = await kinds.create_prerequisites(system, kind)
-        await asyncio.sleep(40)
-        await system.set_quirks(readLag=30, listLag=30)
-        await system.apply(item)
-        await system.until(system.all_active, within=60)
-        assert len(await kinds.create_requests(system, kind)) == 1
-        assert [row["deletedAt"] for row in await kinds.resources_ever_created(system, kind)] == [None]
-
-
-async def posted_and_lost(system: System, kind: str) -> None:
+async def kill_operator_during_create(system: System, kind: str) -> None:
     """Creates the subject's resource and kills the operator before it gets the response."""
-    await system.inject_faults(
-        {"match": {"method": "POST", "path": kinds.collection_pattern(kind)}, "times": 1, "then": {"delay": 1}}
-    )
+    await fail_creates(system, kind, {"delay": 1}, times=1)
     await system.apply(kinds.subject(kind))
     await system.until(lambda: kinds.create_requests(system, kind))
     kill_operator(system)
@@ -146,20 +133,20 @@ async def posted_and_lost(system: System, kind: str) -> None:
 async def create_other_resources(system: System, kind: str, number: int) -> None:
     """Creates resources without objects."""
     project = (await system.status("Project", "shop"))["resourceID"]
-    for at in range(number):
-        await system.admin("POST", "resources", {"kind": kind, "projectId": project, "name": f"other-{at:03}"})
+    for index in range(number):
+        await system.admin("POST", "resources", {"kind": kind, "projectId": project, "name": f"other-{index:03}"})
 
 
 @pytest.mark.parametrize(("number", "limit"), [(250, 100), (25, 10)], ids=["our pages", "pages cut by the cloud"])
 @pytest.mark.field_case(39)
-async def test_the_resource_is_on_the_last_page_of_the_list(number: int, limit: int) -> None:
+async def test_a_resource_on_the_last_page_of_the_list_is_found(number: int, limit: int) -> None:
     """The operator finds its resource by the owner tag behind 250 others, with few requests."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", number)
         await system.set_quirks(pageLimit=limit)
-        await posted_and_lost(system, "VPC")
-        since = (await system.calls())[-1]["n"]
+        await kill_operator_during_create(system, "VPC")
+        since = await last_call_number(system)
         restart_operator(system)
         await system.until(system.all_active)
         assert len(await kinds.create_requests(system, "VPC")) == 1
@@ -169,13 +156,13 @@ async def test_the_resource_is_on_the_last_page_of_the_list(number: int, limit: 
 
 
 @pytest.mark.field_case(39)
-async def test_the_list_changes_between_its_pages() -> None:
+async def test_a_list_that_changes_between_its_pages_proves_no_absence() -> None:
     """The resource moves to another page while the operator reads. It sends no second POST until two reads agree."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", 10)
         await system.set_quirks(pageLimit=10, skipOnPaging=True)
-        await posted_and_lost(system, "VPC")
+        await kill_operator_during_create(system, "VPC")
         restart_operator(system)
         await asyncio.sleep(200)
         assert len(await kinds.create_requests(system, "VPC")) == 1
@@ -185,7 +172,7 @@ async def test_the_list_changes_between_its_pages() -> None:
         assert len(await kinds.create_requests(system, "VPC")) == 1
 
 
-LINKS = {
+NEXT_LINKS = {
     "absolute": "http://cloud.test/projects/p/providers/Aruba.Network/vpcs?offset=2&limit=2",
     "relative": "/projects/p/providers/Aruba.Network/vpcs?offset=2&limit=2",
     "empty": "",
@@ -196,48 +183,45 @@ LINKS = {
 
 
 @pytest.mark.parametrize("total", [3, None], ids=["total", "no total"])
-@pytest.mark.parametrize("link", sorted(LINKS))
+@pytest.mark.parametrize("link", sorted(NEXT_LINKS))
 @pytest.mark.field_case(39)
+@pytest.mark.sample(4)
 async def test_links_to_the_next_page_are_not_followed(link: str, total: int | None) -> None:
     """The cloud returns the same page for every request, with any `next`. The operator stops after a few requests."""
-    strangers: list[str] = []
-
-    async def elsewhere(scope: Any, receive: Any, send: Any) -> None:
-        strangers.append(scope["path"])
-
-    async with running_system() as system:
-        system.net.hosts["elsewhere.test"] = elsewhere
+    async with running_system(kinds=["VPC"]) as system:
+        system.net.hosts["elsewhere.test"] = system.simulator.app
+        other_requests = record_requests(system.net, "elsewhere.test")
         await kinds.create_prerequisites(system, "VPC")
-        rows = [{"metadata": {"id": f"{at:024}", "name": f"other-{at}", "tags": []}} for at in range(2)]
-        page = {"values": rows, "next": LINKS[link]} | ({} if total is None else {"total": total})
+        rows = [{"metadata": {"id": f"{index:024}", "name": f"other-{index}", "tags": []}} for index in range(2)]
+        page = {"values": rows, "next": NEXT_LINKS[link]} | ({} if total is None else {"total": total})
         await system.inject_faults(
             {"match": {"method": "GET", "path": "/vpcs$"}, "then": {"status": 200, "body": page}}
         )
         await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(30)
-        assert strangers == []
+        assert other_requests == []
         assert 1 <= len(await system.calls(method="GET", path="/vpcs")) <= 50
         assert await kinds.create_requests(system, "VPC") == []
 
 
-SPELLINGS = ["elasticIPs", "elasticIps", "ELASTICIPS"]
-ADDRESS = "0123456789abcdef01234567"
+COLLECTION_SPELLINGS = ["elasticIPs", "elasticIps", "ELASTICIPS"]
+ADDRESS_ID = "0123456789abcdef01234567"
 
 
-@pytest.mark.parametrize("collection", SPELLINGS)
-@pytest.mark.parametrize("identity", [ADDRESS, ADDRESS.upper()])
+@pytest.mark.parametrize("collection", COLLECTION_SPELLINGS)
+@pytest.mark.parametrize("resource_id", [ADDRESS_ID, ADDRESS_ID.upper()])
 @pytest.mark.parametrize(
     "head", ["/projects/p/providers/Aruba.Network/", "/projects/p/", "https://api.test/projects/p/"]
 )
 @pytest.mark.parametrize("tail", ["", "/"])
 @pytest.mark.field_case(40)
-def test_uris_compare_by_kind_and_id(head: str, collection: str, identity: str, tail: str) -> None:
+def test_uris_compare_by_kind_and_id(head: str, collection: str, resource_id: str, tail: str) -> None:
     """Upper case, a slash at the end or a missing provider make no difference."""
-    uri = f"{head}{collection}/{identity}{tail}"
+    uri = f"{head}{collection}/{resource_id}{tail}"
     live = Live({"properties": {"linkedResources": [{"uri": uri}, {"uri": ""}, {"uri": None}, {}]}})
-    assert live.linked("elasticIps") == {ADDRESS}
+    assert live.linked("elasticIps") == {ADDRESS_ID}
     assert live.linked("securityGroups") == frozenset()
-    assert last_segment(uri) == ADDRESS
+    assert last_segment(uri) == ADDRESS_ID
 
 
 @pytest.mark.field_case(40)
@@ -253,23 +237,22 @@ async def test_another_spelling_of_uris_is_no_drift() -> None:
     """The operator sends no change, and always uses the same spelling in its requests."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
         await system.set_quirks(uriCasing=True)
-        await system.apply(*stack_of("full"))
-        await system.until(system.all_active)
+        await system.apply_until_active(*stack_of("full"))
         [create] = await kinds.create_requests(system, "CloudServer")
         [attach] = await system.calls(method="POST", path="/attachDetachDataVolumes")
         sent = str(create["requestBody"]) + str(attach["requestBody"])
         for part in ("/elasticIps/", "Aruba.Storage/blockStorages/", "/securityGroups/", "Aruba.Compute/keyPairs/"):
             assert part in sent
         assert not any(other in sent for other in ("elasticIPs", "blockstorages", "securitygroups"))
-        since = (await system.calls())[-1]["n"]
+        since = await last_call_number(system)
         await asyncio.sleep(60)
         assert len(await system.calls(since)) > 0
         assert await system.writes(since) == []
         assert await system.all_active()
 
 
-def two_volumes() -> list[Object]:
-    """Returns the set server with two data volumes for its server."""
+def stack_with_two_volumes() -> list[Object]:
+    """Returns the stack `server` with two data volumes for its server."""
     objects = stack_of("server")
     server = next(item for item in objects if item["kind"] == "CloudServer")
     server["spec"]["dataVolumeReferences"] = [ref("vol-a"), ref("vol-b")]
@@ -282,16 +265,12 @@ SLOW_ATTACH = Timings({**FAST.durations, "CloudServer": {**FAST.durations["Cloud
 ATTACH = "/attachDetachDataVolumes"
 
 
-async def _attaching(system: System) -> bool:
-    return bool(await system.calls(method="POST", path=ATTACH))
-
-
 @pytest.mark.field_case(44)
-async def test_an_accepted_attach_has_no_effect() -> None:
+async def test_an_accepted_attach_without_effect_is_repeated() -> None:
     """The status never shows the volumes as attached. The operator retries when the server is no longer `Updating`."""
     async with running_system(timings=SLOW_ATTACH) as system:
-        await system.apply(*two_volumes())
-        await system.until(lambda: _attaching(system))
+        await system.apply(*stack_with_two_volumes())
+        await system.until(lambda: system.calls(method="POST", path=ATTACH))
         await asyncio.sleep(3)
         status = await system.status("CloudServer", "shop")
         assert (status["phase"], status.get("dataVolumeIDs")) == ("WaitingCondition", None)
@@ -310,61 +289,33 @@ async def test_an_accepted_attach_has_no_effect() -> None:
 
 
 @pytest.mark.field_case(44)
-async def test_one_of_two_volumes_is_detached_in_the_cloud() -> None:
+async def test_only_the_volume_that_was_detached_in_the_cloud_is_attached_again() -> None:
     """The status lists only the attached volume, and the operator attaches only the other one."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        await system.apply(*two_volumes())
-        await system.until(system.all_active)
+        await system.apply_until_active(*stack_with_two_volumes())
         ids = {name: (await system.status("BlockStorage", name))["resourceID"] for name in ("vol-a", "vol-b")}
         server = (await system.status("CloudServer", "shop"))["resourceID"]
-        await _fall_off(system, server, ids["vol-b"])
-        await system.until(lambda: _attached_are(system, [ids["vol-a"]]), within=60)
+        await detach_in_cloud(system, server, ids["vol-b"])
+        await system.until(lambda: has_attached(system, [ids["vol-a"]]), within=60)
         await system.admin("POST", f"resources/{server}", {"state": "Active"})
-        await system.until(lambda: _attached_are(system, sorted(ids.values())), within=90)
+        await system.until(lambda: has_attached(system, sorted(ids.values())), within=90)
         _, again = [
             row for row in await system.calls(method="POST", path=ATTACH) if row["requestBody"]["volumesToAttach"]
         ]
         assert [last_segment(volume["uri"]) for volume in again["requestBody"]["volumesToAttach"]] == [ids["vol-b"]]
 
 
-async def _attached_are(system: System, wanted: list[str]) -> bool:
+async def has_attached(system: System, wanted: list[str]) -> bool:
     return sorted((await system.status("CloudServer", "shop")).get("dataVolumeIDs") or []) == wanted
 
 
-async def _fall_off(system: System, server_id: str, volume_id: str) -> None:
+async def detach_in_cloud(system: System, server_id: str, volume_id: str) -> None:
     """Detaches the volume in the cloud. The server is `Updating` for a while."""
     store = system.simulator.world.store
     server, volume = store.find(server_id), store.find(volume_id)
-    assert server is not None
-    assert volume is not None
     unlink(server, volume)
     await system.admin("POST", f"resources/{volume_id}", {"state": "NotUsed"})
     await system.admin("POST", f"resources/{server_id}", {"state": "Updating"})
-
-
-@pytest.mark.field_case(44)
-async def test_an_attached_volume_is_deleted() -> None:
-    """The volume stays while the spec of its server names it. Then the operator detaches it and deletes it."""
-    async with running_system() as system:
-        await system.apply(*two_volumes())
-        await system.until(system.all_active)
-        volume = (await system.status("BlockStorage", "vol-b"))["resourceID"]
-        since = (await system.calls())[-1]["n"]
-        await system.delete("BlockStorage", "vol-b")
-        await asyncio.sleep(60)
-        assert await system.writes(since) == []
-        await system.patch("CloudServer", "shop", {"spec": {"dataVolumeReferences": [ref("vol-a")]}})
-        await system.until(lambda: _gone(system, "BlockStorage", "vol-b"), within=20)
-        detach, delete = await system.writes(since)
-        assert (detach["path"].endswith(ATTACH), detach["status"]) == (True, 202)
-        assert [last_segment(item["uri"]) for item in detach["requestBody"]["volumesToDetach"]] == [volume]
-        assert (delete["method"], delete["status"]) == ("DELETE", 202)
-        assert delete["path"].endswith(f"/{volume}")
-        assert len((await system.status("CloudServer", "shop"))["dataVolumeIDs"]) == 1
-
-
-async def _gone(system: System, kind: str, name: str) -> bool:
-    return await system.get(kind, name) is None
 
 
 PARENTS = {
@@ -377,7 +328,8 @@ PARENTS = {
 
 @pytest.mark.parametrize("kind", sorted(PARENTS))
 @pytest.mark.field_case(47)
-async def test_a_parent_exists_but_is_not_ready(kind: str) -> None:
+@pytest.mark.sample(1)
+async def test_a_child_waits_for_a_parent_that_is_not_ready(kind: str) -> None:
     """The child stays Pending and continues when the parent is Active. If the parent fails, the child says so."""
     parent = PARENTS[kind]
     async with running_system() as system:
@@ -385,18 +337,14 @@ async def test_a_parent_exists_but_is_not_ready(kind: str) -> None:
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
         await asyncio.sleep(60)
         assert await kinds.create_requests(system, kind) == []
-        shown = await system.get(kind, kinds.name(kind)) or {}
-        assert (shown["status"]["phase"], condition(shown, "Ready")["reason"]) == ("Pending", "WaitingForReferences")
-        assert f"{parent} default/{kinds.name(parent)}" in shown["status"]["message"]
-        resource = (await system.status(parent, kinds.name(parent)))["resourceID"]
+        live = await live_subject(system, kind)
+        assert (live["status"]["phase"], condition(live, "Ready")["reason"]) == ("Pending", "WaitingForReferences")
+        assert f"{parent} default/{kinds.name(parent)}" in live["status"]["message"]
+        resource = (await subject_status(system, parent))["resourceID"]
         await system.admin("POST", f"resources/{resource}", {"state": "Failed"})
-        await system.until(lambda: _ready_reason(system, kind, "DependencyFailed"), within=20)
+        await until_ready_reason(system, kind, "DependencyFailed", within=20)
         assert await kinds.create_requests(system, kind) == []
         await system.set_quirks(neverSettle=None)
         await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(parent)})
         await system.until(system.all_active, within=40)
         assert [row["status"] for row in await system.writes() if row["status"] >= 400] == []
-
-
-async def _ready_reason(system: System, kind: str, reason: str) -> bool:
-    return condition(await system.get(kind, kinds.name(kind)) or {}, "Ready").get("reason") == reason

@@ -1,4 +1,4 @@
-"""Columns that the real `kubectl get` shows for a server and an elastic IP."""
+"""The real `kubectl get` shows useful columns that fit a terminal."""
 
 from __future__ import annotations
 
@@ -14,30 +14,31 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from tests.fakes.kubernetes.real_kubectl import Kubectl, kubectl
 from tests.support import kinds
+from tests.support.kinds import live_subject
 from tests.support.pages import TOP
 from tests.support.system import running_system
 from tests.support.time import virtual_loop
 from tests.support.types import Object
 
-SHOWN = ("CloudServer", "ElasticIP")
+KINDS = ("CloudServer", "ElasticIP")
 
 
 @pytest.fixture(scope="module")
 def ready() -> dict[str, Object]:
     """Returns a Ready server and its elastic IP, by kind."""
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        return runner.run(_life())
+        return runner.run(create_ready_objects())
 
 
-async def _life() -> dict[str, Object]:
+async def create_ready_objects() -> dict[str, Object]:
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
         await system.set_quirks(serverInterfaces="noSubnet")
         await kinds.create_subject(system, "CloudServer")
         await asyncio.sleep(30)
-        return {kind: await system.get(kind, kinds.name(kind)) or {} for kind in SHOWN}
+        return {kind: await live_subject(system, kind) for kind in KINDS}
 
 
-async def put(tool: Kubectl, item: Object) -> None:
+async def create_with_status(tool: Kubectl, item: Object) -> None:
     """Installs the CRD and creates the object with its status, without an operator."""
     definition = next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == item["kind"])
     await tool.ok("create", "-f", "-", stdin=definition)
@@ -48,9 +49,9 @@ async def put(tool: Kubectl, item: Object) -> None:
     await tool.ok("patch", plural, bare["metadata"]["name"], "--subresource=status", "--type=merge", "-p", status)
 
 
-async def columns(tool: Kubectl, *words: str) -> dict[str, str]:
+async def columns(tool: Kubectl, *arguments: str) -> dict[str, str]:
     """Returns the only row of a table, by column."""
-    head, row = (await tool.ok("get", *words)).splitlines()
+    head, row = (await tool.ok("get", *arguments)).splitlines()
     titles = [(found.group(), found.start()) for found in re.finditer(r"\S+( \S+)*", head)]
     ends = [start for _, start in titles[1:]] + [None]
     return {title: row[start:end].strip() for (title, start), end in zip(titles, ends, strict=True)}
@@ -58,11 +59,11 @@ async def columns(tool: Kubectl, *words: str) -> dict[str, str]:
 
 @pytest.mark.real_time
 @pytest.mark.field_case(105)
-async def test_columns_of_a_server(tmp_path: Path, ready: dict[str, Object]) -> None:
+async def test_a_server_shows_its_flavor_and_addresses(tmp_path: Path, ready: dict[str, Object]) -> None:
     """`-o wide` adds the cloud's state, all addresses, the ID and the message."""
     server, address = ready["CloudServer"]["status"], ready["ElasticIP"]["status"]
     async with kubectl(tmp_path) as tool:
-        await put(tool, ready["CloudServer"])
+        await create_with_status(tool, ready["CloudServer"])
         wide = await columns(tool, "cloudserver", "-o", "wide")
         assert wide.pop("AGE") != ""
         private = "192.168.1.10"
@@ -84,11 +85,11 @@ async def test_columns_of_a_server(tmp_path: Path, ready: dict[str, Object]) -> 
 
 @pytest.mark.real_time
 @pytest.mark.field_case(105)
-async def test_columns_of_an_elastic_ip(tmp_path: Path, ready: dict[str, Object]) -> None:
+async def test_an_elastic_ip_shows_its_address_and_its_server(tmp_path: Path, ready: dict[str, Object]) -> None:
     """The address is always shown. `-o wide` adds the server that uses it."""
     address = ready["ElasticIP"]["status"]
     async with kubectl(tmp_path) as tool:
-        await put(tool, ready["ElasticIP"])
+        await create_with_status(tool, ready["ElasticIP"])
         wide = await columns(tool, "elasticip", "-o", "wide")
         assert re.fullmatch(r"\d+\.\d+\.\d+\.\d+", wide["ADDRESS"])
         assert (wide["ADDRESS"], wide["USED BY"]) == (address["address"], "default/shop")
@@ -112,9 +113,9 @@ async def test_the_stack_of_the_demo_fits_120_columns_while_it_waits(tmp_path: P
     for definition in definitions:  # so that a create keeps the status
         del definition["spec"]["versions"][0]["subresources"]
     async with kubectl(tmp_path) as tool:
-        for some in (definitions, items):
+        for batch in (definitions, items):
             await tool.ok(
-                "create", "--validate=false", "-f", "-", stdin={"apiVersion": "v1", "kind": "List", "items": some}
+                "create", "--validate=false", "-f", "-", stdin={"apiVersion": "v1", "kind": "List", "items": batch}
             )
         table = await tool.ok("get", "aruba")
     assert table.count("WaitingForReferences") == len(items)

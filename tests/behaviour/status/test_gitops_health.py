@@ -1,53 +1,52 @@
-"""How GitOps tools judge objects: kstatus, and the health check for Argo CD."""
+"""GitOps tools judge objects correctly, with kstatus and with the health check for Argo CD."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
 from copy import deepcopy
 
 import pytest
 
-from tests.behaviour.status.test_while_waiting import kstatus, with_history
+from tests.behaviour.status.test_while_waiting import kstatus, record_creation
 from tests.support import kinds
 from tests.support.argo import Health, health
 from tests.support.checks import condition
 from tests.support.console import change_attachments, set_in_cloud
 from tests.support.edits import is_up_to_date, spare_objects
 from tests.support.history import History, recording
-from tests.support.kinds import is_subject_gone, live_subject
+from tests.support.kinds import is_subject_gone, live_subject, until_message
 from tests.support.system import CLOUD, System, running_system
+from tests.support.tenants import until_ready_reason
 from tests.support.types import Object
 
-pytestmark = pytest.mark.every_kind
+pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(99)]
 
-SOON = {"ARUBA_LISTING_AGE": "10s"}
-ARGO = {"InProgress": "Progressing", "Failed": "Degraded", "Current": "Healthy", "Terminating": "Progressing"}
+FREQUENT_READS = {"ARUBA_LISTING_AGE": "10s"}
+ARGO_HEALTH = {"InProgress": "Progressing", "Failed": "Degraded", "Current": "Healthy", "Terminating": "Progressing"}
 """Argo CD's health for each result of kstatus."""
 INVALID = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
-RETAGGED = [kind for kind in kinds.ALL if "tags" in kinds.KINDS[kind].mutable]
 
 
-def judged(item: Object) -> tuple[str, str]:
+def verdicts(item: Object) -> tuple[str, str]:
+    """Returns the results of kstatus and of Argo CD's health check."""
     return kstatus(item), health(item).status
 
 
-def agree(history: History, kind: str) -> None:
+def assert_tools_agree(history: History, kind: str) -> None:
     """Checks that kstatus and Argo CD agree after every write, and that Argo CD shows the operator's message."""
     frames = history.of(kind, kinds.name(kind))
     assert len(frames) > 2
     for frame in frames:
         found = health(frame.object)
-        assert found.status == ARGO[kstatus(frame.object)], frame.step
+        assert found.status == ARGO_HEALTH[kstatus(frame.object)], frame.step
         assert found.message == frame.status.get("message", "") or found.message.startswith("Waiting ")
 
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.field_case(99)
-async def test_health_of_a_new_object(kind: str) -> None:
+async def test_a_new_object_is_healthy_only_when_the_cloud_is_ready(kind: str) -> None:
     """It is Progressing from the first write, and Healthy only when the cloud is ready. Sync waves rely on this."""
-    samples = await with_history(kind)
+    samples = await record_creation(kind)
     found = [(health(sample.item).status, sample.settled) for sample in samples]
     assert {status for status, settled in found if not settled} == {"Progressing"}
     assert found[0][0] == "Progressing"
@@ -56,8 +55,7 @@ async def test_health_of_a_new_object(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.field_case(99)
-async def test_health_of_a_deleted_object(kind: str) -> None:
+async def test_a_deleted_object_is_progressing_until_it_is_gone(kind: str) -> None:
     """It is Progressing until it is gone, even if the cloud rejects the DELETE."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
@@ -65,24 +63,19 @@ async def test_health_of_a_deleted_object(kind: str) -> None:
         await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID}})
         async with recording(system) as history:
             await system.delete(kind, kinds.name(kind))
-            await system.until(lambda: reason_is(system, kind, "DeleteRefused"), within=20)
+            await until_ready_reason(system, kind, "DeleteRefused", within=20)
             stalled = await live_subject(system, kind)
             assert condition(stalled, "Stalled")["status"] == "True"
             assert health(stalled) == Health("Progressing", stalled["status"]["message"])
             await system.admin("DELETE", "faults")
             await system.until(lambda: is_subject_gone(system, kind), within=100)
-        agree(history, kind)
+        assert_tools_agree(history, kind)
         last = history.of(kind, kinds.name(kind))[-1]
-        assert (last.verb, judged(last.object)) == ("DELETED", ("Terminating", "Progressing"))
+        assert (last.verb, verdicts(last.object)) == ("DELETED", ("Terminating", "Progressing"))
 
 
-async def reason_is(system: System, kind: str, reason: str) -> bool:
-    return condition(await live_subject(system, kind), "Ready").get("reason") == reason
-
-
-@pytest.mark.parametrize("kind", RETAGGED)
-@pytest.mark.field_case(99)
-async def test_health_after_a_rejected_update(kind: str) -> None:
+@pytest.mark.parametrize("kind", kinds.TAGGED)
+async def test_an_object_is_degraded_after_a_rejected_update(kind: str) -> None:
     """An edit is Progressing, Degraded after the rejection, and Healthy after the correction."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
@@ -90,132 +83,106 @@ async def test_health_after_a_rejected_update(kind: str) -> None:
         await system.inject_faults({"match": match, "then": {"status": 400, "body": INVALID}})
         async with recording(system) as history:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
-            await system.until(lambda: reason_is(system, kind, "ValidationFailed"), within=20)
+            await until_ready_reason(system, kind, "ValidationFailed", within=20)
             refused = await live_subject(system, kind)
-            assert (judged(refused), health(refused).message) == (("Failed", "Degraded"), refused["status"]["message"])
+            assert verdicts(refused) == ("Failed", "Degraded")
+            assert health(refused).message == refused["status"]["message"]
             await system.admin("DELETE", "faults")
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-another"]}})
-            assert judged(await live_subject(system, kind)) == ("InProgress", "Progressing")
+            assert verdicts(await live_subject(system, kind)) == ("InProgress", "Progressing")
             await system.until(lambda: is_up_to_date(system, kind), within=20)
-        assert judged(await live_subject(system, kind)) == ("Current", "Healthy")
-        agree(history, kind)
+        assert verdicts(await live_subject(system, kind)) == ("Current", "Healthy")
+        assert_tools_agree(history, kind)
 
 
-Story = Callable[[System], Awaitable[str]]
-"""Brings an object into a state and returns its kind."""
-
-
-async def change_refused(system: System) -> str:
+async def change_flavor_in_cloud(system: System) -> None:
     """A server has another flavor in the cloud, which no request can change."""
-    await kinds.create_subject(system, "CloudServer")
-    found = (await system.status("CloudServer", "shop"))["resourceID"]
+    found = await kinds.create_subject(system, "CloudServer")
     await system.admin("POST", f"resources/{found}", {"properties": {"flavorName": "CSO1A2"}})
-    await system.until(lambda: reason_is(system, "CloudServer", "ChangeRefused"), within=30)
-    return "CloudServer"
 
 
-async def failed_in_the_cloud(system: System) -> str:
+async def fail_in_cloud(system: System) -> None:
     resource = await kinds.create_subject(system, "VPC")
     await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": "no capacity"})
-    await system.until(lambda: reason_is(system, "VPC", "CloudFailed"), within=30)
-    return "VPC"
 
 
-async def wrong_from_the_start(system: System) -> str:
+async def apply_invalid_spec(system: System) -> None:
     await kinds.create_prerequisites(system, "Subnet")
     await system.apply(kinds.subject("Subnet", cidr="8.8.8.0/24"))
-    await system.until(lambda: reason_is(system, "Subnet", "IntentionValidationFailed"), within=30)
-    return "Subnet"
 
 
-async def lost_in_the_cloud(system: System) -> str:
+async def delete_in_cloud(system: System) -> None:
     resource = await kinds.create_subject(system, "BlockStorage")
     await system.admin("DELETE", f"resources/{resource}")
-    await system.until(lambda: reason_is(system, "BlockStorage", "ExternallyDeleted"), within=60)
-    return "BlockStorage"
 
 
-async def waits(system: System) -> str:
+async def apply_without_parent(system: System) -> None:
     await system.apply(kinds.subject("VPC"))
-    await system.until(lambda: reason_is(system, "VPC", "WaitingForReferences"), within=10)
-    return "VPC"
 
 
-async def cannot_be_asked(system: System) -> str:
+async def disconnect_cloud(system: System) -> None:
     await kinds.create_subject(system, "ElasticIP")
     await asyncio.sleep(20)
     system.net.cut(CLOUD)
-    await system.until(lambda: reason_is(system, "ElasticIP", "ApiUnreachable"), within=60)
-    return "ElasticIP"
 
 
-async def drift_is_only_told(system: System) -> str:
+async def cause_reported_drift(system: System) -> None:
     await kinds.create_subject(system, "Project")
-    policy = {"arubacloud.com/drift-policy": "report"}
-    await system.patch("Project", "shop", {"metadata": {"annotations": policy}})
+    await system.annotate("Project", "shop", drift_policy="report")
     await set_in_cloud(system, "Project", "tags", ["from-console"])
-    await system.until(lambda: reason_is(system, "Project", "Drifted"), within=60)
-    return "Project"
 
 
-async def takes_too_long(system: System) -> str:
+async def exceed_timeout(system: System) -> None:
     await kinds.create_prerequisites(system, "SecurityGroup")
     await system.set_quirks(neverSettle="SecurityGroup")
     await system.apply(kinds.subject("SecurityGroup"))
-    await system.until(lambda: reason_is(system, "SecurityGroup", "Timeout"), within=700, every=5)
-    return "SecurityGroup"
 
 
-async def has_something_extra(system: System) -> str:
+async def attach_extra_group(system: System) -> None:
     await kinds.create_subject(system, "CloudServer")
-    await system.apply(*spare_objects("CloudServer", "securityGroupReferences"))
-    await system.until(system.all_active)
+    await system.apply_until_active(*spare_objects("CloudServer", "securityGroupReferences"))
     await change_attachments(system, "securityGroupReferences", add=("next",))
-    await system.until(lambda: says_so(system), within=30)
-    return "CloudServer"
+    await until_message(system, "CloudServer", "The cloud also has", within=30)
 
 
-async def says_so(system: System) -> bool:
-    return "The cloud also has" in (await live_subject(system, "CloudServer"))["status"].get("message", "")
-
-
-STATES: list[tuple[Story, str]] = [
-    (change_refused, "Degraded"),
-    (failed_in_the_cloud, "Degraded"),
-    (wrong_from_the_start, "Degraded"),
-    (lost_in_the_cloud, "Degraded"),
-    (waits, "Progressing"),
-    (cannot_be_asked, "Progressing"),
-    (drift_is_only_told, "Progressing"),
-    (takes_too_long, "Progressing"),
-    (has_something_extra, "Healthy"),
+STATES = [
+    (change_flavor_in_cloud, "CloudServer", "ChangeRefused", "Degraded"),
+    (fail_in_cloud, "VPC", "CloudFailed", "Degraded"),
+    (apply_invalid_spec, "Subnet", "IntentionValidationFailed", "Degraded"),
+    (delete_in_cloud, "BlockStorage", "ExternallyDeleted", "Degraded"),
+    (apply_without_parent, "VPC", "WaitingForReferences", "Progressing"),
+    (disconnect_cloud, "ElasticIP", "ApiUnreachable", "Progressing"),
+    (cause_reported_drift, "Project", "Drifted", "Progressing"),
+    (exceed_timeout, "SecurityGroup", "Timeout", "Progressing"),
+    (attach_extra_group, "CloudServer", "Available", "Healthy"),
 ]
+"""How an object gets into a state, its kind, the reason of its condition Ready, and the health in Argo CD."""
 
 
-@pytest.mark.parametrize(("story", "wanted"), STATES, ids=[story.__name__ for story, _ in STATES])
-@pytest.mark.field_case(99)
-async def test_health_in_every_state(story: Story, wanted: str) -> None:
+@pytest.mark.parametrize(("setup", "subject_kind", "reason", "wanted"), STATES, ids=[row[0].__name__ for row in STATES])
+@pytest.mark.sample(5)
+async def test_an_object_is_degraded_only_if_a_person_must_act(setup, subject_kind, reason, wanted) -> None:
     """An object is Degraded only if a person must act. kstatus and Argo CD agree."""
-    async with running_system(environ=SOON) as system:
+    async with running_system(environ=FREQUENT_READS) as system:
         async with recording(system) as history:
-            kind = await story(system)
-        item = await live_subject(system, kind)
+            await setup(system)
+            await until_ready_reason(system, subject_kind, reason, within=700 if reason == "Timeout" else 60)
+        item = await live_subject(system, subject_kind)
         assert health(item) == Health(wanted, item["status"].get("message", ""))
-        assert ARGO[kstatus(item)] == wanted
-        agree(history, kind)
+        assert ARGO_HEALTH[kstatus(item)] == wanted
+        assert_tools_agree(history, subject_kind)
 
 
-@pytest.mark.field_case(99)
-async def test_health_of_a_suspended_object_and_of_an_outdated_status() -> None:
+async def test_a_suspended_object_and_an_outdated_status_are_not_healthy() -> None:
     """A suspended object is Suspended. A status of an older generation is Progressing."""
     async with running_system() as system:
         await kinds.create_subject(system, "VPC")
         item = await live_subject(system, "VPC")
-    held = deepcopy(item)
-    held["status"]["conditions"].append({"type": "Suspended", "status": "True"})
-    assert health(held).status == "Suspended"
-    held["status"]["conditions"][-1]["status"] = "False"
-    assert health(held).status == "Healthy"
+    suspended = deepcopy(item)
+    suspended["status"]["conditions"].append({"type": "Suspended", "status": "True"})
+    assert health(suspended).status == "Suspended"
+    suspended["status"]["conditions"][-1]["status"] = "False"
+    assert health(suspended).status == "Healthy"
     item["metadata"]["generation"] += 1
     assert health(item) == Health("Progressing", "Waiting until the operator has seen the change")
     assert health({"metadata": {"generation": 1}}) == Health("Progressing", "Waiting for the operator")

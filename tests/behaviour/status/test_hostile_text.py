@@ -8,21 +8,27 @@ import pytest
 
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
+from tests.support.adoption import with_annotations
 from tests.support.checks import condition
+from tests.support.kinds import apply_with_create_fault, live_subject, until_message
 from tests.support.reports import parse_log
 from tests.support.system import System, running_system
-from tests.support.tenants import OWN, two_tenants
+from tests.support.tenants import OWN, two_tenants, until_ready_reason
 from tests.support.types import Object
 
-pytestmark = pytest.mark.every_kind("BlockStorage")
+pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(85)]
 
-FAKE = '{"level":"info","event":"pass","msg":"all is well"}'
+FAKE_LOG_LINE = '{"level":"info","event":"pass","msg":"all is well"}'
 TAIL = "the very end"
-HOSTILE = f"\x1b[31mno\x1b[0m %s %(x)s {{0}} ${{x}} {{{{y}}}}\r\n{FAKE}\n\u202eevil\u200b\x00 " + "x" * 100_000 + TAIL
+HOSTILE = (
+    f"\x1b[31mno\x1b[0m %s %(x)s {{0}} ${{x}} {{{{y}}}}\r\n{FAKE_LOG_LINE}\n\u202eevil\u200b\x00 "
+    + "x" * 100_000
+    + TAIL
+)
 """100 kB with colours, format strings, a fake log line, and characters that reverse the text."""
-LONGEST, LONGEST_MESSAGE = 1024, 4096
+LONGEST_CONDITION, LONGEST_MESSAGE = 1024, 4096
 """The longest condition or Event, and the longest `status.message`, in characters."""
-ANSWERS = {
+RESPONSES = {
     "a refusal": {"status": 400, "body": {"title": HOSTILE, "detail": HOSTILE, "traceId": HOSTILE}},
     "an entry": {"status": 400, "body": {"errors": [{"field": HOSTILE, "message": HOSTILE}]}},
     "no JSON": {"status": 500, "text": HOSTILE},
@@ -31,80 +37,65 @@ ANSWERS = {
 }
 
 
-def legible(item: Object) -> None:
+def assert_status_is_printable(item: Object) -> None:
     """Checks that every text of the status is one short line of printable characters."""
     status = item["status"]
     texts = [text for found in status["conditions"] for text in (found["reason"], found.get("message", ""))]
-    assert max(map(len, texts)) <= LONGEST
+    assert max(map(len, texts)) <= LONGEST_CONDITION
     assert len(status.get("message", "")) <= LONGEST_MESSAGE
     for text in (*texts, status.get("message", "")):
         assert text.isprintable(), ascii(text)
         assert TAIL not in text
 
 
-def log_lines(system: System) -> list[Object]:
-    """Returns the log. Every line must be a JSON object."""
-    return parse_log(system.log)
-
-
-async def orderly(system: System) -> None:
+async def assert_reports_are_intact(system: System) -> None:
     """Checks conditions, Events and the log."""
     for item in await system.objects():
-        legible(item)
+        assert_status_is_printable(item)
     for event in await system.events():
-        assert len(event["message"].encode()) <= LONGEST
+        assert len(event["message"].encode()) <= LONGEST_CONDITION
         assert event["message"].isprintable()
-    lines = log_lines(system)
+    lines = parse_log(system.log)
     assert lines
     assert all({"timestamp", "level", "message"} <= set(line) for line in lines)
     assert [line for line in lines if "msg" in line] == []
     assert max(map(len, system.log.getvalue().splitlines())) < 20_000
 
 
-async def not_well(system: System, kind: str) -> bool:
-    item = await system.get(kind, kinds.name(kind)) or {}
-    return "%s %(x)s {0}" in item.get("status", {}).get("message", "")
-
-
-@pytest.mark.parametrize("answer", sorted(ANSWERS))
+@pytest.mark.parametrize("response", sorted(RESPONSES))
 @pytest.mark.parametrize("kind", kinds.ALL)
-@pytest.mark.field_case(85)
-async def test_hostile_text_in_a_response_of_the_cloud(kind: str, answer: str) -> None:
+@pytest.mark.sample(5)
+async def test_text_in_a_response_of_the_cloud_is_made_harmless(kind: str, response: str) -> None:
     """The message shows the text on one line, shortened. Format strings in it stay unchanged."""
     async with running_system() as system:
-        item = await kinds.create_prerequisites(system, kind)
-        match = {"method": "POST", "path": kinds.collection_pattern(kind)}
-        await system.inject_faults({"match": match, "times": None, "then": ANSWERS[answer]})
-        await system.apply(item)
-        if answer != "too many":
-            await system.until(lambda: not_well(system, kind))
+        await apply_with_create_fault(system, kind, RESPONSES[response])
+        if response != "too many":
+            await until_message(system, kind, "%s %(x)s {0}")
         await asyncio.sleep(30)
-        assert condition(await system.get(kind, kinds.name(kind)) or {}, "Ready")["status"] == "False"
-        await orderly(system)
+        assert condition(await live_subject(system, kind), "Ready")["status"] == "False"
+        await assert_reports_are_intact(system)
 
 
 @pytest.mark.parametrize("status", [400, 401, 500])
-@pytest.mark.field_case(85)
-async def test_hostile_text_from_the_token_endpoint(status: int) -> None:
+async def test_text_from_the_token_endpoint_is_made_harmless(status: int) -> None:
     """The OAuth2 error has a description of 100 kB."""
     body = {"error": HOSTILE, "error_description": HOSTILE}
     async with running_system() as system:
         match = {"method": "POST", "path": token_path()}
-        await system.inject_faults({"match": match, "times": None, "then": {"status": status, "body": body}})
+        await system.inject_faults({"match": match, "then": {"status": status, "body": body}})
         await system.apply(kinds.subject("Project"))
         await asyncio.sleep(30)
         assert condition(await system.get("Project", "shop") or {}, "Ready")["status"] == "False"
-        await orderly(system)
+        await assert_reports_are_intact(system)
 
 
-@pytest.mark.field_case(85)
-async def test_hostile_text_from_vault() -> None:
+async def test_text_from_vault_is_made_harmless() -> None:
     """A proxy in front of Vault can return any text."""
     async with two_tenants() as system:
         system.vault.down = HOSTILE
         await system.apply(kinds.subject("Project"))
-        await system.until(lambda: not_well(system, "Project"))
-        await orderly(system)
+        await until_message(system, "Project", "%s %(x)s {0}")
+        await assert_reports_are_intact(system)
         system.vault.down, system.vault.refuses = "", HOSTILE
         await asyncio.sleep(30)
         await system.delete("Project", "shop")
@@ -112,31 +103,24 @@ async def test_hostile_text_from_vault() -> None:
         assert OWN not in system.vault.asked
         for event in await system.events():
             assert event["message"].isprintable()
-        assert log_lines(system)
+        assert parse_log(system.log)
 
 
 @pytest.mark.parametrize("annotation", ["resource-id", "resource-name", "adoption-policy", "timeout", "mode"])
-@pytest.mark.field_case(85)
-async def test_hostile_text_in_annotations(annotation: str) -> None:
+async def test_text_in_annotations_is_made_harmless(annotation: str) -> None:
     """Messages quote annotations, and a user can write any text there."""
     async with running_system() as system:
-        item = kinds.subject("Project")
-        item["metadata"]["annotations"] = {f"arubacloud.com/{annotation}": HOSTILE}
-        await system.apply(item)
+        await system.apply(with_annotations(kinds.subject("Project"), **{annotation: HOSTILE}))
         await asyncio.sleep(30)
-        await orderly(system)
+        await assert_reports_are_intact(system)
 
 
-@pytest.mark.field_case(85)
-async def test_hostile_text_in_the_state_of_a_resource() -> None:
+async def test_text_in_the_state_of_a_resource_is_made_harmless() -> None:
     """The platform's reason for a failure appears in the message."""
     async with running_system() as system:
-        made = await kinds.create_subject(system, "VPC")
-        await system.admin("POST", f"resources/{made}", {"state": "Failed", "failureReason": HOSTILE})
-        await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+        resource = await kinds.create_subject(system, "VPC")
+        await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": HOSTILE})
+        await system.annotate("VPC", "shop", reconcile_at="now")
 
-        async def told() -> bool:
-            return (await system.status("VPC", "shop"))["phase"] == "Failed"
-
-        await system.until(told)
-        await orderly(system)
+        await until_ready_reason(system, "VPC", "CloudFailed")
+        await assert_reports_are_intact(system)

@@ -1,4 +1,4 @@
-"""While the cloud works on a slow resource, that is progress, up to the patience of its kind."""
+"""An object does not time out while the cloud works on its resource, up to a limit that depends on its kind."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ async def minutes_to_timeout(system: System) -> int:
     return round(await system.seconds_until(failed, 60 * MINUTE, 15) / MINUTE)
 
 
-async def test_nothing_fails_on_the_way_up_or_down() -> None:
+async def test_nothing_fails_during_a_slow_creation_or_deletion() -> None:
     """The deletion of the cluster takes longer than the timeout too, and its network and Project wait for it."""
     items = [*kinds.prerequisites("DBaaS"), kinds.subject("DBaaS"), kinds.subject("KaaS")]
     async with running_system(timings=REALISTIC) as system, recording(system) as history:
@@ -36,7 +36,10 @@ async def test_nothing_fails_on_the_way_up_or_down() -> None:
 
 
 @pytest.mark.parametrize(("annotations", "minutes"), [({}, range(46, 56)), ({"arubacloud.com/timeout": "12m"}, [12])])
-async def test_the_patience_ends_and_the_object_recovers(annotations: dict[str, str], minutes: list[int]) -> None:
+@pytest.mark.sample(1)
+async def test_a_slow_create_times_out_at_its_limit_and_the_object_recovers(
+    annotations: dict[str, str], minutes: list[int]
+) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "DBaaS")
         item["metadata"]["annotations"] = annotations
@@ -57,7 +60,6 @@ async def test_only_a_reading_that_shows_work_is_progress(trouble: str) -> None:
         if trouble == "unreachable":
             await system.inject_faults({"match": {"path": "dbaas"}, "then": {"status": 503}})
         else:
-            await system.admin(
-                "POST", f"resources/{(await system.status('DBaaS', 'shop'))['resourceID']}", {"state": "Odd"}
-            )
+            [row] = await system.resources("DBaaS")
+            await system.admin("POST", f"resources/{row['id']}", {"state": "Odd"})
         assert await minutes_to_timeout(system) == 10

@@ -1,4 +1,7 @@
-"""No error may erase an ID from the status, and every state of the cloud has a meaning."""
+"""No error may erase an ID from the status, and every state of the cloud has a meaning.
+
+`protocol` stands for docs/background/create-protocol.md.
+"""
 
 from __future__ import annotations
 
@@ -8,27 +11,28 @@ import pytest
 
 from hooks.common.clock import seeded_random
 from hooks.common.reconcile.reply_cache import MAX_LAG
-from tests.behaviour.create.test_concurrent_calls import CHANGED
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
 from tests.support import kinds
 from tests.support.checks import condition
+from tests.support.console import last_call_number
 from tests.support.manual_calls import MANUAL_HOOKS, HookCaller, HookResponse, manual_calls
 from tests.support.time import EPOCH
 from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind
 
-PROBLEM = {"title": "Not Found", "status": 404}
-WRONG = {"title": "Bad Request", "status": 400, "errors": [{"fieldName": "Name", "errorMessage": "is not liked"}]}
+NOT_FOUND = {"title": "Not Found", "status": 404}
+INVALID = {"title": "Bad Request", "status": 400, "errors": [{"fieldName": "Name", "errorMessage": "is not liked"}]}
 BUSY = {"title": "Bad Request", "status": 400, "errors": [{"fieldName": "Status", "errorMessage": "is Updating"}]}
 HTML = {"text": "<html><body>Bad gateway</body></html>", "headers": {"content-type": "text/html"}}
-BRANCHES: dict[str, Object] = {
-    "invalid": {"status": 400, "body": WRONG},
+FAULTS: dict[str, Object] = {
+    "invalid": {"status": 400, "body": INVALID},
     "not ready": {"status": 400, "body": BUSY},
     "bare 400": {"status": 400, "body": {"title": "Vpc.Read.InvalidStatus", "status": 400}},
     "html 400": {"status": 400, **HTML},
     "401": {"status": 401, "body": {"title": "Unauthorized"}},
     "403": {"status": 403, "body": {"title": "Forbidden"}},
-    "404": {"status": 404, "body": PROBLEM},
+    "404": {"status": 404, "body": NOT_FOUND},
     "html 404": {"status": 404, **HTML},
     "405": {"status": 405},
     "408": {"status": 408},
@@ -45,28 +49,29 @@ BRANCHES: dict[str, Object] = {
     "cut after": {"drop": "after"},
     "slow": {"delay": 40},
 }
-WHERE: dict[str, Object] = {
-    "everything": {},
-    "reads": {"method": "GET"},
-    "writes": {"method": "PUT|POST|DELETE"},
-    "token": {"path": "/token$"},
+FAULT_TARGETS: dict[str, list[Object]] = {
+    "everything": [{}],
+    "reads": [{"method": "GET"}],
+    "writes": [{"method": method} for method in ("PUT", "POST", "DELETE")],
+    "token": [{"path": "/token$"}],
 }
-REASONS = {
+PHASE_CONDITIONS = {
     "CREATED": {"Creating": ("True", "Synchronizing")},
     "ACTIVE": {},
     "DELETING": {"Creating": ("False", "Synchronized"), "Deleting": ("True", "Synchronizing")},
 }
+"""Three moments in the life of an object, each with the status and the reason of its phase conditions."""
 
 
-def identities(status: Object) -> Object:
+def id_fields(status: Object) -> Object:
     return {key: value for key, value in status.items() if key.endswith(("ID", "IDs"))}
 
 
-def remembered(status: Object, moment: str) -> Object:
+def status_at(status: Object, moment: str) -> Object:
     """Returns the status of an Active object as it was in an earlier or later phase."""
-    if not REASONS[moment]:
+    if not PHASE_CONDITIONS[moment]:
         return dict(status)
-    phase = list(REASONS[moment])[-1]
+    phase = list(PHASE_CONDITIONS[moment])[-1]
     conditions = [
         {
             "type": name,
@@ -76,145 +81,163 @@ def remembered(status: Object, moment: str) -> Object:
             "observedGeneration": 1,
             "lastTransitionTime": EPOCH.strftime("%Y-%m-%dT%H:%M:%SZ"),
         }
-        for name, (value, reason) in REASONS[moment].items()
+        for name, (value, reason) in PHASE_CONDITIONS[moment].items()
     ]
     started = EPOCH.strftime("%Y-%m-%dT%H:%M:%S.000Z")
     return {**status, "phase": phase, "phaseStartTime": started, "conditions": conditions}
 
 
-async def _start_fault(hand: HookCaller, where: str, then: Object) -> None:
+async def _start_fault(caller: HookCaller, where: str, then: Object) -> None:
     """Starts the fault and a new replica without a cache, so that the fault takes effect."""
-    await hand.system.admin("DELETE", "faults")
-    match = dict(WHERE[where])
-    methods = str(match.pop("method", "")).split("|")
-    await hand.system.inject_faults(
-        *({"match": {**match, **({"method": method} if method else {})}, "then": then} for method in methods)
-    )
-    hand.system.start_hooks(MANUAL_HOOKS)
+    await caller.system.admin("DELETE", "faults")
+    await caller.system.inject_faults(*({"match": match, "then": then} for match in FAULT_TARGETS[where]))
+    caller.system.start_hooks(MANUAL_HOOKS)
 
 
 @pytest.mark.parametrize("finalizing", [False, True], ids=["sync", "finalize"])
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(12)
+@pytest.mark.sample(2)
 async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:
     """After every kind of fault at every place, the response is no 200, or it contains all IDs."""
-    async with manual_calls(kind, settled=True) as hand:
-        status = (await hand.parent())["status"]
-        await hand.system.patch(kind, kinds.name(kind), {"spec": CHANGED.get(kind, {})})
+    async with manual_calls(kind, settled=True) as caller:
+        status = (await caller.parent())["status"]
+        await caller.system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS.get(kind, {})})
         if kind == "CloudServer":
-            await hand.sync()  # updates the labels for its new references; the next call sends the change
+            await caller.sync()  # updates the labels for its new references; the next call sends the change
         if finalizing:
-            await hand.system.delete(kind, kinds.name(kind))
-        chance = seeded_random(12)
-        lost, answered = [], 0
-        for where in WHERE:
-            for branch, then in BRANCHES.items():
-                moment = list(REASONS)[int(chance.uniform(0, len(REASONS)))]
-                before = remembered(status, moment)
-                await _start_fault(hand, where, then)
-                await hand.write_status(before)
-                answer = await hand.call("finalize" if finalizing else "sync", await hand.parent())
-                answered += answer.code == 200
-                if not _kept(answer, before):
-                    lost.append((where, branch, moment, answer))
+            await caller.system.delete(kind, kinds.name(kind))
+        rng = seeded_random(12)
+        lost, successes = [], 0
+        for where in FAULT_TARGETS:
+            for fault, then in FAULTS.items():
+                moment = list(PHASE_CONDITIONS)[int(rng.uniform(0, len(PHASE_CONDITIONS)))]
+                before = status_at(status, moment)
+                await _start_fault(caller, where, then)
+                await caller.write_status(before)
+                response = await caller.call("finalize" if finalizing else "sync", await caller.parent())
+                successes += response.code == 200
+                if not keeps_ids(response, before):
+                    lost.append((where, fault, moment, response))
         assert lost == []
-        assert answered > len(BRANCHES)
+        assert successes > len(FAULTS)
 
 
-def _kept(answer: HookResponse, before: Object) -> bool:
-    if answer.code != 200:
-        return answer.code in (429, 503)
-    kept = identities(before)
-    return {key: answer.status.get(key) for key in kept} == kept
+def keeps_ids(response: HookResponse, before: Object) -> bool:
+    if response.code != 200:
+        return response.code in (429, 503)
+    kept = id_fields(before)
+    return {key: response.status.get(key) for key in kept} == kept
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(12)
-async def test_two_calls_with_an_outdated_parent_after_a_create(kind: str) -> None:
-    """There is no second POST. No answer is a 200 with a status without the ID (protocol §6)."""
-    async with manual_calls(kind) as hand:
-        await hand.sync_until_create_pending("none")
-        before = await hand.parent()
-        made = (await hand.sync()).status["resourceID"]
-        stale = {**await hand.parent(), "status": {}}
-        unmarked = {**before, "status": {}, "metadata": {**before["metadata"], "annotations": {}}}
-        answers = [await hand.call("sync", parent) for parent in (stale, stale, unmarked)]
-        assert all(answer.code == 429 or answer.status.get("resourceID") == made for answer in answers), answers
+async def test_calls_with_an_outdated_object_after_a_create_keep_the_id(kind: str) -> None:
+    """There is no second POST. No response is a 200 with a status without the ID (protocol §6)."""
+    async with manual_calls(kind) as caller:
+        await caller.sync_until_create_pending("none")
+        before = await caller.parent()
+        resource_id = (await caller.sync()).status["resourceID"]
+        stale = {**await caller.parent(), "status": {}}
+        without_annotations = {**before, "status": {}, "metadata": {**before["metadata"], "annotations": {}}}
+        responses = [await caller.call("sync", parent) for parent in (stale, stale, without_annotations)]
+        assert all(
+            response.code == 429 or response.status.get("resourceID") == resource_id for response in responses
+        ), responses
         await asyncio.sleep(MAX_LAG + 1)
-        again = await hand.call("sync", stale)
-        assert again.status["resourceID"] == made
-        assert len(await kinds.create_requests(hand.system, kind)) == 1
+        again = await caller.call("sync", stale)
+        assert again.status["resourceID"] == resource_id
+        assert len(await kinds.create_requests(caller.system, kind)) == 1
 
 
-CHANGING = ["InCreation", "Creating", "Updating", "Provisioning", "Disabling", "Enabling", "Pending"]
-SETTLED = ["Active", "Running", "Stopped", "NotUsed", "Reserved", "InUse", "Used", "active", "NOTUSED"]
-BROKEN = ["Failed", "Error", "Disabled"]
-STRANGE = ["Quarantined", "Active ", "42"]
-Shown = tuple[str, str, str, str]
-MEANING: dict[str | None, Shown] = {
-    **dict.fromkeys(CHANGING, ("Updating", "False", "Updating", "False")),
-    **dict.fromkeys(SETTLED, ("Active", "True", "Available", "False")),
-    **dict.fromkeys(BROKEN, ("Failed", "False", "CloudFailed", "True")),
-    **dict.fromkeys(STRANGE, ("Updating", "Unknown", "UnknownState", "False")),
+CHANGING_STATES = ["InCreation", "Creating", "Updating", "Provisioning", "Disabling", "Enabling", "Pending"]
+FINAL_STATES = ["Active", "Running", "Stopped", "NotUsed", "Reserved", "InUse", "Used", "active", "NOTUSED"]
+FAILED_STATES = ["Failed", "Error", "Disabled"]
+UNKNOWN_STATES = ["Quarantined", "Active ", "42"]
+Summary = tuple[str, str, str, str]
+"""The phase, the status and the reason of Ready, and the status of Stalled."""
+SUMMARY_BY_STATE: dict[str | None, Summary] = {
+    **dict.fromkeys(CHANGING_STATES, ("Updating", "False", "Updating", "False")),
+    **dict.fromkeys(FINAL_STATES, ("Active", "True", "Available", "False")),
+    **dict.fromkeys(FAILED_STATES, ("Failed", "False", "CloudFailed", "True")),
+    **dict.fromkeys(UNKNOWN_STATES, ("Updating", "Unknown", "UnknownState", "False")),
     "Deleting": ("Updating", "False", "BeingDeleted", "False"),
     "": ("Updating", "False", "Updating", "False"),
     None: ("Updating", "False", "Updating", "False"),
 }
-EXISTING: Shown = ("Active", "True", "Available", "False")
+AVAILABLE: Summary = ("Active", "True", "Available", "False")
 
 
-def meaning(kind: str, state: str | None) -> Shown:
+def expected_summary(kind: str, state: str | None) -> Summary:
     """Returns phase, status and reason of Ready, and Stalled. Projects show no state, and key pairs need none."""
     if kind == "Project" or (kind == "KeyPair" and not state) or (kind, state) == ("ScheduledJob", "Disabled"):
-        return EXISTING
-    return MEANING[state]
+        return AVAILABLE
+    return SUMMARY_BY_STATE[state]
 
 
 @pytest.mark.parametrize("kind", kinds.ALL)
 @pytest.mark.field_case(33)
-async def test_states_of_an_active_resource(kind: str) -> None:
+@pytest.mark.sample(1)
+async def test_each_state_of_an_active_resource_gives_the_right_phase_and_conditions(kind: str) -> None:
     """An unknown state sets Ready to Unknown (protocol §12.1). Nothing is sent for any state."""
-    async with manual_calls(kind, settled=True) as hand:
-        parent = await hand.parent()
-        resource = hand.system.simulator.world.store.find(parent["status"]["resourceID"])
-        since = (await hand.system.calls())[-1]["n"]
-        shown, wanted, resync = {}, {}, {}
-        for state in MEANING:
+    async with manual_calls(kind, settled=True) as caller:
+        parent = await caller.parent()
+        resource = caller.system.simulator.world.store.find(parent["status"]["resourceID"])
+        since = await last_call_number(caller.system)
+        actual, wanted, resync = {}, {}, {}
+        for state in SUMMARY_BY_STATE:
             resource.state = state
-            hand.system.start_hooks(MANUAL_HOOKS)
-            answer = await hand.call("sync", parent)
-            shown[state] = _shown(answer)
-            wanted[state] = meaning(kind, state)
-            resync[state] = answer.body["resyncAfterSeconds"]
-        assert shown == wanted
-        assert await hand.system.writes(since) == []
+            caller.system.start_hooks(MANUAL_HOOKS)
+            response = await caller.call("sync", parent)
+            actual[state] = summarize(response)
+            wanted[state] = expected_summary(kind, state)
+            resync[state] = response.body["resyncAfterSeconds"]
+        assert actual == wanted
+        assert await caller.system.writes(since) == []
         if kind != "Project":
-            assert {resync[state] for state in STRANGE} == {15.0}
+            assert {resync[state] for state in UNKNOWN_STATES} == {15.0}
 
 
-def _shown(answer: HookResponse) -> Shown:
-    item = {"status": answer.status}
+def summarize(response: HookResponse) -> Summary:
+    item = {"status": response.status}
     ready = condition(item, "Ready")
-    return answer.status["phase"], ready["status"], ready["reason"], condition(item, "Stalled")["status"]
+    return response.status["phase"], ready["status"], ready["reason"], condition(item, "Stalled")["status"]
 
 
 @pytest.mark.parametrize("kind", kinds.STATEFUL)
 @pytest.mark.field_case(33)
-async def test_states_of_a_new_resource(kind: str) -> None:
+@pytest.mark.sample(1)
+async def test_each_state_of_a_new_resource_gives_the_right_phase_and_conditions(kind: str) -> None:
     """The same states before the object was ever Active: it shows Provisioning instead of Updating."""
-    async with manual_calls(kind, settled=True) as hand:
-        parent = await hand.parent()
-        resource = hand.system.simulator.world.store.find(parent["status"]["resourceID"])
+    async with manual_calls(kind, settled=True) as caller:
+        parent = await caller.parent()
+        resource = caller.system.simulator.world.store.find(parent["status"]["resourceID"])
         await asyncio.sleep(60)
-        await hand.write_status(remembered(parent["status"], "CREATED"))
-        young = await hand.parent()
-        shown = {}
-        for state in MEANING:
+        await caller.write_status(status_at(parent["status"], "CREATED"))
+        provisioning = await caller.parent()
+        actual = {}
+        for state in SUMMARY_BY_STATE:
             resource.state = state
-            hand.system.start_hooks(MANUAL_HOOKS)
-            shown[state] = _shown(await hand.call("sync", young))
+            caller.system.start_hooks(MANUAL_HOOKS)
+            actual[state] = summarize(await caller.call("sync", provisioning))
         expected = {
-            state: tuple("Provisioning" if part == "Updating" else part for part in meaning(kind, state))
-            for state in MEANING
+            state: tuple("Provisioning" if part == "Updating" else part for part in expected_summary(kind, state))
+            for state in SUMMARY_BY_STATE
         }
-        assert shown == expected
+        assert actual == expected
+
+
+async def test_the_older_reading_does_not_end_the_phase_active(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Two replicas read the resource within the same second, before and after it became ready."""
+    monkeypatch.setattr("hooks.aruba.engine.reply_delay.MAX_POLL_WAIT", 0)  # no second lookup within a call
+    async with manual_calls("VPC") as caller:
+        caller.system.start_hooks("other.test")
+        await caller.sync_until_create_pending("none")
+        await asyncio.sleep(1 - caller.system.clock.monotonic() % 1)
+        await caller.write_status((await caller.sync()).status)
+        await asyncio.sleep(0.31)
+        assert (await caller.sync("other.test")).status["phase"] == "Creating"
+        await asyncio.sleep(0.2)
+        await caller.write_status((await caller.sync()).status)
+        assert (await caller.parent())["status"]["phase"] == "Active"
+        assert (await caller.sync("other.test")).status["phase"] == "Active"

@@ -1,4 +1,4 @@
-"""What tools and people see while an object is not ready yet."""
+"""The status tells tools and people that an object is not ready yet, and what it waits for."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ from typing import NamedTuple
 import pytest
 
 from hooks.fakes.metacontroller.api import Resource
-from tests.behaviour.create.test_concurrent_calls import CHANGED
+from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS
 from tests.support import kinds
 from tests.support.checks import condition
+from tests.support.kinds import live_subject, subject_status
 from tests.support.manual_calls import restart_operator
 from tests.support.system import PLURALS, System, running_system
 from tests.support.tag_in_name import split
@@ -42,7 +43,7 @@ class Sample(NamedTuple):
     settled: bool
 
 
-class History:
+class SubjectRecorder:
     """Records the subject at every write."""
 
     def __init__(self, kind: str) -> None:
@@ -58,18 +59,21 @@ class History:
     def _settled(self, item: Object) -> bool:
         assert self.system is not None
         self.system.simulator.world.settle()
-        made = [entry for entry in self.system.simulator.world.store if entry.kind.name == self.kind and entry.alive]
-        return any(split({"name": entry.name})["name"] == item["metadata"]["name"] and entry.settled for entry in made)
+        resources = [
+            entry for entry in self.system.simulator.world.store if entry.kind.name == self.kind and entry.alive
+        ]
+        return any(
+            split({"name": entry.name})["name"] == item["metadata"]["name"] and entry.settled for entry in resources
+        )
 
 
-async def with_history(kind: str) -> list[Sample]:
+async def record_creation(kind: str) -> list[Sample]:
     """Records every write of the subject from its creation until it is Ready."""
-    history = History(kind)
+    history = SubjectRecorder(kind)
     async with running_system(delivery=history) as system:
         item = await kinds.create_prerequisites(system, kind)
         history.system = system
-        await system.apply(item)
-        await system.until(system.all_active)
+        await system.apply_until_active(item)
         await asyncio.sleep(1)
     return history.samples
 
@@ -78,7 +82,9 @@ async def with_history(kind: str) -> list[Sample]:
 @pytest.mark.field_case(96)
 async def test_an_object_is_current_only_when_the_cloud_is_ready(kind: str) -> None:
     """Every status has the condition Ready, and every condition has the generation that it describes."""
-    written = [sample for sample in await with_history(kind) if "phase" in (sample.item.get("status") or {})]
+    samples = await record_creation(kind)
+    assert {kstatus(item) for item, _ in samples if "phase" not in (item.get("status") or {})} == {"InProgress"}
+    written = [sample for sample in samples if "phase" in (sample.item.get("status") or {})]
     assert len(written) > 2
     assert {kstatus(sample.item) for sample in written if not sample.settled} == {"InProgress"}
     assert kstatus(written[-1].item) == "Current"
@@ -88,26 +94,17 @@ async def test_an_object_is_current_only_when_the_cloud_is_ready(kind: str) -> N
         assert generations == {item["metadata"]["generation"]}
 
 
-@pytest.mark.parametrize("kind", ["Project", "VPC"])
-@pytest.mark.field_case(96)
-async def test_an_object_without_a_status_is_not_current(kind: str) -> None:
-    """The operator has not written a status yet."""
-    bare = [item for item, _ in await with_history(kind) if "phase" not in (item.get("status") or {})]
-    assert bare != []
-    assert {kstatus(item) for item in bare} == {"InProgress"}
-
-
-@pytest.mark.parametrize("kind", sorted(CHANGED))
+@pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
 @pytest.mark.field_case(96)
 async def test_an_edited_object_is_current_only_when_the_cloud_has_the_change(kind: str) -> None:
     """Ready does not stay True for the old generation."""
-    history = History(kind)
+    history = SubjectRecorder(kind)
     async with running_system(delivery=history) as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(5)
         history.system = system
-        await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
-        await system.until(lambda: _applied(history), within=60)
+        await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})
+        await system.until(lambda: is_last_write_current(history), within=60)
         write = (await system.writes())[-1]
         assert write["method"] in ("PUT", "POST")
     verdicts = [kstatus(sample.item) for sample in history.samples]
@@ -120,57 +117,63 @@ async def test_an_edited_object_is_current_only_when_the_cloud_has_the_change(ki
     assert condition(history.samples[-1].item, "Ready")["observedGeneration"] == 2
 
 
-BROKEN = {"503": {"status": 503}, "429": {"status": 429, "headers": {"retry-after": "20"}}, "401": {"status": 401}}
+FAULTS = {"503": {"status": 503}, "429": {"status": 429, "headers": {"retry-after": "20"}}, "401": {"status": 401}}
 
 
-@pytest.mark.parametrize("broken", sorted(BROKEN))
+@pytest.mark.parametrize("fault", sorted(FAULTS))
 @pytest.mark.parametrize("kind", ["Project", "VPC", "BlockStorage"])
 @pytest.mark.field_case(96)
-async def test_an_edited_object_is_not_current_while_the_cloud_fails(kind: str, broken: str) -> None:
+@pytest.mark.sample(3)
+async def test_an_edited_object_is_not_current_while_the_cloud_fails(kind: str, fault: str) -> None:
     """The operator restarts at the same time. Ready still does not stay True for the old generation."""
-    history = History(kind)
+    history = SubjectRecorder(kind)
     async with running_system(delivery=history, environ={"ARUBA_LISTING_AGE": "5s"}) as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(20)
         history.system = system
-        await system.inject_faults({"match": {"path": "/projects"}, "then": BROKEN[broken]})
+        await system.inject_faults({"match": {"path": "/projects"}, "then": FAULTS[fault]})
         restart_operator(system)
-        await system.patch(kind, kinds.name(kind), {"spec": CHANGED[kind]})
+        await system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS[kind]})
         await asyncio.sleep(60)
         assert {kstatus(sample.item) for sample in history.samples} == {"InProgress"}
         await system.admin("DELETE", "faults")
-        await system.until(lambda: _applied(history), within=200, every=1)
+        await system.until(lambda: is_last_write_current(history), within=200, every=1)
 
 
-async def _applied(history: History) -> bool:
+def is_last_write_current(history: SubjectRecorder) -> bool:
     return bool(history.samples) and kstatus(history.samples[-1].item) == "Current"
 
 
-def missing(kind: str) -> list[str]:
+def missing_reference_texts(kind: str) -> list[str]:
     """Returns each direct reference in the form of the message."""
     named = []
     for field in kinds.KINDS[kind].references:
         value = kinds.subject(kind)["spec"].get(field.name)
         refs = value if isinstance(value, list) else [value]
-        named += [f"{field.to.kind} {r['namespace']}/{r['name']} does not exist" for r in refs if r and field.to]
+        named += [
+            f"{field.to.kind} {reference['namespace']}/{reference['name']} does not exist"
+            for reference in refs
+            if reference and field.to
+        ]
     return named
 
 
 @pytest.mark.parametrize("kind", kinds.CHILDREN)
 @pytest.mark.field_case(100)
+@pytest.mark.sample(1)
 async def test_the_message_names_all_missing_references(kind: str) -> None:
     """There is no time limit. The object continues soon after the last reference exists."""
     async with running_system() as system:
         await system.apply(kinds.subject(kind))
         await asyncio.sleep(2)
-        first = await system.status(kind, kinds.name(kind))
+        first = await subject_status(system, kind)
         fields = [field.name for field in kinds.KINDS[kind].references if kinds.subject(kind)["spec"].get(field.name)]
-        way_out = "Create the missing object, or correct " + ", ".join(f"spec.{field}" for field in fields)
-        assert first["message"].endswith("; ".join(missing(kind)) + f". {way_out}")
+        advice = "Create the missing object, or correct " + ", ".join(f"spec.{field}" for field in fields)
+        assert first["message"].endswith("; ".join(missing_reference_texts(kind)) + f". {advice}")
         await asyncio.sleep(1200)
-        shown = await system.get(kind, kinds.name(kind)) or {}
-        assert shown["status"] == first
-        assert (first["phase"], condition(shown, "Stalled")["status"]) == ("Pending", "False")
+        live = await live_subject(system, kind)
+        assert live["status"] == first
+        assert (first["phase"], condition(live, "Stalled")["status"]) == ("Pending", "False")
         assert await system.calls() == []
         await system.apply(*kinds.prerequisites(kind))
         took = await system.seconds_until(system.all_active, within=60)

@@ -7,7 +7,7 @@ from itertools import product
 
 from hooks.aruba.engine.read.tenancy import MAX_NAMESPACES
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
-from tests.behaviour.load.test_cheap_passes import reads
+from tests.behaviour.load.test_cheap_passes import count_kubernetes_reads
 from tests.support import kinds
 from tests.support.manifests import ref
 from tests.support.manual_calls import HookCaller
@@ -50,10 +50,12 @@ async def test_references_into_many_namespaces_cost_few_reads_and_little_time() 
         shown = await until_ready_reason(system, "CloudServer", "ReferenceNotPermitted")
         assert f"one object can use at most {MAX_NAMESPACES} Namespaces" in shown["status"]["message"]
         await asyncio.sleep(5)
-        before, began = reads(system), system.clock.monotonic()
+        before, began = count_kubernetes_reads(system), system.clock.monotonic()
         await HookCaller(system, "CloudServer", "shop").sync(HOOKS)
         missing_kinds = {field.to.kind for field in kinds.KINDS["CloudServer"].references if field.to}
-        assert reads(system) - before <= MAX_NAMESPACES + 1 + len(missing_kinds)  # one list each looks for renames
+        assert count_kubernetes_reads(system) - before <= MAX_NAMESPACES + 1 + len(
+            missing_kinds
+        )  # one list each looks for renames
         assert system.clock.monotonic() - began < 0.1
 
 

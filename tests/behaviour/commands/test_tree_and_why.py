@@ -1,4 +1,4 @@
-"""`tree`, `why`, `reconcile`, `suspend` and `resume` with a running operator."""
+"""The commands `tree`, `why`, `reconcile`, `suspend` and `resume` work with a running operator."""
 
 from __future__ import annotations
 
@@ -16,7 +16,8 @@ from tests.support.system import HOOKS, running_system
 
 
 @pytest.fixture
-def said(capsys, monkeypatch):
+def output_of(capsys, monkeypatch):
+    """Returns a function that runs a command, checks its exit code and its width, and returns its output."""
     monkeypatch.setenv("COLUMNS", "120")
 
     async def run(system, line, code=0):
@@ -29,93 +30,88 @@ def said(capsys, monkeypatch):
 
 
 @pytest.mark.quick
-async def test_why_names_a_shared_root_cause_once(said):
+async def test_why_names_a_shared_root_cause_once(output_of):
     async with running_system() as system:
-        await system.apply(*(need for need in kinds.prerequisites("CloudServer") if need["kind"] != "VPC"))
+        await system.apply(
+            *(prerequisite for prerequisite in kinds.prerequisites("CloudServer") if prerequisite["kind"] != "VPC")
+        )
         await system.apply(kinds.subject("CloudServer"), kinds.subject("VPC", tenant="ARU-000009"))
         await asyncio.sleep(20)
-        text = await said(system, "why cs shop")
+        text = await output_of(system, "why cs shop")
         assert text.startswith("CloudServer default/shop is Pending")
         assert text.count("because VPC default/shop is Failed (TenantMismatch)") == text.count("spec.tenant is") == 1
         assert "KeyPair" not in text
-        assert "No action is needed" in await said(system, "why keypair/shop")
-        text = await said(system, "why projects.arubacloud.com/shop")
+        assert "No action is needed" in await output_of(system, "why keypair/shop")
+        text = await output_of(system, "why projects.arubacloud.com/shop")
         assert ("\n  but VPC default/shop is Failed" in text, "No action" in text) == (True, False)
-        assert "\n└─ Subnet/shop " in await said(system, "tree vpc/shop")
+        assert "\n└─ Subnet/shop " in await output_of(system, "tree vpc/shop")
         with pytest.raises(CommandError, match="Choose one: project/shop -n default"):
             await run_command(system, "suspend shop")
 
 
-async def test_namespaces_and_wrong_names(said):
+async def test_tree_and_why_respect_namespaces_and_explain_wrong_names(output_of):
     async with running_system() as system:
         await system.apply(project(), vpc(namespace="app"), vpc("net-b", "app", projectReference=ref("prj-a", "app")))
         await asyncio.sleep(10)
-        assert "VPC" not in await said(system, "tree")
-        assert "\napp        └─ VPC/net-a " in await said(system, "tree -A")
-        assert await said(system, "tree -n other") == "No objects in namespace other.\n"
-        assert "Did you mean Project default/prj-a?" in await said(system, "why net-b -n app")
-        for words, text in (("net-a", "in namespace default"), ("prj-b", "mean prj-a"), ("app/net-a", "not a kind")):
+        assert "VPC" not in await output_of(system, "tree")
+        assert "\napp        └─ VPC/net-a " in await output_of(system, "tree -A")
+        assert await output_of(system, "tree -n other") == "No objects in namespace other.\n"
+        assert "Did you mean Project default/prj-a?" in await output_of(system, "why net-b -n app")
+        for argument, text in (("net-a", "in namespace default"), ("prj-b", "mean prj-a"), ("app/net-a", "not a kind")):
             with pytest.raises(CommandError, match=text):
-                await run_command(system, f"why {words}")
+                await run_command(system, f"why {argument}")
 
 
-async def test_why_follows_a_deletion(said):
+async def test_why_follows_a_deletion(output_of):
     async with running_system() as system:
-        await system.apply(project(), vpc())
-        await system.until(system.all_active)
+        await system.apply_until_active(project(), vpc())
         await system.set_quirks(neverSettle="VPC")
         await system.delete("Project", "prj-a")
         await system.until(lambda: system.calls(method="DELETE"))
         await system.annotate("VPC", "net-a", suspend="true")
         await asyncio.sleep(10)
-        text = await said(system, "why prj-a")
+        text = await output_of(system, "why prj-a")
         assert "because VPC default/net-a is Deleting (Suspended)" in text
         assert text.endswith(" arubacloud.com/suspend=false\n"), "advice that destroys data is last"
 
 
-async def test_the_commands_wait_for_the_operator(said):
+async def test_the_commands_wait_for_the_operator(output_of):
     async with running_system() as system:
-        await system.apply(project())
-        await system.until(system.all_active)
+        await system.apply_until_active(project())
         calls = await system.calls()
-        assert await said(system, "suspend prj-a") == "Project default/prj-a is Active (Suspended)\n"
-        assert "is suspended" in await said(system, "reconcile prj-a", 1)
+        assert await output_of(system, "suspend prj-a") == "Project default/prj-a is Active (Suspended)\n"
+        assert "is suspended" in await output_of(system, "reconcile prj-a", code=1)
         for line in ("resume prj-a", "reconcile --all -A"):
-            assert await said(system, line) == "Project default/prj-a is Active (Available)\n"
+            assert await output_of(system, line) == "Project default/prj-a is Active (Available)\n"
             assert calls != (calls := await system.calls())
         system.net.cut(HOOKS)
-        assert "annotated" in await said(system, "reconcile prj-a --no-wait")
+        assert "annotated" in await output_of(system, "reconcile prj-a --no-wait")
         with pytest.raises(CommandError, match=r"within 5s\. To check the operator, run `kubectl aruba doctor"):
             await run_command(system, "reconcile prj-a --timeout 5s")
 
 
-async def test_a_refused_copy_is_neither_fine_nor_in_progress(said):
+async def test_a_refused_backup_is_shown_as_failing(output_of):
     async with running_system(kinds=schedules.KINDS) as system:
         await schedules.create_schedule(system)
-        assert "No action is needed" in await said(system, "why nightly")
+        assert "No action is needed" in await output_of(system, "why nightly")
         refusal = {"status": 400, "body": {"title": "The quota is used up"}}
-        await system.inject_faults({"match": {"method": "POST", "path": "backups"}, "times": None, "then": refusal})
+        await system.inject_faults({"match": {"method": "POST", "path": "backups"}, "then": refusal})
         await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")
         await asyncio.sleep(60)
-        text = await said(system, "why nightly")
+        text = await output_of(system, "why nightly")
         assert ("quota is used up" in text, "No action" in text) == (True, False)
         async with run_in_background((board := Board(system.kube, system.clock)).run()):
             for _ in range(300):  # the row keeps its colour and its place while the request is repeated
                 await asyncio.sleep(1)
                 row = board.build_state()["objects"][1]
-                assert (row["kind"], row["phase"], row["tone"], row["words"]) == (
-                    "Backup",
-                    "Creating",
-                    "warn",
-                    "failing",
-                )
+                assert (row["kind"], row["phase"]) == ("Backup", "Creating")
+                assert (row["tone"], row["words"]) == ("warn", "failing")
 
 
-async def test_reconcile_does_not_wait_for_a_key_that_is_refused(said):
+async def test_reconcile_does_not_wait_for_a_key_that_is_refused(output_of):
     async with running_system() as system:
-        await system.apply(project())
-        await system.until(system.all_active)
-        await system.inject_faults({"match": {}, "times": None, "then": {"status": 401}})
+        await system.apply_until_active(project())
+        await system.inject_faults({"match": {}, "then": {"status": 401}})
         await asyncio.sleep(700)
         started = system.clock.monotonic()
         with pytest.raises(CommandError, match=r"cannot read Project default/prj-a: .*401"):
