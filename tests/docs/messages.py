@@ -13,9 +13,9 @@ from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.docs.situation import Report, Situation, play
-from tests.docs.situations_active import CHANGES, STANDING, TIMEOUTS
-from tests.docs.situations_adopting_and_policies import ADOPTION, HELD, KEPT
+from tests.docs.situation import Report, Situation, run_situation
+from tests.docs.situations_active import ACTIVE_RESOURCES, CHANGES, TIMEOUTS
+from tests.docs.situations_adopting_and_policies import ADOPTION, BLOCKED_DELETIONS, SUSPENDED
 from tests.docs.situations_before_creation import TENANCY, VALIDATION, WAITING
 from tests.docs.situations_creating import CREATING
 from tests.docs.situations_deleting import DELETING
@@ -47,36 +47,36 @@ These placeholders stand for recurring sentences:
 
 """ + "".join(f"- `{name}`: `{text}`\n" for name, text in ENDINGS.items())
 SHARED = "Errors in several phases"
-SHARED_ABOUT = (
+SHARED_INTRODUCTION = (
     "`<request>` is Create, Change or Delete. During a deletion, messages about credentials, permissions or an"
     " unreachable API also have the advice `keep-resource`."
 )
 
 
-class Chapter(NamedTuple):
+class Section(NamedTuple):
     title: str
-    about: str
+    introduction: str
     situations: list[Situation]
 
 
 CHAPTERS = [
-    Chapter("Waiting for references", "The operator sends nothing until all referenced objects are Active.", WAITING),
-    Chapter(
+    Section("Waiting for references", "The operator sends nothing until all referenced objects are Active.", WAITING),
+    Section(
         "Validation",
         "Nothing is sent until the spec is corrected. The message names each rule and field, as here.",
         VALIDATION,
     ),
-    Chapter("Tenants, references and credentials", "What the settings, the Namespace and Vault allow.", TENANCY),
-    Chapter("Creation", "From the first request until the resource is Active for the first time.", CREATING),
-    Chapter("Adoption", "The object takes over an existing resource.", ADOPTION),
-    Chapter("Changes", "The spec was edited, or the resource was changed in the cloud.", CHANGES),
-    Chapter("Active resources", "What can happen to a resource that was Active.", STANDING),
-    Chapter(
+    Section("Tenants, references and credentials", "What the settings, the Namespace and Vault allow.", TENANCY),
+    Section("Creation", "From the first request until the resource is Active for the first time.", CREATING),
+    Section("Adoption", "The object takes over an existing resource.", ADOPTION),
+    Section("Changes", "The spec was edited, or the resource was changed in the cloud.", CHANGES),
+    Section("Active resources", "What can happen to a resource that was Active.", ACTIVE_RESOURCES),
+    Section(
         "Timeouts", "The phase takes longer than the timeout. The operator continues to check and to retry.", TIMEOUTS
     ),
-    Chapter("Suspended or only observed", "An annotation tells the operator to change nothing.", HELD),
-    Chapter("Deletion", "From `kubectl delete` until the object is gone.", DELETING),
-    Chapter("Blocked deletion", "The operator deletes nothing until a person decides.", KEPT),
+    Section("Suspended or only observed", "An annotation tells the operator to change nothing.", SUSPENDED),
+    Section("Deletion", "From `kubectl delete` until the object is gone.", DELETING),
+    Section("Blocked deletion", "The operator deletes nothing until a person decides.", BLOCKED_DELETIONS),
 ]
 _REQUEST = re.compile(r"^(Create|Change|Delete)(?= failed: )")
 _VALIDATION = re.compile(r"^validation failed: (.*)\. Nothing was sent to the cloud$")
@@ -137,10 +137,11 @@ def group_rows(entries: Iterable[Entry]) -> dict[str, list[Row]]:
 
 
 def page(sections: dict[str, list[Row]]) -> str:
-    abouts = {chapter.title: chapter.about for chapter in CHAPTERS} | {SHARED: SHARED_ABOUT}
+    introductions = {chapter.title: chapter.introduction for chapter in CHAPTERS} | {SHARED: SHARED_INTRODUCTION}
     head = "| Status | Message |\n|---|---|\n"
     return HEAD + "".join(
-        f"\n## {title}\n\n{about}\n\n{head}{''.join(map(_line, sections[title]))}" for title, about in abouts.items()
+        f"\n## {title}\n\n{about}\n\n{head}{''.join(map(_line, sections[title]))}"
+        for title, about in introductions.items()
     )
 
 
@@ -149,28 +150,28 @@ def _line(row: Row) -> str:
     return f"| {status} | `{row.message}` |\n"
 
 
-def play_one(chapter: str, situation: Situation) -> Entry:
+def run_one(chapter: str, situation: Situation) -> Entry:
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
-        return Entry(chapter, runner.run(play(situation)))
+        return Entry(chapter, runner.run(run_situation(situation)))
 
 
-def play_all() -> list[Entry]:
-    """Plays every situation in its own installation, in virtual time and on all processors."""
-    places = [(chapter, at) for chapter, found in enumerate(CHAPTERS) for at in range(len(found.situations))]
+def run_all() -> list[Entry]:
+    """Runs every situation in its own installation, in virtual time and on all processors."""
+    indexes = [(chapter, at) for chapter, found in enumerate(CHAPTERS) for at in range(len(found.situations))]
     with ProcessPoolExecutor() as pool:
-        return list(pool.map(_play, places))
+        return list(pool.map(_run_at, indexes))
 
 
-def _play(place: tuple[int, int]) -> Entry:
-    chapter = CHAPTERS[place[0]]
-    return play_one(chapter.title, chapter.situations[place[1]])
+def _run_at(index: tuple[int, int]) -> Entry:
+    chapter = CHAPTERS[index[0]]
+    return run_one(chapter.title, chapter.situations[index[1]])
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description="Writes the reference page of status messages.")
     parser.add_argument("--write", action="store_true", required=True, help="write docs/reference/messages.md")
     parser.parse_args()
-    PAGE.write_text(page(group_rows(play_all())), encoding="utf-8")
+    PAGE.write_text(page(group_rows(run_all())), encoding="utf-8")
     derived.write_files()
 
 

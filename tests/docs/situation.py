@@ -1,4 +1,4 @@
-"""Plays a situation in a simulated installation and returns what the object's status reports.
+"""Sets up a situation in a simulated installation, and returns what the object's status reports.
 
 The situations are in the modules `situations_*`; `messages` writes them to the page docs/reference/messages.md.
 """
@@ -32,8 +32,8 @@ class Subject(NamedTuple):
     name: str
 
 
-Play = Callable[[System], Awaitable[str | Subject]]
-"""Brings an installation into the situation. Returns the object, or a kind whose object in `kinds` is meant."""
+Setup = Callable[[System], Awaitable[str | Subject]]
+"""Brings an installation into the situation. Returns the object, or its kind if it is the usual test object."""
 
 
 class Situation(NamedTuple):
@@ -42,10 +42,10 @@ class Situation(NamedTuple):
     title: str
     reason: str
     """The reason of the condition Ready."""
-    play: Play
-    names: str = ""
+    setup: Setup
+    must_name: str = ""
     """The object or field that the message must name."""
-    saying: str = ""
+    must_contain: str = ""
     """A part of the message, to wait for if the reason alone does not identify the situation."""
     within: float = 60.0
     options: Mapping[str, Any] = MappingProxyType({})
@@ -63,18 +63,18 @@ class Report(NamedTuple):
     """The names of the advice, which the message has after the cause."""
 
 
-async def play(situation: Situation) -> Report:
-    """Plays the situation and returns the report. Fails if the status does not show it in time."""
+async def run_situation(situation: Situation) -> Report:
+    """Sets up the situation and returns the report. Fails if the status does not show it in time."""
     async with running_system(**situation.options) as system:
-        who = await situation.play(system)
-        subject = Subject(who, kinds.name(who)) if isinstance(who, str) else who
-        await system.until(lambda: _reported(system, subject, situation), within=situation.within, every=0.1)
+        result = await situation.setup(system)
+        subject = Subject(result, kinds.name(result)) if isinstance(result, str) else result
+        await system.until(lambda: _is_reported(system, subject, situation), within=situation.within, every=0.1)
         return report(await system.get(*subject) or {})
 
 
-async def _reported(system: System, subject: Subject, situation: Situation) -> bool:
+async def _is_reported(system: System, subject: Subject, situation: Situation) -> bool:
     found = report(await system.get(*subject) or {})
-    return found.reason == situation.reason and situation.saying in found.message
+    return found.reason == situation.reason and situation.must_contain in found.message
 
 
 def report(item: Object) -> Report:

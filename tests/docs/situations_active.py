@@ -1,4 +1,4 @@
-"""Situations of an object that is, or was, Active: changes, drift, losses, and a cloud that cannot be asked."""
+"""Situations of an object that is or was Active: changes, drift, deletions in the cloud, and API errors."""
 
 from __future__ import annotations
 
@@ -8,8 +8,15 @@ from typing import Any
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.behaviour.delete.test_still_needed import first_has_it
-from tests.docs.situation import Play, Situation, Subject
-from tests.docs.situations_creating import ACCOUNT, BAD, BUSY, NEVER, SOON, UNREADY
+from tests.docs.situation import Setup, Situation, Subject
+from tests.docs.situations_creating import (
+    BILLING_ERROR,
+    FAST_POLLING,
+    FORBIDDEN_ERROR,
+    NOT_READY_ERROR,
+    THROTTLED_ERROR,
+    VALIDATION_ERROR,
+)
 from tests.support import kinds
 from tests.support.console import change_attachments, set_in_cloud
 from tests.support.edits import spare_objects
@@ -18,20 +25,13 @@ from tests.support.manifests import ref
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
-SHORT = {"arubacloud.com/timeout": "1m"}
-DRIFT = "arubacloud.com/drift-policy"
-GONE = "arubacloud.com/on-external-delete"
+SHORT_TIMEOUT = {"arubacloud.com/timeout": "1m"}
 
 
-async def annotate(system: System, kind: str, **annotations: str) -> None:
-    named = {f"arubacloud.com/{name.replace('_', '-')}": text for name, text in annotations.items()}
-    await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": named}})
+def edited(then: Object | None = None, kind: str = "VPC") -> Setup:
+    """The tags are edited, and the PUT gets the response `then`. Without one, the update never finishes."""
 
-
-def edited(then: Object | None = None, kind: str = "VPC") -> Play:
-    """Tags are edited, and the cloud answers so; without an answer it takes the change and never finishes it."""
-
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         resource = await kinds.create_subject(system, kind)
         if then is None:
             await system.set_quirks(neverSettle=kind)
@@ -40,7 +40,7 @@ def edited(then: Object | None = None, kind: str = "VPC") -> Play:
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["from-owner"]}})
         return kind
 
-    return play
+    return setup
 
 
 async def wrong_tag(system: System) -> str:
@@ -51,7 +51,7 @@ async def wrong_tag(system: System) -> str:
 
 async def replaced(system: System) -> str:
     """The operator creates a new resource. Its requests take some time, so that the message can be seen."""
-    await vanished("VPC")(system)
+    await deleted_in_cloud("VPC")(system)
     system.net.latency = 0.3
     return "VPC"
 
@@ -63,11 +63,11 @@ async def lost_with_parent(system: System) -> str:
     await system.apply(subnet)
     await system.until(system.all_active)
     await system.admin("DELETE", f"resources/{(await system.status('VPC', 'shop'))['resourceID']}")
-    await annotate(system, "VPC", reconcile_at="now")
+    await system.annotate("VPC", "shop", reconcile_at="now")
     return "Subnet"
 
 
-async def key_is_another(system: System) -> str:
+async def key_pair_replaced(system: System) -> str:
     """The key pair is deleted in the console, and the operator creates a new one."""
     await kinds.create_subject(system, "CloudServer")
     await asyncio.sleep(60)
@@ -75,40 +75,40 @@ async def key_is_another(system: System) -> str:
     return "CloudServer"
 
 
-async def flavor_is_another(system: System) -> str:
+async def flavor_changed_in_cloud(system: System) -> str:
     resource = await kinds.create_subject(system, "CloudServer")
     await system.admin("POST", f"resources/{resource}", {"properties": {"flavorName": "CSO1A2"}})
     return "CloudServer"
 
 
-def resized(flavor: str, **quirks: object) -> Play:
-    async def play(system: System) -> str:
+def resized(flavor: str, **quirks: object) -> Setup:
+    async def setup(system: System) -> str:
         await kinds.create_subject(system, "CloudServer")
         await system.set_quirks(**quirks)
         await system.patch("CloudServer", "shop", {"spec": {"flavorName": flavor, "resizePolicy": "Replace"}})
         return "CloudServer"
 
-    return play
+    return setup
 
 
-def drifted(policy: str) -> Play:
-    async def play(system: System) -> str:
+def drifted(policy: str) -> Setup:
+    async def setup(system: System) -> str:
         await kinds.create_subject(system, "BlockStorage")
-        await annotate(system, "BlockStorage", drift_policy=policy)
+        await system.annotate("BlockStorage", "shop", drift_policy=policy)
         await set_in_cloud(system, "BlockStorage", "sizeGB", 30)
         return "BlockStorage"
 
-    return play
+    return setup
 
 
-async def put_back(system: System) -> str:
+async def drift_being_corrected(system: System) -> str:
     await kinds.create_subject(system, "BlockStorage")
     await system.set_quirks(neverSettle="BlockStorage")
     await set_in_cloud(system, "BlockStorage", "sizeGB", 30)
     return "BlockStorage"
 
 
-async def something_extra(system: System) -> str:
+async def group_attached_in_cloud(system: System) -> str:
     await kinds.create_subject(system, "CloudServer")
     await system.apply(*spare_objects("CloudServer", "securityGroupReferences"))
     await system.until(system.all_active)
@@ -116,61 +116,61 @@ async def something_extra(system: System) -> str:
     return "CloudServer"
 
 
-async def unreadable(system: System) -> str:
+async def invalid_annotations(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await annotate(system, "VPC", delete_policy="keep", timeout="soon")
+    await system.annotate("VPC", "shop", delete_policy="keep", timeout="soon")
     return "VPC"
 
 
-async def volume_is_held(system: System) -> Subject:
+async def volume_in_use(system: System) -> Subject:
     second, _ = await first_has_it(system, "dataVolumeReferences")
     await asyncio.sleep(20)
     await system.apply(second)
     return Subject(second["kind"], second["metadata"]["name"])
 
 
-async def moved(system: System) -> str:
+async def moved_to_other_project(system: System) -> str:
     resource = await kinds.create_subject(system, "VPC")
     elsewhere = {"metadata": {"project": {"id": "0123456789abcdef01234567"}}}
     await system.admin("POST", f"resources/{resource}", elsewhere)
     return "VPC"
 
 
-def vanished(kind: str) -> Play:
-    async def play(system: System) -> str:
+def deleted_in_cloud(kind: str) -> Setup:
+    async def setup(system: System) -> str:
         resource = await kinds.create_subject(system, kind)
         await system.admin("DELETE", f"resources/{resource}")
         return kind
 
-    return play
+    return setup
 
 
-def in_state(state: str, **more: Any) -> Play:
-    async def play(system: System) -> str:
+def in_state(state: str, **more: Any) -> Setup:
+    async def setup(system: System) -> str:
         resource = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{resource}", {"state": state, **more})
         return "VPC"
 
-    return play
+    return setup
 
 
-def asked_in_vain(*faults: Object) -> Play:
-    """At rest, when the cloud answers reads so."""
+def reads_fail(*faults: Object) -> Setup:
+    """The resource is Active, and then its reads meet these faults."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         await create_with_contents(system, "VPC")
         await asyncio.sleep(20)
         await system.inject_faults(*faults)
         return "VPC"
 
-    return play
+    return setup
 
 
-def reads(then: Object) -> Object:
+def read_fault(then: Object) -> Object:
     return {"match": {"method": "GET", "path": "/projects"}, "then": then}
 
 
-async def cut_off(system: System) -> str:
+async def api_unreachable(system: System) -> str:
     await kinds.create_subject(system, "VPC")
     system.net.cut(CLOUD)
     return "VPC"
@@ -182,67 +182,79 @@ async def secret_is_wrong(system: System) -> str:
     return "VPC"
 
 
-async def making_takes_too_long(system: System) -> str:
+async def provisioning_timeout(system: System) -> str:
     item = await kinds.create_prerequisites(system, "VPC")
-    item["metadata"]["annotations"] = SHORT
+    item["metadata"]["annotations"] = SHORT_TIMEOUT
     await system.set_quirks(neverSettle="VPC")
     await system.apply(item)
     return "VPC"
 
 
-async def asking_takes_too_long(system: System) -> str:
+async def create_timeout(system: System) -> str:
     item = await kinds.create_prerequisites(system, "VPC")
-    item["metadata"]["annotations"] = SHORT
-    await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "then": UNREADY})
+    item["metadata"]["annotations"] = SHORT_TIMEOUT
+    await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "then": NOT_READY_ERROR})
     await system.apply(item)
     return "VPC"
 
 
-async def change_takes_too_long(system: System) -> str:
+async def update_timeout(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await annotate(system, "VPC", timeout="1m")
+    await system.annotate("VPC", "shop", timeout="1m")
     await system.set_quirks(neverSettle="VPC")
     await system.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
     return "VPC"
 
 
-async def attaching_too_long(system: System) -> str:
+async def attach_timeout(system: System) -> str:
     server = kinds.subject("CloudServer", dataVolumeReferences=[ref("next")])
-    server["metadata"]["annotations"] = SHORT
+    server["metadata"]["annotations"] = SHORT_TIMEOUT
     await system.apply(
         *kinds.prerequisites("CloudServer"), *spare_objects("CloudServer", "dataVolumeReferences"), server
     )
     return "CloudServer"
 
 
-ENDLESS = Timings({**FAST.durations, "CloudServer": {**FAST.durations["CloudServer"], "attach": AfterSeconds(9000)}})
-EXTRA = "spec.securityGroupReferences"
-FRONT, NOTHING = asked_in_vain(*EMPTY_TENANT["html"]), asked_in_vain(*EMPTY_TENANT["problem"])
+SLOW_ATTACH = Timings(
+    {**FAST.durations, "CloudServer": {**FAST.durations["CloudServer"], "attach": AfterSeconds(9000)}}
+)
+GROUPS_FIELD = "spec.securityGroupReferences"
+PROXY_ERROR, NO_PROJECTS = reads_fail(*EMPTY_TENANT["html"]), reads_fail(*EMPTY_TENANT["problem"])
 CHANGES = [
     Situation("The cloud is applying a change", "Updating", edited(), "spec.tags"),
-    Situation("The operator corrects drift", "Updating", put_back, "spec.sizeGB", "spec", options=SOON),
+    Situation(
+        "The operator corrects drift", "Updating", drift_being_corrected, "spec.sizeGB", "spec", options=FAST_POLLING
+    ),
     Situation("The new value breaks a rule", "IntentionValidationFailed", wrong_tag, "spec.tags"),
-    Situation("The cloud rejects the request as invalid", "ValidationFailed", edited(BAD), "Name: is not liked"),
-    Situation("The resource or a dependency is not ready", "DependencyNotReady", edited(UNREADY), "bootVolume"),
-    Situation("The credentials lack the permission", "Forbidden", edited(NEVER), "HTTP 403"),
-    Situation("The account or its billing has a problem", "AccountOrBilling", edited(ACCOUNT), "Ecommerce.Order"),
-    Situation("The API limits the request rate", "Throttled", edited(BUSY), "HTTP 429"),
+    Situation(
+        "The cloud rejects the request as invalid", "ValidationFailed", edited(VALIDATION_ERROR), "Name: is not liked"
+    ),
+    Situation("The resource or a dependency is not ready", "DependencyNotReady", edited(NOT_READY_ERROR), "bootVolume"),
+    Situation("The credentials lack the permission", "Forbidden", edited(FORBIDDEN_ERROR), "HTTP 403"),
+    Situation("The account or its billing has a problem", "AccountOrBilling", edited(BILLING_ERROR), "Ecommerce.Order"),
+    Situation("The API limits the request rate", "Throttled", edited(THROTTLED_ERROR), "HTTP 429"),
     Situation("The API has an internal error", "ApiUnreachable", edited({"status": 503}), "HTTP 503"),
-    Situation("The API cannot change this field", "ChangeRefused", flavor_is_another, "spec.flavorName", options=SOON),
+    Situation(
+        "The API cannot change this field",
+        "ChangeRefused",
+        flavor_changed_in_cloud,
+        "spec.flavorName",
+        options=FAST_POLLING,
+    ),
     Situation("A check prevents a resize", "ResizeBlocked", resized("CSO4A9"), "spec.flavorName"),
     Situation(
-        "A resize deletes the server", "Resizing", resized("CSO2A4", neverSettle="CloudServer"), saying="deleted"
+        "A resize deletes the server", "Resizing", resized("CSO2A4", neverSettle="CloudServer"), must_contain="deleted"
     ),
     Situation(
         "The key pair was replaced",
         "ChangeRefused",
-        key_is_another,
+        key_pair_replaced,
         "KeyPair default/shop",
         within=120,
-        options=SOON,
+        options=FAST_POLLING,
     ),
     Situation(
-        "Another resource uses the volume to attach", "DependencyInUse", volume_is_held, "BlockStorage default/next"
+        "Another resource uses the volume to attach", "DependencyInUse", volume_in_use, "BlockStorage default/next"
     ),
 ]
 
@@ -261,45 +273,83 @@ async def download_fails(system: System) -> str:
 
 
 CLUSTER = {"kinds": ["KaaS"]}
-STANDING = [
+ACTIVE_RESOURCES = [
     Situation("Another Secret has that name", "SecretConflict", secret_is_foreign, "connectionSecret", options=CLUSTER),
-    Situation("There is no kubeconfig yet", "WaitingForSecret", download_fails, saying="download", options=CLUSTER),
-    Situation("Drift is only reported", "Drifted", drifted("report"), "spec.sizeGB", options=SOON),
-    Situation("Drift, and the drift policy is invalid", "Drifted", drifted("repotr"), "spec.sizeGB", options=SOON),
     Situation(
-        "Somebody attached a resource in the console", "Available", something_extra, EXTRA, "also has", options=SOON
+        "There is no kubeconfig yet", "WaitingForSecret", download_fails, must_contain="download", options=CLUSTER
+    ),
+    Situation("Drift is only reported", "Drifted", drifted("report"), "spec.sizeGB", options=FAST_POLLING),
+    Situation(
+        "Drift, and the drift policy is invalid", "Drifted", drifted("repotr"), "spec.sizeGB", options=FAST_POLLING
     ),
     Situation(
-        "Annotations have invalid values", "Available", unreadable, "delete-policy", "invalid value", options=SOON
+        "Somebody attached a resource in the console",
+        "Available",
+        group_attached_in_cloud,
+        GROUPS_FIELD,
+        "also has",
+        options=FAST_POLLING,
     ),
     Situation(
-        "The cloud shows it in another project", "PostValidationFailed", moved, "spec.projectReference", options=SOON
+        "Annotations have invalid values",
+        "Available",
+        invalid_annotations,
+        "delete-policy",
+        "invalid value",
+        options=FAST_POLLING,
     ),
-    Situation("The cloud resource is gone", "ExternallyDeleted", vanished("BlockStorage"), "<id>", options=SOON),
+    Situation(
+        "The cloud shows it in another project",
+        "PostValidationFailed",
+        moved_to_other_project,
+        "spec.projectReference",
+        options=FAST_POLLING,
+    ),
+    Situation(
+        "The cloud resource is gone",
+        "ExternallyDeleted",
+        deleted_in_cloud("BlockStorage"),
+        "<id>",
+        options=FAST_POLLING,
+    ),
     Situation(
         "The cloud resource is gone, and the operator creates a new one",
         "Creating",
         replaced,
-        saying="creates a new one",
+        must_contain="creates a new one",
         within=120.0,
-        options=SOON,
+        options=FAST_POLLING,
     ),
     Situation("A new resource is gone with its parent", "ResourceMissing", lost_with_parent, "VPC default/shop"),
-    Situation("Somebody else is deleting it in the cloud", "BeingDeleted", in_state("Deleting"), options=SOON),
-    Situation("The cloud reports that it is busy", "Updating", in_state("Updating"), options=SOON),
-    Situation("The cloud reports an unknown state", "UnknownState", in_state("Odd"), "'Odd'", options=SOON),
+    Situation("Somebody else is deleting it in the cloud", "BeingDeleted", in_state("Deleting"), options=FAST_POLLING),
+    Situation("The cloud reports that it is busy", "Updating", in_state("Updating"), options=FAST_POLLING),
+    Situation("The cloud reports an unknown state", "UnknownState", in_state("Odd"), "'Odd'", options=FAST_POLLING),
     Situation(
-        "The cloud reports a failure", "CloudFailed", in_state("Failed", failureReason="bad disk"), "bad", options=SOON
+        "The cloud reports a failure",
+        "CloudFailed",
+        in_state("Failed", failureReason="bad disk"),
+        "bad",
+        options=FAST_POLLING,
     ),
-    Situation("The API is unreachable", "ApiUnreachable", cut_off, "cloud.test", options=SOON),
-    Situation("A proxy responds instead of the API", "ApiUnreachable", FRONT, "HTTP 404", options=SOON),
-    Situation("The API shows an empty tenant", "TenantUnreadable", NOTHING, "project <id>", options=SOON),
-    Situation("The credentials may not read", "Forbidden", asked_in_vain(reads(NEVER)), "HTTP 403", options=SOON),
-    Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, "client-secret", options=SOON),
+    Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test", options=FAST_POLLING),
+    Situation("A proxy responds instead of the API", "ApiUnreachable", PROXY_ERROR, "HTTP 404", options=FAST_POLLING),
+    Situation("The API shows an empty tenant", "TenantUnreadable", NO_PROJECTS, "project <id>", options=FAST_POLLING),
+    Situation(
+        "The credentials may not read",
+        "Forbidden",
+        reads_fail(read_fault(FORBIDDEN_ERROR)),
+        "HTTP 403",
+        options=FAST_POLLING,
+    ),
+    Situation(
+        "The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, "client-secret", options=FAST_POLLING
+    ),
 ]
 TIMEOUTS = [
-    Situation("Creating", "Timeout", asking_takes_too_long, "1m0s", within=120),
-    Situation("Provisioning", "Timeout", making_takes_too_long, "1m0s", within=120),
-    Situation("WaitingCondition", "Timeout", attaching_too_long, "1m0s", within=150, options={"timings": ENDLESS}),
-    Situation("Updating", "Timeout", change_takes_too_long, "1m0s", within=120),
+    Situation("Timeout in Creating", "Timeout", create_timeout, "1m0s", within=120),
+    Situation("Timeout in Provisioning", "Timeout", provisioning_timeout, "1m0s", within=120),
+    Situation(
+        "Timeout in WaitingCondition", "Timeout", attach_timeout, "1m0s", within=150, options={"timings": SLOW_ATTACH}
+    ),
+    Situation("Timeout in Updating", "Timeout", update_timeout, "1m0s", within=120),
 ]

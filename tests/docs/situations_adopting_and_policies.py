@@ -1,4 +1,4 @@
-"""Situations in which a person's word decides: what is adopted or not, what is held back, and what is to stay."""
+"""Situations in which annotations decide: adoption, suspension, the mode observe, and protection from deletion."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ import asyncio
 
 from hooks.aruba.model.annotations import owner_tag
 from tests.behaviour.go_operator.test_takeover import ACTIVE, begin, leave
-from tests.docs.situation import Play, Situation, Subject
-from tests.docs.situations_creating import somebody_elses
+from tests.docs.situation import Setup, Situation, Subject
+from tests.docs.situations_creating import create_foreign_vpc
 from tests.support import kinds
 from tests.support.adoption import (
     adopt_subject,
@@ -22,30 +22,32 @@ from tests.support.shop import renamed
 from tests.support.system import HOOKS, System
 from tests.support.types import Object
 
-NOWHERE = "0123456789abcdef01234567"
-GONE_OBJECT = ["k8s-aaaaaaaaaaaaaaaa"]
+UNKNOWN_ID = "0123456789abcdef01234567"
+FOREIGN_TAGS = ["k8s-aaaaaaaaaaaaaaaa"]
 """The tag of an object that is not in this cluster."""
 PROTECTED = {"deletion_protection": "true"}
 
 
-def said_of(kind: str, **words: str) -> Object:
-    """The kind's subject with our annotations on it."""
-    return kinds.subject(kind) | {"metadata": kinds.subject(kind)["metadata"] | annotations_patch(**words)["metadata"]}
+def annotated(kind: str, **annotations: str) -> Object:
+    """Returns the kind's test object with these annotations."""
+    return kinds.subject(kind) | {
+        "metadata": kinds.subject(kind)["metadata"] | annotations_patch(**annotations)["metadata"]
+    }
 
 
 # Adoption
 
 
-def moves(old: str, shown: str) -> Play:
-    async def play(system: System) -> Subject:
+def renamed_from(old: str, reported_name: str) -> Setup:
+    async def setup(system: System) -> Subject:
         await kinds.create_subject(system, "BlockStorage")
         await system.apply(renamed(kinds.subject("BlockStorage"), "files", moved_from=old))
-        return Subject("BlockStorage", shown)
+        return Subject("BlockStorage", reported_name)
 
-    return play
+    return setup
 
 
-async def asked_for(system: System) -> str:
+async def wanted_by_other_object(system: System) -> str:
     await kinds.create_subject(system, "BlockStorage")
     await system.apply(renamed(kinds.subject("BlockStorage"), "files", resource_name="shop"))
     await system.delete("BlockStorage", "shop")
@@ -60,13 +62,13 @@ async def nothing_to_restore(system: System) -> str:
 
 async def owner_is_protected(system: System) -> str:
     await kinds.create_subject(system, "Subnet")
-    await system.patch("VPC", "shop", annotations_patch(**PROTECTED))
+    await system.annotate("VPC", "shop", **PROTECTED)
     await system.delete("Subnet", "shop")
     await system.delete("VPC", "shop")
     return "Subnet"
 
 
-async def another_has_it(system: System) -> Subject:
+async def id_owned_by_other_object(system: System) -> Subject:
     resource = await adopt_subject(system, "VPC")
     second = with_resource_id(kinds.subject("VPC"), resource)
     second["metadata"]["name"] = "shop-two"
@@ -74,59 +76,59 @@ async def another_has_it(system: System) -> Subject:
     return Subject("VPC", "shop-two")
 
 
-async def another_has_its_name(system: System) -> Subject:
+async def name_owned_by_other_object(system: System) -> Subject:
     await adopt_subject(system, "VPC")
-    second = said_of("VPC", adoption_policy="if-unowned", resource_name="shop")
+    second = annotated("VPC", adoption_policy="if-unowned", resource_name="shop")
     second["metadata"]["name"] = "shop-two"
     await system.apply(second)
     return Subject("VPC", "shop-two")
 
 
-def there(tags: list[str], count: int = 1, by_id: bool = False, **words: str) -> Play:
-    """So many VPCs of the subject's name are there before it is applied with these words."""
+def existing_vpcs(tags: list[str], count: int = 1, by_id: bool = False, **annotations: str) -> Setup:
+    """Creates `count` VPCs in the cloud with the object's name, and then applies the object with the annotations."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         await kinds.create_prerequisites(system, "VPC")
         for _ in range(count):
-            resource = await somebody_elses(system, tags=tags)
-        item = said_of("VPC", **words)
+            resource = await create_foreign_vpc(system, tags=tags)
+        item = annotated("VPC", **annotations)
         await system.apply(with_resource_id(item, resource) if by_id else item)
         return "VPC"
 
-    return play
+    return setup
 
 
-async def not_there(system: System) -> str:
+async def unknown_id(system: System) -> str:
     await kinds.create_prerequisites(system, "VPC")
-    await system.apply(said_of("VPC", resource_id=NOWHERE))
+    await system.apply(annotated("VPC", resource_id=UNKNOWN_ID))
     return "VPC"
 
 
-async def adoptee_leaves(system: System) -> str:
+async def adopted_is_deleting(system: System) -> str:
     await kinds.create_prerequisites(system, "VPC")
-    resource = await somebody_elses(system, "old-network")
+    resource = await create_foreign_vpc(system, "old-network")
     await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
     await system.apply(with_resource_id(kinds.subject("VPC"), resource))
     return "VPC"
 
 
-async def another_is_named(system: System) -> str:
+async def annotation_names_other_id(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    other = await somebody_elses(system, "old-network")
-    await system.patch("VPC", "shop", annotations_patch(resource_id=other))
+    other = await create_foreign_vpc(system, "old-network")
+    await system.annotate("VPC", "shop", resource_id=other)
     return "VPC"
 
 
-async def not_as_asked(system: System) -> str:
-    """What is adopted has another size than the spec, a smaller one."""
+async def adopted_is_larger(system: System) -> str:
+    """The adopted volume is larger than the spec asks for."""
     ids = await create_orphaned_resources(system, *kinds.prerequisites("BlockStorage"), kinds.subject("BlockStorage"))
     items = [*kinds.prerequisites("BlockStorage"), kinds.subject("BlockStorage", sizeGB=10)]
     await system.apply(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
     return "BlockStorage"
 
 
-async def left_different(system: System) -> str:
-    """The Go operator's objects, one of them edited while nothing ran."""
+async def differs_at_takeover(system: System) -> str:
+    """The objects come from the Go operator, and one of them was edited while no operator ran."""
     items = [*kinds.prerequisites("VPC"), kinds.subject("VPC", tags=["left-over"])]
     ids = await create_orphaned_resources(system, *kinds.prerequisites("VPC"), kinds.subject("VPC"))
     system.net.cut(HOOKS)
@@ -138,19 +140,19 @@ async def left_different(system: System) -> str:
 
 async def only_a_copy_is_left(system: System) -> str:
     original = await kinds.create_subject(system, "VPC")
-    await somebody_elses(system, "shop", (await stored_resource(system, "VPC", "shop"))["tags"])
+    await create_foreign_vpc(system, "shop", (await stored_resource(system, "VPC", "shop"))["tags"])
     await system.admin("DELETE", f"resources/{original}")
-    await system.patch("VPC", "shop", annotations_patch(reconcile_at="1"))
+    await system.annotate("VPC", "shop", reconcile_at="1")
     return "VPC"
 
 
-async def tags_and_answer_lost(system: System) -> str:
+async def tags_and_response_lost(system: System) -> str:
     await kinds.create_prerequisites(system, "VPC")
     await system.inject_faults({"match": match_create("VPC"), "times": 1, "then": {"drop": "after"}})
     await system.apply(kinds.subject("VPC"))
     await system.until(lambda: kinds.resources_ever_created(system, "VPC"), within=20, every=0.1)
-    [made] = await kinds.resources_ever_created(system, "VPC")
-    await system.admin("POST", f"resources/{made['id']}", {"metadata": {"tags": []}})
+    [created] = await kinds.resources_ever_created(system, "VPC")
+    await system.admin("POST", f"resources/{created['id']}", {"metadata": {"tags": []}})
     await asyncio.sleep(60)
     return "VPC"
 
@@ -158,56 +160,67 @@ async def tags_and_answer_lost(system: System) -> str:
 async def restored(system: System) -> str:
     """A backup of the manifest, with the records of the object that created the resource."""
     await kinds.create_prerequisites(system, "VPC")
-    resource = await somebody_elses(system, "shop", [owner_tag("earlier")])
-    await system.apply(said_of("VPC", created_id=f"{resource} earlier"))
+    resource = await create_foreign_vpc(system, "shop", [owner_tag("earlier")])
+    await system.apply(annotated("VPC", created_id=f"{resource} earlier"))
     return "VPC"
 
 
-HAS_IT = "VPC default/shop"
+OWNER = "VPC default/shop"
 POLICY = "arubacloud.com/adoption-policy=always"
 TAGGED = "tag of an object outside this cluster"
-STRANGER, STRANGERS_NAME = there(GONE_OBJECT, by_id=True), there(GONE_OBJECT)
+FOREIGN_BY_ID = existing_vpcs(FOREIGN_TAGS, by_id=True)
 ADOPTION = [
     Situation(
         "The Namespace may not adopt",
         "AdoptionNotAllowed",
-        STRANGER,
+        FOREIGN_BY_ID,
         "allow-adoption-in",
         options={"environ": {"ARUBA_ADOPTION_SCOPE": "namespace"}},
     ),
-    Situation("The named resource belongs to another object", "AlreadyExists", another_has_it, HAS_IT),
-    Situation("The resource with this name belongs to another object", "AlreadyExists", another_has_its_name, HAS_IT),
-    Situation("The named resource has the tag of an unknown object", "AlreadyExists", STRANGER, POLICY),
+    Situation("The named resource belongs to another object", "AlreadyExists", id_owned_by_other_object, OWNER),
+    Situation(
+        "The resource with this name belongs to another object", "AlreadyExists", name_owned_by_other_object, OWNER
+    ),
+    Situation("The named resource has the tag of an unknown object", "AlreadyExists", FOREIGN_BY_ID, POLICY),
     Situation(
         "The resource with this name has the tag of an unknown object",
         "AlreadyExists",
-        there(GONE_OBJECT),
+        existing_vpcs(FOREIGN_TAGS),
         POLICY,
         TAGGED,
     ),
-    Situation("The named resource does not exist", "IntentionValidationFailed", not_there, "'<id>'"),
+    Situation("The named resource does not exist", "IntentionValidationFailed", unknown_id, "'<id>'"),
     Situation(
-        "Several resources have this name", "Ambiguous", there([], 2, adoption_policy="always"), "<id>, <id>", "Several"
+        "Several resources have this name",
+        "Ambiguous",
+        existing_vpcs([], 2, adoption_policy="always"),
+        "<id>, <id>",
+        "Several",
     ),
     Situation("Only a copy of the object's resource is left", "Ambiguous", only_a_copy_is_left, "resource-id=<id>"),
     Situation(
-        "The response to the create request was lost, and later the tags", "Ambiguous", tags_and_answer_lost, "<id>"
+        "The response to the create request was lost, and later the tags", "Ambiguous", tags_and_response_lost, "<id>"
     ),
-    Situation("A new object has taken over the resource", "Moved", moves("shop", "shop"), "default/files", "has taken"),
-    Situation("The old object of a rename does not exist", "CannotMove", moves("shpo", "files"), "default/shpo"),
+    Situation(
+        "A new object has taken over the resource", "Moved", renamed_from("shop", "shop"), "default/files", "has taken"
+    ),
+    Situation("The old object of a rename does not exist", "CannotMove", renamed_from("shpo", "files"), "default/shpo"),
     Situation("A restore finds no resource", "NotRestored", nothing_to_restore, "resource-name"),
     Situation("The object was restored from a backup", "AlreadyExists", restored, "adoption-policy=restore"),
-    Situation("The named resource is being deleted", "NameTaken", adoptee_leaves),
+    Situation("The named resource is being deleted", "NameTaken", adopted_is_deleting),
     Situation(
         "The annotation names another resource than the object's",
         "Available",
-        another_is_named,
+        annotation_names_other_id,
         "resource-id",
         "is <id>",
     ),
-    Situation("The adopted resource has an immutable difference", "ChangeRefused", not_as_asked, "spec.sizeGB"),
+    Situation("The adopted resource has an immutable difference", "ChangeRefused", adopted_is_larger, "spec.sizeGB"),
     Situation(
-        "The resource differed when the Go operator's object was taken over", "Drifted", left_different, "spec.tags"
+        "The resource differed when the Go operator's object was taken over",
+        "Drifted",
+        differs_at_takeover,
+        "spec.tags",
     ),
 ]
 
@@ -215,72 +228,74 @@ ADOPTION = [
 # Suspended, or only observed
 
 
-async def stops(system: System) -> str:
+async def suspended(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await system.patch("VPC", "shop", annotations_patch(suspend="true"))
+    await system.annotate("VPC", "shop", suspend="true")
     return "VPC"
 
 
-def stays(**words: str) -> Play:
-    """Active, and then with these annotations; `{uid}` is the object's."""
+def annotated_when_active(**annotations: str) -> Setup:
+    """The VPC is Active, and then gets these annotations. `{uid}` stands for its UID."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         await kinds.create_subject(system, "VPC")
         uid = (await kinds.live_subject(system, "VPC"))["metadata"]["uid"]
-        said = {name: word.format(uid=uid) for name, word in words.items()}
-        await system.patch("VPC", "shop", annotations_patch(**said, reconcile_at="1"))
+        formatted = {name: word.format(uid=uid) for name, word in annotations.items()}
+        await system.annotate("VPC", "shop", **formatted, reconcile_at="1")
         return "VPC"
 
-    return play
+    return setup
 
 
-def applied(**words: str) -> Play:
-    """New, with these words on it."""
+def created_with(**annotations: str) -> Setup:
+    """The VPC is created with these annotations."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         await kinds.create_prerequisites(system, "VPC")
-        await system.apply(said_of("VPC", **words))
+        await system.apply(annotated("VPC", **annotations))
         return "VPC"
 
-    return play
+    return setup
 
 
-def deleted(kind: str = "VPC", **words: str) -> Play:
-    async def play(system: System) -> str:
+def deleted(kind: str = "VPC", **annotations: str) -> Setup:
+    async def setup(system: System) -> str:
         await kinds.create_subject(system, kind)
-        await system.patch(kind, kinds.name(kind), annotations_patch(**words))
+        await system.patch(kind, kinds.name(kind), annotations_patch(**annotations))
         await system.delete(kind, kinds.name(kind))
         return kind
 
-    return play
+    return setup
 
 
 async def edited(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await system.patch("VPC", "shop", annotations_patch(mode="observe"))
+    await system.annotate("VPC", "shop", mode="observe")
     await system.patch("VPC", "shop", {"spec": {"tags": ["from-owner"]}})
     return "VPC"
 
 
 async def with_a_child(system: System) -> str:
     await kinds.create_subject(system, "Subnet")
-    await system.patch("VPC", "shop", annotations_patch(mode="observe"))
+    await system.annotate("VPC", "shop", mode="observe")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
-BY_NAME = there([], mode="observe", adoption_policy="if-unowned")
-HELD = [
-    Situation("Suspended while Active", "Available", stops, "arubacloud.com/suspend", "Suspended"),
+BY_NAME = existing_vpcs([], mode="observe", adoption_policy="if-unowned")
+SUSPENDED = [
+    Situation("Suspended while Active", "Available", suspended, "arubacloud.com/suspend", "Suspended"),
     Situation(
         "Another installation manages the object",
         "ManagedElsewhere",
-        stays(installation="prod other-cluster {uid}"),
+        annotated_when_active(installation="prod other-cluster {uid}"),
         "arubacloud.com/installation=this",
     ),
-    Situation("Suspended before its creation", "Suspended", applied(suspend="true"), "arubacloud.com/suspend"),
+    Situation("Suspended before its creation", "Suspended", created_with(suspend="true"), "arubacloud.com/suspend"),
     Situation("Suspended, and the object is deleted", "Suspended", deleted(suspend="true"), "delete-policy=orphan"),
-    Situation("Observed: the operator would create it", "Observing", applied(mode="observe"), "POST /projects/<id>/"),
+    Situation(
+        "Observed: the operator would create it", "Observing", created_with(mode="observe"), "POST /projects/<id>/"
+    ),
     Situation("Observed: the operator would adopt it by its name", "Observing", BY_NAME, "<id>", "adopt"),
     Situation("Observed: the operator would change it", "Observing", edited, "spec.tags", "PUT"),
     Situation("Observed: the operator would delete it", "Observing", deleted(mode="observe"), "DELETE /projects/<id>/"),
@@ -290,29 +305,29 @@ HELD = [
 ]
 
 
-# To stay
+# Blocked deletion
 
 
-def child_says(**words: str) -> Play:
-    """The VPC is deleted, its subnet is not to go."""
+def child_annotated(**annotations: str) -> Setup:
+    """The VPC is deleted while its Subnet has these annotations."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         await kinds.create_subject(system, "Subnet")
-        await system.patch("Subnet", "shop", annotations_patch(**words))
+        await system.annotate("Subnet", "shop", **annotations)
         await system.delete("VPC", "shop")
         return "VPC"
 
-    return play
+    return setup
 
 
 async def child_was_adopted(system: System) -> str:
     await adopt_subject(system, "Subnet")
-    await system.patch("VPC", "shop", annotations_patch(delete_policy="delete"))
+    await system.annotate("VPC", "shop", delete_policy="delete")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def server_outside(system: System) -> str:
+async def used_by_server(system: System) -> str:
     await kinds.create_subject(system, "CloudServer")
     await system.delete("VPC", "shop")
     return "VPC"
@@ -321,20 +336,22 @@ async def server_outside(system: System) -> str:
 async def protected_address(system: System) -> str:
     """The server's spec drops an address that is protected."""
     await kinds.create_subject(system, "CloudServer")
-    await system.patch("ElasticIP", "shop", annotations_patch(**PROTECTED))
+    await system.annotate("ElasticIP", "shop", **PROTECTED)
     await system.patch("CloudServer", "shop", {"spec": {"elasticIPReference": None}})
     return "CloudServer"
 
 
 SUBNET = "Subnet default/shop"
-KEPT = [
+BLOCKED_DELETIONS = [
     Situation("The deletion has just been requested", "DeletionDelayed", deleted()),
     Situation("An owner is protected", "DeletionBlocked", owner_is_protected, "VPC default/shop"),
-    Situation("Another object asks for its data", "DeletionBlocked", asked_for, "BlockStorage default/files"),
+    Situation(
+        "Another object asks for its data", "DeletionBlocked", wanted_by_other_object, "BlockStorage default/files"
+    ),
     Situation("The object is protected", "DeletionBlocked", deleted(**PROTECTED), "deletion-protection"),
-    Situation("A dependent is protected", "DeletionBlocked", child_says(**PROTECTED), SUBNET),
-    Situation("A dependent has the policy orphan", "DeletionBlocked", child_says(delete_policy="orphan"), SUBNET),
+    Situation("A dependent is protected", "DeletionBlocked", child_annotated(**PROTECTED), SUBNET),
+    Situation("A dependent has the policy orphan", "DeletionBlocked", child_annotated(delete_policy="orphan"), SUBNET),
     Situation("A dependent was adopted", "DeletionBlocked", child_was_adopted, SUBNET),
-    Situation("A server outside the deletion uses it", "InUse", server_outside, "CloudServer default/shop"),
+    Situation("A server outside the deletion uses it", "InUse", used_by_server, "CloudServer default/shop"),
     Situation("The spec drops a protected address", "DetachBlocked", protected_address, "ElasticIP default/shop"),
 ]

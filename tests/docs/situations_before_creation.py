@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.docs.situation import Play, Situation, Subject
+from tests.docs.situation import Setup, Situation, Subject
 from tests.support import kinds
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System
@@ -13,27 +13,27 @@ from tests.support.vault import FakeVault, vault_options
 INVALID = "IntentionValidationFailed"
 
 
-async def missing(system: System) -> str:
+async def vpc_missing(system: System) -> str:
     await system.apply(kinds.subject("Subnet"))
     return "Subnet"
 
 
-async def on_its_way(system: System) -> str:
+async def vpc_not_ready(system: System) -> str:
     await system.set_quirks(neverSettle="VPC")
     await system.apply(*kinds.prerequisites("Subnet"), kinds.subject("Subnet"))
     return "Subnet"
 
 
-async def failed(system: System) -> str:
+async def vpc_failed(system: System) -> str:
     await kinds.create_prerequisites(system, "Subnet")
     vpc = (await system.status("VPC", "shop"))["resourceID"]
     await system.admin("POST", f"resources/{vpc}", {"state": "Failed"})
-    await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+    await system.annotate("VPC", "shop", reconcile_at="now")
     await system.apply(kinds.subject("Subnet"))
     return "Subnet"
 
 
-async def leaving(system: System) -> str:
+async def vpc_deleting(system: System) -> str:
     await kinds.create_subject(system, "VPC")
     await system.set_quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
@@ -47,41 +47,43 @@ async def volume_missing(system: System) -> str:
     return "CloudServer"
 
 
-async def later_wish_missing(system: System) -> str:
+async def added_subnet_missing(system: System) -> str:
     await kinds.create_subject(system, "CloudServer")
     await system.patch("CloudServer", "shop", {"spec": {"subnetReferences": [ref("shop"), ref("next")]}})
     return "CloudServer"
 
 
-WAITS = "WaitingForReferences"
+WAITING_REASON = "WaitingForReferences"
 VPC = "VPC default/shop"
 WAITING = [
-    Situation("A referenced object does not exist", WAITS, missing, VPC),
-    Situation("A referenced object is not Active yet", WAITS, on_its_way, VPC, "Waiting until"),
-    Situation("A referenced object has failed", "DependencyFailed", failed, VPC),
-    Situation("A referenced object is being deleted", WAITS, leaving, VPC, "is being deleted"),
+    Situation("A referenced object does not exist", WAITING_REASON, vpc_missing, VPC),
+    Situation("A referenced object is not Active yet", WAITING_REASON, vpc_not_ready, VPC, "Waiting until"),
+    Situation("A referenced object has failed", "DependencyFailed", vpc_failed, VPC),
+    Situation("A referenced object is being deleted", WAITING_REASON, vpc_deleting, VPC, "is being deleted"),
     Situation(
         "The data volume of a new server does not exist",
-        WAITS,
+        WAITING_REASON,
         volume_missing,
         "BlockStorage default/shop-data",
         "data",
     ),
-    Situation("A new subnet of an Active server does not exist", WAITS, later_wish_missing, "Subnet default/next"),
+    Situation(
+        "A new subnet of an Active server does not exist", WAITING_REASON, added_subnet_missing, "Subnet default/next"
+    ),
 ]
 
 
-def wrong(kind: str, drop: str = "", **spec: Any) -> Play:
-    """The subject with a spec that breaks a rule, in a world where everything else is in order."""
+def invalid_spec(kind: str, drop: str = "", **spec: Any) -> Setup:
+    """The object's spec has these invalid values or lacks the field `drop`. All its prerequisites are Active."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         await kinds.create_prerequisites(system, kind)
         item = kinds.subject(kind, **spec)
         item["spec"].pop(drop, None)
         await system.apply(item)
         return kind
 
-    return play
+    return setup
 
 
 async def bad_name(system: System) -> Subject:
@@ -128,34 +130,42 @@ async def group_missing(system: System) -> str:
 
 SHOP = ref("shop")
 GROUP = {"type": "SecurityGroup", "value": "shop"}
-NOWHERE = {"type": "Ip", "value": "nowhere"}
-RULES: list[tuple[str, str, Play]] = [
+INVALID_TARGET = {"type": "Ip", "value": "nowhere"}
+RULES: list[tuple[str, str, Setup]] = [
     ("The name is invalid in the cloud", "'net.a'", bad_name),
-    ("A tag is invalid in the cloud", "spec.tags", wrong("VPC", tags=["env"])),
-    ("An object is twice in a list", "spec.subnetReferences", wrong("CloudServer", subnetReferences=[SHOP, SHOP])),
-    ("A bootable volume has no image", "spec.image", wrong("BlockStorage", drop="image", bootable=True)),
-    ("A volume with an image is not bootable", "spec.bootable", wrong("BlockStorage", bootable=False)),
-    ("A volume is billed by the month", "spec.billingPeriod", wrong("BlockStorage", billingPeriod="Month")),
+    ("A tag is invalid in the cloud", "spec.tags", invalid_spec("VPC", tags=["env"])),
+    (
+        "An object is twice in a list",
+        "spec.subnetReferences",
+        invalid_spec("CloudServer", subnetReferences=[SHOP, SHOP]),
+    ),
+    ("A bootable volume has no image", "spec.image", invalid_spec("BlockStorage", drop="image", bootable=True)),
+    ("A volume with an image is not bootable", "spec.bootable", invalid_spec("BlockStorage", bootable=False)),
+    ("A volume is billed by the month", "spec.billingPeriod", invalid_spec("BlockStorage", billingPeriod="Month")),
     ("The boot volume is not bootable", "BlockStorage default/shop-data", not_bootable),
-    ("The boot volume is also a data volume", "spec.data", wrong("CloudServer", dataVolumeReferences=[SHOP])),
-    ("The CIDR is invalid", "spec.cidr", wrong("Subnet", cidr="192.168.1.5/24")),
-    ("The CIDR is public", "spec.cidr", wrong("Subnet", cidr="8.8.8.0/24")),
+    ("The boot volume is also a data volume", "spec.data", invalid_spec("CloudServer", dataVolumeReferences=[SHOP])),
+    ("The CIDR is invalid", "spec.cidr", invalid_spec("Subnet", cidr="192.168.1.5/24")),
+    ("The CIDR is public", "spec.cidr", invalid_spec("Subnet", cidr="8.8.8.0/24")),
     ("The CIDR overlaps another subnet", "subnet 'shop' (<id>)", overlapping),
-    ("The protocol has no ports", "spec.port", wrong("SecurityRule", protocol="ICMP", port="80")),
-    ("The port is invalid", "spec.port", wrong("SecurityRule", protocol="TCP", port="90-80")),
-    ("The target is not a CIDR", "spec.target.value", wrong("SecurityRule", target=NOWHERE)),
-    ("The target is not a security group of this VPC", "spec.target.value", wrong("SecurityRule", target=GROUP)),
+    ("The protocol has no ports", "spec.port", invalid_spec("SecurityRule", protocol="ICMP", port="80")),
+    ("The port is invalid", "spec.port", invalid_spec("SecurityRule", protocol="TCP", port="90-80")),
+    ("The target is not a CIDR", "spec.target.value", invalid_spec("SecurityRule", target=INVALID_TARGET)),
+    ("The target is not a security group of this VPC", "spec.target.value", invalid_spec("SecurityRule", target=GROUP)),
     ("The target security group does not exist", "spec.target.value", group_missing),
-    ("The tenant differs from the Project's", "tenant", wrong("VPC", tenant="ARU-000002")),
-    ("The region differs from the VPC's", "region", wrong("Subnet", region="ITBG-Elsewhere")),
-    ("The zone differs from the boot volume's", "zone", wrong("CloudServer", zone="ITBG-2")),
+    ("The tenant differs from the Project's", "tenant", invalid_spec("VPC", tenant="ARU-000002")),
+    ("The region differs from the VPC's", "region", invalid_spec("Subnet", region="ITBG-Elsewhere")),
+    ("The zone differs from the boot volume's", "zone", invalid_spec("CloudServer", zone="ITBG-2")),
     ("The Project differs from the VPC's", "spec.projectReference", another_project),
-    ("A reference has no name", "spec.projectReference", wrong("VPC", projectReference={**SHOP, "name": ""})),
-    ("Several errors at once", "spec.tags", wrong("Subnet", tags=["env"], tenant="ARU-000002", cidr="8.8.8.0/24")),
+    ("A reference has no name", "spec.projectReference", invalid_spec("VPC", projectReference={**SHOP, "name": ""})),
+    (
+        "Several errors at once",
+        "spec.tags",
+        invalid_spec("Subnet", tags=["env"], tenant="ARU-000002", cidr="8.8.8.0/24"),
+    ),
 ]
-"""Each with what its message must name; those along references are in upstream's words (go §2.4)."""
+"""The title, the text that the message must contain, and the setup of each validation error."""
 MISMATCHES = ("The tenant differs from the Project's", "Several errors at once")
-"""Told under a word of their own, since nothing but a tenant that fits helps."""
+"""The situations with the reason TenantMismatch."""
 
 
 async def not_allowed(system: System) -> str:
@@ -185,40 +195,59 @@ async def no_tenant(system: System) -> str:
     return "Project"
 
 
-def vault(**troubles: Any) -> Any:
-    """Options of a system whose Vault has no secrets, and these troubles."""
-    made = FakeVault()
-    vars(made).update(troubles)
-    return vault_options(made)
+def vault(**faults: Any) -> Any:
+    """Returns the options for a system with an empty Vault that has these faults."""
+    created = FakeVault()
+    vars(created).update(faults)
+    return vault_options(created)
 
 
 BY_NAMESPACE = {"environ": {"ARUBA_TENANT_POLICY": "namespace"}}
 GRANTED = {"environ": {"ARUBA_REFERENCE_POLICY": "granted"}}
 SAME_TENANT = {"environ": {"ARUBA_REFERENCE_POLICY": "same-tenant"}}
-BARRED, DENIED, KEYLESS = "TenantNotAllowed", "ReferenceNotPermitted", "CredentialsUnavailable"
-LOGIN, SILENT = "the login at auth/approle is refused: invalid role or secret ID", "the connection was refused"
+NOT_ALLOWED, DENIED, NO_CREDENTIALS = "TenantNotAllowed", "ReferenceNotPermitted", "CredentialsUnavailable"
+LOGIN, CONNECTION_REFUSED = (
+    "the login at auth/approle is refused: invalid role or secret ID",
+    "the connection was refused",
+)
 TENANCY = [
-    Situation("The Namespace does not allow the tenant", BARRED, not_allowed, "'ARU-000001'", options=BY_NAMESPACE),
-    Situation("The Namespace allows no tenant", BARRED, just_a_project, "default", options=BY_NAMESPACE),
+    Situation(
+        "The Namespace does not allow the tenant", NOT_ALLOWED, not_allowed, "'ARU-000001'", options=BY_NAMESPACE
+    ),
+    Situation("The Namespace allows no tenant", NOT_ALLOWED, just_a_project, "default", options=BY_NAMESPACE),
     Situation("The reference is not granted", DENIED, not_granted, "Project team-blue/shop", options=GRANTED),
     Situation(
         "The reference leads to another tenant", DENIED, of_another_tenant, "Project default/shop", options=SAME_TENANT
     ),
     Situation("A Project has no tenant, with Vault", INVALID, no_tenant, "TenantRequired", options=vault()),
-    Situation("Vault has no secret for the tenant", KEYLESS, just_a_project, "kv/ARU-000001", options=vault()),
+    Situation("Vault has no secret for the tenant", NO_CREDENTIALS, just_a_project, "kv/ARU-000001", options=vault()),
     Situation(
-        "Vault denies access to the secret", KEYLESS, just_a_project, "policy", options=vault(denied={"ARU-000001"})
+        "Vault denies access to the secret",
+        NO_CREDENTIALS,
+        just_a_project,
+        "policy",
+        options=vault(denied={"ARU-000001"}),
     ),
     Situation(
-        "Vault rejects the login", KEYLESS, just_a_project, "http://vault.test:8200", options=vault(refuses=LOGIN)
+        "Vault rejects the login",
+        NO_CREDENTIALS,
+        just_a_project,
+        "http://vault.test:8200",
+        options=vault(refuses=LOGIN),
     ),
-    Situation("Vault does not respond", KEYLESS, just_a_project, "http://vault.test:8200", options=vault(down=SILENT)),
+    Situation(
+        "Vault does not respond",
+        NO_CREDENTIALS,
+        just_a_project,
+        "http://vault.test:8200",
+        options=vault(down=CONNECTION_REFUSED),
+    ),
 ]
-"""Whose an object is, and where the credentials of its tenant come from."""
+"""Situations about tenants, references across Namespaces, and credentials."""
 
 
 def _reason(title: str) -> str:
     return "TenantMismatch" if title in MISMATCHES else INVALID
 
 
-VALIDATION = [Situation(title, _reason(title), play, names) for title, names, play in RULES]
+VALIDATION = [Situation(title, _reason(title), setup, names) for title, names, setup in RULES]

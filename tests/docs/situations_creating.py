@@ -1,4 +1,4 @@
-"""Situations while a resource is made: what the cloud answers, what is in the way, and what becomes of it."""
+"""Situations during the creation of a resource: API errors, conflicts with other resources, and unusual states."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import asyncio
 from typing import Any
 
 from tests.behaviour.delete.test_still_needed import first_has_it
-from tests.docs.situation import Play, Situation, Subject
+from tests.docs.situation import Setup, Situation, Subject
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG
 from tests.support.faults import forbid
@@ -14,32 +14,33 @@ from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
-SOON = {"environ": {"ARUBA_LISTING_AGE": "10s"}}
+FAST_POLLING = {"environ": {"ARUBA_LISTING_AGE": "10s"}}
+"""Options with which the operator notices a change in the cloud within seconds."""
 RESTORES = {"kinds": ["VolumeRestore"]}
 HTML = {"status": 404, "text": "<html><body><h1>404 page not found</h1></body></html>"}
 
 
 def problem(status: int, title: str, detail: str = "", **more: Any) -> Object:
-    """An answer in the API's own form."""
+    """Returns a fault whose response is an error in the API's format."""
     body = {"title": title, "status": status, "traceId": "00-0123456789abcdef0123456789abcdef-01", **more}
     return {"status": status, "body": {**body, "detail": detail} if detail else body}
 
 
-def errors(field: str, message: str) -> Object:
+def field_error(field: str, message: str) -> Object:
     found = [{"field": field, "message": message}]
     return problem(400, "One or more validation errors occurred.", errors=found)
 
 
-def answered(then: Object, kind: str = "VPC", method: str = "POST") -> Play:
-    """The requests for the subject's collection are answered so, each time."""
+def responds_with(then: Object, kind: str = "VPC", method: str = "POST") -> Setup:
+    """All requests with this method to the kind's collection get the response `then`."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         item = await kinds.create_prerequisites(system, kind)
         await system.inject_faults({"match": {"method": method, "path": kinds.collection_pattern(kind)}, "then": then})
         await system.apply(item)
         return kind
 
-    return play
+    return setup
 
 
 async def no_consent(system: System) -> Subject:
@@ -55,15 +56,15 @@ async def secret_is_wrong(system: System) -> str:
     return "VPC"
 
 
-async def cut_off(system: System) -> str:
+async def api_unreachable(system: System) -> str:
     item = await kinds.create_prerequisites(system, "VPC")
     system.net.cut(CLOUD)
     await system.apply(item)
     return "VPC"
 
 
-async def answer_was_lost(system: System) -> str:
-    """The POST worked, its answer and the replica that waited for it are gone, and no list shows it yet."""
+async def response_lost(system: System) -> str:
+    """The POST succeeded, but the operator was killed before the response, and no list shows the resource yet."""
     item = await kinds.create_prerequisites(system, "VPC")
     await system.set_quirks(listLag=50)
     fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}}
@@ -76,23 +77,23 @@ async def answer_was_lost(system: System) -> str:
     return "VPC"
 
 
-async def somebody_elses(system: System, name: str = "shop", tags: list[str] | None = None) -> str:
-    """A VPC made at the console in the subject's project; its ID."""
+async def create_foreign_vpc(system: System, name: str = "shop", tags: list[str] | None = None) -> str:
+    """Creates a VPC in the test's project as the console would, and returns its ID."""
     project = (await system.status("Project", "shop"))["resourceID"]
     body = {"kind": "VPC", "projectId": project, "name": name, "tags": tags}
     return str((await system.admin("POST", "resources", body))["id"])
 
 
-async def exists(system: System) -> str:
+async def name_exists(system: System) -> str:
     item = await kinds.create_prerequisites(system, "VPC")
-    await somebody_elses(system)
+    await create_foreign_vpc(system)
     await system.apply(item)
     return "VPC"
 
 
-async def name_is_leaving(system: System) -> str:
+async def name_being_deleted(system: System) -> str:
     item = await kinds.create_prerequisites(system, "VPC")
-    other = await somebody_elses(system)
+    other = await create_foreign_vpc(system)
     await system.admin("POST", f"resources/{other}", {"state": "Deleting"})
     await system.apply(item)
     return "VPC"
@@ -101,33 +102,33 @@ async def name_is_leaving(system: System) -> str:
 async def pages_shift(system: System) -> str:
     item = await kinds.create_prerequisites(system, "VPC")
     for number in range(10):
-        await somebody_elses(system, f"other-{number}")
+        await create_foreign_vpc(system, f"other-{number}")
     await system.set_quirks(pageLimit=10, skipOnPaging=True)
-    await somebody_elses(system, "other-last")
+    await create_foreign_vpc(system, "other-last")
     await system.apply(item)
     return "VPC"
 
 
 async def two_with_its_tag(system: System) -> str:
-    """The POST's answer is lost, and somebody copied the resource with its tags."""
+    """The response to the POST is lost, and somebody copies the resource with its tags."""
     item = await kinds.create_prerequisites(system, "VPC")
     fault = {"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"drop": "after"}}
     await system.inject_faults(fault)
     await system.apply(item)
     await system.until(lambda: kinds.resources_ever_created(system, "VPC"))
-    [made] = await kinds.resources_ever_created(system, "VPC")
-    await somebody_elses(system, "shop", [tag for tag in made["tags"] if OWNER_TAG.fullmatch(tag)])
+    [created] = await kinds.resources_ever_created(system, "VPC")
+    await create_foreign_vpc(system, "shop", [tag for tag in created["tags"] if OWNER_TAG.fullmatch(tag)])
     return "VPC"
 
 
-async def tag_is_anothers(system: System) -> str:
+async def foreign_owner_tag(system: System) -> str:
     resource = await kinds.create_subject(system, "VPC")
     change = {"metadata": {"tags": ["k8s-aaaaaaaaaaaaaaaa"]}}
     await system.admin("POST", f"resources/{resource}", change)
     return "VPC"
 
 
-async def address_is_held(system: System) -> Subject:
+async def address_in_use(system: System) -> Subject:
     second, _ = await first_has_it(system, "elasticIPReference")
     await asyncio.sleep(20)
     await system.apply(second)
@@ -140,19 +141,19 @@ async def just_applied(system: System) -> str:
     return "Project"
 
 
-def in_state(state: str, **more: Any) -> Play:
-    """The resource of a new object is in this state, whatever it will be later."""
+def in_state(state: str, **more: Any) -> Setup:
+    """The resource of a new object is set to this state while it is being created."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         item = await kinds.create_prerequisites(system, "VPC")
         await system.set_quirks(neverSettle="VPC")
         await system.apply(item)
         await system.until(lambda: kinds.resources_ever_created(system, "VPC"), every=0.05)
-        [made] = await kinds.resources_ever_created(system, "VPC")
-        await system.admin("POST", f"resources/{made['id']}", {"state": state, **more})
+        [created] = await kinds.resources_ever_created(system, "VPC")
+        await system.admin("POST", f"resources/{created['id']}", {"state": state, **more})
         return "VPC"
 
-    return play
+    return setup
 
 
 async def kubernetes_refuses(system: System) -> str:
@@ -163,12 +164,12 @@ async def kubernetes_refuses(system: System) -> str:
     return "VPC"
 
 
-ACCOUNT = errors("Ecommerce.Order", "payment method expired")
-MISSING = problem(404, "Not Found", "subnet not found")
-UNREADY = problem(400, "CloudServer.Create.InvalidStatus", "bootVolume not in valid status")
-BUSY = {**problem(429, "Too Many Requests"), "headers": {"retry-after": "30"}}
-NEVER = problem(403, "Forbidden", "User is not authorized to perform the operation on the resource.")
-BAD = errors("Name", "is not liked")
+BILLING_ERROR = field_error("Ecommerce.Order", "payment method expired")
+NOT_FOUND_ERROR = problem(404, "Not Found", "subnet not found")
+NOT_READY_ERROR = problem(400, "CloudServer.Create.InvalidStatus", "bootVolume not in valid status")
+THROTTLED_ERROR = {**problem(429, "Too Many Requests"), "headers": {"retry-after": "30"}}
+FORBIDDEN_ERROR = problem(403, "Forbidden", "User is not authorized to perform the operation on the resource.")
+VALIDATION_ERROR = field_error("Name", "is not liked")
 CREATING = [
     Situation("The operator is about to create it", "Creating", just_applied),
     Situation("The cloud has just accepted the request", "Created", in_state("InCreation")),
@@ -178,32 +179,50 @@ CREATING = [
         "The cloud reports a failure", "CloudFailed", in_state("Failed", failureReason="no capacity"), "no capacity"
     ),
     Situation("The cloud has disabled it", "CloudFailed", in_state("Disabled", reasons=["unpaid"]), "unpaid", "unpaid"),
-    Situation("The cloud rejects the request as invalid", "ValidationFailed", answered(BAD), "Name: is not liked"),
-    Situation("The resource or a dependency is not ready", "DependencyNotReady", answered(UNREADY), "bootVolume"),
-    Situation("The cloud does not find a dependency", "DependencyNotReady", answered(MISSING), "subnet"),
-    Situation("The cloud reports a conflict", "Conflict", answered(problem(409, "Must be unique")), "HTTP 409"),
-    Situation("The cloud refuses for an unknown reason", "CloudRefused", answered(problem(402, "Unpaid")), "HTTP 402"),
-    Situation("The account or its billing has a problem", "AccountOrBilling", answered(ACCOUNT), "Ecommerce.Order"),
-    Situation("The API limits the request rate", "Throttled", answered(BUSY), "HTTP 429"),
-    Situation("The credentials lack the permission", "Forbidden", answered(NEVER), "HTTP 403"),
+    Situation(
+        "The cloud rejects the request as invalid",
+        "ValidationFailed",
+        responds_with(VALIDATION_ERROR),
+        "Name: is not liked",
+    ),
+    Situation(
+        "The resource or a dependency is not ready", "DependencyNotReady", responds_with(NOT_READY_ERROR), "bootVolume"
+    ),
+    Situation("The cloud does not find a dependency", "DependencyNotReady", responds_with(NOT_FOUND_ERROR), "subnet"),
+    Situation("The cloud reports a conflict", "Conflict", responds_with(problem(409, "Must be unique")), "HTTP 409"),
+    Situation(
+        "The cloud refuses for an unknown reason", "CloudRefused", responds_with(problem(402, "Unpaid")), "HTTP 402"
+    ),
+    Situation(
+        "The account or its billing has a problem", "AccountOrBilling", responds_with(BILLING_ERROR), "Ecommerce.Order"
+    ),
+    Situation("The API limits the request rate", "Throttled", responds_with(THROTTLED_ERROR), "HTTP 429"),
+    Situation("The credentials lack the permission", "Forbidden", responds_with(FORBIDDEN_ERROR), "HTTP 403"),
     Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, "client-secret"),
-    Situation("The API is unreachable", "ApiUnreachable", cut_off, "cloud.test"),
-    Situation("A proxy responds instead of the API", "ApiUnreachable", answered(HTML, method="GET"), "HTTP 404"),
-    Situation("The result of the request is unknown", "CreateOutcomeUnknown", answered({"status": 503}), "HTTP 503"),
-    Situation("The response was lost", "CreateOutcomeUnknown", answer_was_lost, saying="earlier create request"),
+    Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test"),
+    Situation("A proxy responds instead of the API", "ApiUnreachable", responds_with(HTML, method="GET"), "HTTP 404"),
+    Situation(
+        "The result of the request is unknown", "CreateOutcomeUnknown", responds_with({"status": 503}), "HTTP 503"
+    ),
+    Situation("The response was lost", "CreateOutcomeUnknown", response_lost, must_contain="earlier create request"),
     Situation("The list of resources is incomplete", "ListingIncomplete", pages_shift),
     Situation(
-        "A resource with this name exists", "AlreadyExists", exists, "'shop' already exists in the cloud with ID <id>"
+        "A resource with this name exists",
+        "AlreadyExists",
+        name_exists,
+        "'shop' already exists in the cloud with ID <id>",
     ),
-    Situation("The resource with this name is being deleted", "NameTaken", name_is_leaving),
+    Situation("The resource with this name is being deleted", "NameTaken", name_being_deleted),
     Situation("Two resources have the object's tag", "Ambiguous", two_with_its_tag, "<id>"),
-    Situation("The resource has another object's tag", "AlreadyExists", tag_is_anothers, "<id>", "tag", options=SOON),
-    Situation("Another resource uses a dependency", "DependencyInUse", address_is_held, "ElasticIP default/next"),
+    Situation(
+        "The resource has another object's tag", "AlreadyExists", foreign_owner_tag, "<id>", "tag", options=FAST_POLLING
+    ),
+    Situation("Another resource uses a dependency", "DependencyInUse", address_in_use, "ElasticIP default/next"),
     Situation("The volume does not allow the restore", "ConsentMissing", no_consent, "allow-restore", options=RESTORES),
     Situation(
         "The result of a restore is unknown",
         "MayHaveRun",
-        answered({"status": 503}, "VolumeRestore"),
+        responds_with({"status": 503}, "VolumeRestore"),
         "BlockStorage default/scratch",
         within=300,
         options=RESTORES,

@@ -1,4 +1,4 @@
-"""Situations of an object that is to go: what is in the way, and what the cloud answers."""
+"""Situations during a deletion: what blocks it, and API errors."""
 
 from __future__ import annotations
 
@@ -6,8 +6,15 @@ import asyncio
 
 from tests.behaviour.delete.test_refused_by_cloud import by_somebody
 from tests.behaviour.delete.test_snapshots import snapshot
-from tests.docs.situation import Play, Situation
-from tests.docs.situations_creating import ACCOUNT, BAD, BUSY, NEVER, SOON, problem
+from tests.docs.situation import Setup, Situation
+from tests.docs.situations_creating import (
+    BILLING_ERROR,
+    FAST_POLLING,
+    FORBIDDEN_ERROR,
+    THROTTLED_ERROR,
+    VALIDATION_ERROR,
+    problem,
+)
 from tests.support import kinds
 from tests.support.empty_tenant import EMPTY_TENANT, another_project, faults_hiding_project
 from tests.support.faults import forbid, is_selection
@@ -16,16 +23,16 @@ from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
 
-def refused(then: Object, kind: str = "VPC") -> Play:
-    """Its DELETE is answered so."""
+def delete_refused(then: Object, kind: str = "VPC") -> Setup:
+    """The DELETE request gets the response `then`."""
 
-    async def play(system: System) -> str:
+    async def setup(system: System) -> str:
         resource = await kinds.create_subject(system, kind)
         await system.inject_faults({"match": {"method": "DELETE", "path": f"/{resource}$"}, "then": then})
         await system.delete(kind, kinds.name(kind))
         return kind
 
-    return play
+    return setup
 
 
 async def has_children(system: System) -> str:
@@ -64,7 +71,7 @@ async def is_deleted_with_its_source(system: System) -> str:
     return "Backup"
 
 
-async def furnished(system: System) -> str:
+async def has_foreign_contents(system: System) -> str:
     await kinds.create_subject(system, "VPC")
     await by_somebody(system, "VPC", "Subnet", "left-range")
     await by_somebody(system, "VPC", "SecurityGroup", "left-group")
@@ -72,14 +79,14 @@ async def furnished(system: System) -> str:
     return "VPC"
 
 
-async def is_going(system: System) -> str:
+async def deletion_in_progress(system: System) -> str:
     await kinds.create_subject(system, "VPC")
     await system.set_quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def fails(system: System) -> str:
+async def deletion_fails(system: System) -> str:
     """The cloud accepts the DELETE, and then the resource fails."""
     resource = await kinds.create_subject(system, "VPC")
     await system.set_quirks(neverSettle="VPC")
@@ -92,7 +99,7 @@ async def fails(system: System) -> str:
 async def is_busy(system: System) -> str:
     resource = await kinds.create_subject(system, "VPC")
     await system.admin("POST", f"resources/{resource}", {"state": "Updating"})
-    await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/reconcile-at": "now"}}})
+    await system.annotate("VPC", "shop", reconcile_at="now")
     await asyncio.sleep(2)
     await system.delete("VPC", "shop")
     return "VPC"
@@ -100,14 +107,14 @@ async def is_busy(system: System) -> str:
 
 async def takes_too_long(system: System) -> str:
     await kinds.create_subject(system, "VPC")
-    await system.patch("VPC", "shop", {"metadata": {"annotations": {"arubacloud.com/timeout": "1m"}}})
+    await system.annotate("VPC", "shop", timeout="1m")
     await system.set_quirks(neverSettle="VPC")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
-async def may_still_be_made(system: System) -> str:
-    """The answer to its POST was lost, and then it was deleted."""
+async def create_outcome_unknown(system: System) -> str:
+    """The response to the POST was lost, and then the object was deleted."""
     item = await kinds.create_prerequisites(system, "VPC")
     await system.set_quirks(listLag=50)
     await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": 1, "then": {"delay": 1}})
@@ -120,7 +127,7 @@ async def may_still_be_made(system: System) -> str:
     return "VPC"
 
 
-async def cut_off(system: System) -> str:
+async def api_unreachable(system: System) -> str:
     await kinds.create_subject(system, "VPC")
     await asyncio.sleep(20)
     system.net.cut(CLOUD)
@@ -135,7 +142,7 @@ async def secret_is_wrong(system: System) -> str:
     return "VPC"
 
 
-async def all_is_empty(system: System) -> str:
+async def no_projects_listed(system: System) -> str:
     await system.apply(another_project())
     await kinds.create_subject(system, "VPC")
     await asyncio.sleep(20)
@@ -161,7 +168,7 @@ async def lists_are_refused(system: System) -> str:
     return "VPC"
 
 
-UNCLEAR = problem(400, "Bad Request", "cannot delete default VPC")
+DEFAULT_VPC_ERROR = problem(400, "Bad Request", "cannot delete default VPC")
 DELETING = [
     Situation("Dependents are deleted first", "ChildrenExist", has_children, "Subnet default/shop"),
     Situation("Its owner must wait", "WaitingForOwner", is_deleted_with_its_owner, "VPC default/shop"),
@@ -169,28 +176,40 @@ DELETING = [
     Situation("Another object uses it", "InUse", is_used, "CloudServer default/shop"),
     Situation("It has snapshots", "SnapshotsExist", has_snapshots, "'before-upgrade' (<id>)"),
     Situation(
-        "It contains a resource without an object", "DeleteRefused", furnished, "SecurityGroup 'left-group' (<id>)"
+        "It contains a resource without an object",
+        "DeleteRefused",
+        has_foreign_contents,
+        "SecurityGroup 'left-group' (<id>)",
     ),
-    Situation("The cloud refuses the request", "DeleteRefused", refused(UNCLEAR), "default VPC"),
-    Situation("The cloud rejects the request as invalid", "DeleteRefused", refused(BAD), "Name: is not liked"),
-    Situation("The cloud reports a conflict", "DeleteRefused", refused(problem(409, "Conflict")), "HTTP 409"),
-    Situation("The credentials lack the permission", "Forbidden", refused(NEVER), "HTTP 403"),
-    Situation("The account or its billing has a problem", "AccountOrBilling", refused(ACCOUNT), "Ecommerce.Order"),
-    Situation("The API limits the request rate", "Throttled", refused(BUSY), "HTTP 429"),
-    Situation("The API has an internal error", "ApiUnreachable", refused({"status": 503}), "HTTP 503"),
-    Situation("The cloud is deleting it", "Deleting", is_going, saying="has deleted the resource"),
-    Situation("The cloud could not delete it", "CloudFailed", fails, "bad disk"),
+    Situation("The cloud refuses the request", "DeleteRefused", delete_refused(DEFAULT_VPC_ERROR), "default VPC"),
+    Situation(
+        "The cloud rejects the request as invalid",
+        "DeleteRefused",
+        delete_refused(VALIDATION_ERROR),
+        "Name: is not liked",
+    ),
+    Situation("The cloud reports a conflict", "DeleteRefused", delete_refused(problem(409, "Conflict")), "HTTP 409"),
+    Situation("The credentials lack the permission", "Forbidden", delete_refused(FORBIDDEN_ERROR), "HTTP 403"),
+    Situation(
+        "The account or its billing has a problem", "AccountOrBilling", delete_refused(BILLING_ERROR), "Ecommerce.Order"
+    ),
+    Situation("The API limits the request rate", "Throttled", delete_refused(THROTTLED_ERROR), "HTTP 429"),
+    Situation("The API has an internal error", "ApiUnreachable", delete_refused({"status": 503}), "HTTP 503"),
+    Situation("The cloud is deleting it", "Deleting", deletion_in_progress, must_contain="has deleted the resource"),
+    Situation("The cloud could not delete it", "CloudFailed", deletion_fails, "bad disk"),
     Situation("The cloud reports that it is busy", "Deleting", is_busy, "Updating", "can be deleted"),
-    Situation("An earlier create request may still succeed", "CreateOutcomeUnknown", may_still_be_made),
-    Situation("The API is unreachable", "ApiUnreachable", cut_off, "cloud.test", options=SOON),
+    Situation("An earlier create request may still succeed", "CreateOutcomeUnknown", create_outcome_unknown),
+    Situation("The API is unreachable", "ApiUnreachable", api_unreachable, "cloud.test", options=FAST_POLLING),
     Situation("The client secret is wrong", "CredentialsUnavailable", secret_is_wrong, "client-secret"),
-    Situation("The API shows an empty tenant", "TenantUnreadable", all_is_empty, "project <id>", options=SOON),
+    Situation(
+        "The API shows an empty tenant", "TenantUnreadable", no_projects_listed, "project <id>", options=FAST_POLLING
+    ),
     Situation(
         "The API shows other projects, but not this one",
         "TenantUnreadable",
         project_is_missing,
         "project <id>",
-        options=SOON,
+        options=FAST_POLLING,
     ),
     Situation("Kubernetes refuses a request", "KubernetesRefused", lists_are_refused, "403: may not"),
     Situation("Deletion takes too long", "Timeout", takes_too_long, "1m0s", within=120),

@@ -28,19 +28,19 @@ PAGES = {
 """The pages of each word, relative to BACKGROUND."""
 WORDS = {(BACKGROUND / page).resolve(): word for word, pages in PAGES.items() for page in pages}
 SECTION = re.compile(r"\b(api|mc|protocol|inventory|go) §([\d.]*\d)((?:(?:,|,? and| to)\s+§[\d.]*\d)*)")
-ALONE = re.compile(r"§([\d.]*\d)")
+BARE_SECTION = re.compile(r"§([\d.]*\d)")
 CASES = re.compile(r"(?<!  )\b[Cc]ases? (\d{1,3}(?:(?:, | and )\d{1,3})*)(?!\d)|\bmark\.field_case\(([\d, ]+)\)")
 SCENARIOS = re.compile(r"\bCS (\d+(?:(?:, | and )\d+)*)|\bmark\.component_scenario\(([\d, ]+)\)")
-FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")
+GO_OPERATOR_FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")
 PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")
-OLD = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
-"""Names of papers that are not in the repository."""
+UNKNOWN_DOCUMENT = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
+"""Names of documents that are not in the repository."""
 DESIGN = re.compile(r"\bdesign\.md#([\w-]+)")
 INVENTED = {"EN-99"}
-"""Made up by the tests of the promise's table."""
+"""The row that the tests of the promise tables invent."""
 
 
-def tracked() -> list[Path]:
+def tracked_files() -> list[Path]:
     listed = subprocess.run(["git", "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True)
     ours = [ROOT / name for name in listed.stdout.split() if name.endswith((".py", ".md", ".toml", ".yaml", ".tpl"))]
     return [path for path in ours if path.exists() and path != Path(__file__)]
@@ -54,12 +54,12 @@ def headings(page: str) -> set[str]:
 def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
     """Each citation as the word of its page and its number."""
     for word, first, more in SECTION.findall(text):
-        yield from ((word, number) for number in (first, *ALONE.findall(more)))
-    yield from ((own_word, number) for number in ALONE.findall(SECTION.sub("", text)))
+        yield from ((word, number) for number in (first, *BARE_SECTION.findall(more)))
+    yield from ((own_word, number) for number in BARE_SECTION.findall(SECTION.sub("", text)))
     for word, pattern in (("cases", CASES), ("CS", SCENARIOS)):
         for listed, named in pattern.findall(text):
             yield from ((word, str(int(number))) for number in re.findall(r"\d+", listed or named))
-    yield from (("go", fault) for fault in FAULT.findall(text))
+    yield from (("go", fault) for fault in GO_OPERATOR_FAULT.findall(text))
 
 
 def unresolved(path: Path) -> set[str]:
@@ -68,11 +68,11 @@ def unresolved(path: Path) -> set[str]:
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
     rows = set(PROMISE.findall(text)) - INVENTED - PROMISES
     rules = set(DESIGN.findall(text)) - RULES
-    return missing | rows | rules | set(OLD.findall(text))
+    return missing | rows | rules | set(UNKNOWN_DOCUMENT.findall(text))
 
 
 def test_every_citation_leads_to_a_heading() -> None:
-    assert {str(path.relative_to(ROOT)): found for path in tracked() if (found := unresolved(path))} == {}
+    assert {str(path.relative_to(ROOT)): found for path in tracked_files() if (found := unresolved(path))} == {}
 
 
 def test_a_citation_that_leads_nowhere_is_found() -> None:
@@ -102,5 +102,9 @@ def test_the_words_are_explained() -> None:
 def test_the_product_cites_no_list_of_cases() -> None:
     """These lists are beside the tests. A comment in the product states the fact."""
     texts = {path: path.read_text() for path in (ROOT / "hooks").rglob("*.py")}
-    cited = {str(path) for path, text in texts.items() if any(item.search(text) for item in (CASES, SCENARIOS, FAULT))}
+    cited = {
+        str(path)
+        for path, text in texts.items()
+        if any(item.search(text) for item in (CASES, SCENARIOS, GO_OPERATOR_FAULT))
+    }
     assert cited == set()

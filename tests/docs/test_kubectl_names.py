@@ -31,36 +31,36 @@ INSTALLING = (
     "docs/cloud/from-go-operator.md",
 )
 """Pages for clusters that may hold other groups with the same names. Here, reading commands name the group too."""
-PLACES = ("*.md", "docs/**/*.md", "crds/*", "helm/**/*", "hooks/**/*.py", "metacontroller/**/*")
+PATTERNS = ("*.md", "docs/**/*.md", "crds/*", "helm/**/*", "hooks/**/*.py", "metacontroller/**/*")
 COMMAND = re.compile(r"kubectl\b((?:\\\n|[^`;|&\n])*)")
 CALL = re.compile(r"kubectl\(([^()]*)")
 """A command in Python: `kubectl("delete", "project", ...)`."""
 
 
-def ambiguous(text: str, verbs: frozenset[str]) -> Iterator[str]:
+def ambiguous_commands(text: str, verbs: frozenset[str]) -> Iterator[str]:
     """Returns the commands with one of these verbs that name a kind without its group."""
     for command in (*COMMAND.findall(text), *(re.sub(r"[\"',]+", " ", call) for call in CALL.findall(text))):
         words = iter(command.replace("\\\n", " ").split())
-        given = [word for word in words if not (word in TAKES_VALUE and next(words, "")) and word[0] != "-"]
-        verb = next((at for at, word in enumerate(given) if word in verbs), None)
-        named = given[verb + 1 : verb + 2] if verb is not None else []
+        arguments = [word for word in words if not (word in TAKES_VALUE and next(words, "")) and word[0] != "-"]
+        verb = next((at for at, word in enumerate(arguments) if word in verbs), None)
+        named = arguments[verb + 1 : verb + 2] if verb is not None else []
         if any(item.partition("/")[0].lower() in AMBIGUOUS for word in named for item in word.split(",")):
             yield f"kubectl {' '.join(command.split())}"
 
 
 def files() -> list[Path]:
-    found = {path for place in PLACES for path in ROOT.glob(place) if path.is_file()}
+    found = {path for place in PATTERNS for path in ROOT.glob(place) if path.is_file()}
     return sorted(path for path in found if path.suffix in (".md", ".py", ".txt", ".yaml", ".json", ".tpl"))
 
 
 def test_commands_that_change_objects_name_the_group() -> None:
-    wrong = {str(path.relative_to(ROOT)): list(ambiguous(path.read_text(), WRITES)) for path in files()}
+    wrong = {str(path.relative_to(ROOT)): list(ambiguous_commands(path.read_text(), WRITES)) for path in files()}
     assert {path: commands for path, commands in wrong.items() if commands} == {}
 
 
 @pytest.mark.parametrize("page", INSTALLING)
 def test_pages_about_installing_always_name_the_group(page: str) -> None:
-    assert list(ambiguous((ROOT / page).read_text(), WRITES | READS)) == []
+    assert list(ambiguous_commands((ROOT / page).read_text(), WRITES | READS)) == []
 
 
 @pytest.mark.parametrize(
@@ -74,7 +74,7 @@ def test_pages_about_installing_always_name_the_group(page: str) -> None:
     ],
 )
 def test_an_ambiguous_command_is_found(text: str) -> None:
-    assert len(list(ambiguous(text, WRITES))) == 1
+    assert len(list(ambiguous_commands(text, WRITES))) == 1
 
 
 @pytest.mark.parametrize(
@@ -89,4 +89,4 @@ def test_an_ambiguous_command_is_found(text: str) -> None:
     ],
 )
 def test_other_commands_are_fine(text: str) -> None:
-    assert list(ambiguous(text, WRITES)) == []
+    assert list(ambiguous_commands(text, WRITES)) == []

@@ -34,7 +34,7 @@ def anchors(text: str) -> set[str]:
     return {f"{anchor}-{n}" if n else anchor for anchor, count in found.items() for n in range(count + 1)}
 
 
-def broken(text: str, page: Path) -> list[str]:
+def broken_links(text: str, page: Path) -> list[str]:
     """The relative links of a page that lead nowhere."""
     wrong = []
     for link in LINK.findall(text):
@@ -50,13 +50,13 @@ def broken(text: str, page: Path) -> list[str]:
 @pytest.mark.parametrize("name", pages())
 def test_links_lead_to_files_and_headings(name: str) -> None:
     page = ROOT / name
-    assert broken(prose(page), page) == []
+    assert broken_links(prose(page), page) == []
 
 
 def test_a_broken_link_is_found() -> None:
     page = ROOT / "README.md"
     text = "[a](SECURITY.md) [b](SECURITY.md#secrets) [c](none.md) [d](SECURITY.md#none) [e](#limits) [f](#none)"
-    assert broken(text, page) == ["none.md", "SECURITY.md#none", "#none"]
+    assert broken_links(text, page) == ["none.md", "SECURITY.md#none", "#none"]
 
 
 def test_anchors_are_those_of_github() -> None:

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.docs.messages import CHAPTERS, PAGE, group_rows, page, play_one
+from tests.docs.messages import CHAPTERS, PAGE, group_rows, page, run_one
 
 ALL = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
 ABOUT_OTHERS = (
@@ -36,12 +36,14 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 @pytest.mark.sweep
 def test_the_page_is_fresh_and_each_message_has_a_next_step() -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
-    entries = [play_one(chapter, situation) for chapter, situation in ALL]
+    entries = [run_one(chapter, situation) for chapter, situation in ALL]
     for (_, situation), (_, report) in zip(ALL, entries, strict=True):
-        assert situation.names in report.message, situation.title
+        assert situation.must_name in report.message, situation.title
         assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
     assert page(group_rows(entries)) == PAGE.read_text()
 
 
 def test_messages_about_others_name_them() -> None:
-    assert [situation.title for _, situation in ALL if situation.reason in ABOUT_OTHERS and not situation.names] == []
+    assert [
+        situation.title for _, situation in ALL if situation.reason in ABOUT_OTHERS and not situation.must_name
+    ] == []

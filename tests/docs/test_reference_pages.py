@@ -41,7 +41,7 @@ def rows(text: str, title: str) -> dict[str, list[str]]:
     return {row[0].strip("`"): row[1:] for row in cells[2:]}
 
 
-def described(kind: str, title: str) -> dict[str, list[str]]:
+def documented_rows(kind: str, title: str) -> dict[str, list[str]]:
     """The rows that a reader finds for a kind: on its own page, or on the common one."""
     own = rows(page(kind), title)
     common = rows(page("common"), title)
@@ -64,19 +64,19 @@ def test_the_index_names_every_kind():
 @pytest.mark.parametrize("kind", [str(kind) for kind in CATALOG])
 def test_every_field_has_its_row(kind):
     parts = {f"{field.name}[].{part.name}" for field in CATALOG[kind].fields for part in field.parts}
-    assert set(described(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
+    assert set(documented_rows(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]
     implied = re.findall(r"`(\w+)`", "".join(re.findall("From references: .*", page(kind))))
     records = re.findall(r"`(\w+)`", "".join(re.findall("its own records in .*", page("common"))))
-    assert set(status) <= {*described(kind, "Status"), *implied, *records}
+    assert set(status) <= {*documented_rows(kind, "Status"), *implied, *records}
     columns = CRDS[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
     for column in columns:
         wide = ", with `-o wide`" if column.get("priority") else ""
         assert f"{column['name']} (`{column['jsonPath']}`{wide})" in page(kind) + page("common")
 
 
-def test_a_row_says_type_default_need_and_freedom():
-    spec = described("BlockStorage", "Spec")
+def test_a_row_shows_type_default_requirement_and_mutability():
+    spec = documented_rows("BlockStorage", "Spec")
     assert spec["sizeGB"][:2] == ["int32, default `20`", "increase only"]
     assert spec["sizeGB"][2].endswith("16384)")
     assert spec["type"][:2] == ["`Standard` or `Performance`", "until created"]
@@ -96,12 +96,12 @@ def test_the_row_of_a_connection_secret_lists_its_keys():
 def test_what_the_kinds_share_is_on_one_page():
     assert "phase" in rows(page("common"), "Status")
     assert "phase" not in rows(page("Subnet"), "Status")
-    assert "connection.names" not in described("KaaS", "Status")
+    assert "connection.names" not in documented_rows("KaaS", "Status")
     assert "`projectID`, `vpcID`, `projectReference`." in page("Subnet")
     assert "(common.md#spec): `tenant`, `tags`" in page("Subnet")
 
 
-def test_a_page_tells_of_the_family():
+def test_a_page_names_the_owner_the_children_and_the_users_of_a_kind():
     assert "Deleted with it: [SecurityGroup](securitygroup.md), [Subnet](subnet.md), [VPCPeering]" in page("VPC")
     assert "Used by: [CloudServer](cloudserver.md)\n" in page("KeyPair")
     assert rows(page("SecurityRule"), "Spec")["securityGroupReference"][2] == "**Owner.**"

@@ -10,7 +10,7 @@ from hooks.common.http import AsyncClient, Response
 from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.metacontroller import PATHS as OPERATOR_PATHS
 from tests.e2e.system import install
-from tests.manifests.chart.charted import BASE, MODES, ON, objects
+from tests.manifests.chart.rendering import BASE, MODES, ON, render
 from tests.support.manifests import cloud_object
 from tests.support.rbac import bare_object
 from tests.support.system import API
@@ -43,7 +43,7 @@ REFUSED = [
 
 
 async def test_all_objects_are_accepted_and_the_policies_are_enforced(cluster: ControlPlane) -> None:
-    items = [item for item in objects(merge_values(BASE, ON)) if item["kind"] not in WITHOUT_CRD]
+    items = [item for item in render(merge_values(BASE, ON)) if item["kind"] not in WITHOUT_CRD]
     async with cluster.client() as kube:
         await install(kube)
         for item in items:
@@ -68,7 +68,7 @@ async def test_the_objects_of_every_way_to_install_are_accepted(cluster: Control
             await apply(kube, PATHS["Namespace"], bare_object("Namespace", namespace))
         seen = set()
         for values in MODES.values():
-            for item in objects(values):
+            for item in render(values):
                 text = json.dumps(item, sort_keys=True)
                 if item["kind"] not in WITHOUT_CRD and text not in seen:
                     await apply(kube, _collection_of(item), item, "helm", dry=True)

@@ -10,7 +10,7 @@ import pytest
 from tests.e2e.helm_installation import GUIDE, HELM_GUIDE, INSTALL_SECTION
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import walk
-from tests.manifests.chart.charted import BASE
+from tests.manifests.chart.rendering import BASE
 from tests.support.pages import steps
 from tests.support.releases import extract_release
 

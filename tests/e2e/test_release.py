@@ -21,7 +21,7 @@ from hooks.common.http import AsyncClient
 from tests.e2e.debian import BASE, engine
 from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
-from tests.supply.test_image_runs import build_wheel, mounted, read_url
+from tests.supply.test_image_runs import build_wheel, read_url, write_mounted_files
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import TOP
 from tests.support.waiting import REAL_TIMEOUT
@@ -182,7 +182,7 @@ def check_repetition(checkout: Checkout, built: Path) -> None:
 
 async def check_image_serves(container: str, operator: str, mounts: Path) -> None:
     """Starts the image's entry point as the image's user, calls it, and stops it."""
-    options = [word.replace(str(mounts), "/pod") for word in mounted(mounts)]
+    options = [word.replace(str(mounts), "/pod") for word in write_mounted_files(mounts)]
     config = json.loads(run("buildah", "inspect", container))["OCIv1"]["config"]
     arguments = [
         "buildah",

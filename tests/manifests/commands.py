@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import argparse
+import subprocess
 import sys
+from functools import cache
 from pathlib import Path
 from types import ModuleType
 
 import pytest
+import yaml
 
 from hooks.aruba import kinds
 from hooks.cli.usage import usage_of
+from tests.fakes.kubernetes.real_kubectl import KUBECTL
+from tests.support.types import Object
 
 
 def run(command: ModuleType, *words: str) -> int:
@@ -32,3 +37,11 @@ def add_kind(monkeypatch: pytest.MonkeyPatch, folder: Path, module: str) -> None
     name = f"{kinds.__name__}.{module}"
     monkeypatch.setitem(sys.modules, name, ModuleType(name))
     monkeypatch.setattr(kinds, module, sys.modules.pop(name), raising=False)
+
+
+@cache
+def kustomize(folder: Path) -> list[Object]:
+    """Builds a folder with the real kubectl, once. Callers share the objects and must not change them."""
+    result = subprocess.run([KUBECTL, "kustomize", folder], capture_output=True, text=True, check=False, timeout=60)
+    assert result.returncode == 0, result.stderr
+    return list(yaml.load_all(result.stdout, yaml.CSafeLoader))

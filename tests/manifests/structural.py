@@ -15,9 +15,9 @@ import jsonschema_rs
 Node = dict[str, Any]
 
 RULES = "x-kubernetes-validations"
-ANY = "x-kubernetes-preserve-unknown-fields"
+PRESERVE_UNKNOWN = "x-kubernetes-preserve-unknown-fields"
 MAP = "x-kubernetes-map-type"
-WORDS = {
+KEYWORDS = {
     "string": {"minLength", "maxLength", "pattern", "enum", "format"},
     "integer": {"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "enum", "format"},
     "number": {"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf", "enum", "format"},
@@ -25,15 +25,15 @@ WORDS = {
     "array": {"items", "minItems", "maxItems", "x-kubernetes-list-type", "x-kubernetes-list-map-keys"},
     "object": {"properties", "additionalProperties", "required", "minProperties", "maxProperties", MAP},
 }
-EITHER = "x-kubernetes-int-or-string"
-ANYWHERE = {"type", "description", "default", "nullable", RULES}
+INT_OR_STRING = "x-kubernetes-int-or-string"
+COMMON_KEYWORDS = {"type", "description", "default", "nullable", RULES}
 REASONS = {"FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate"}
-FOR_VERSIONS = {"int", "split"}
-CORE = {"has", "matches", "size"}
-PYTHON = {"string": str, "integer": int, "number": (int, float), "boolean": bool, "array": list, "object": dict}
+VERSION_FUNCTIONS = {"int", "split"}
+CORE_FUNCTIONS = {"has", "matches", "size"}
+PYTHON_TYPES = {"string": str, "integer": int, "number": (int, float), "boolean": bool, "array": list, "object": dict}
 
 
-def complaints(root: Node) -> list[str]:
+def structural_errors(root: Node) -> list[str]:
     """Returns one line for each error in a root schema."""
     found = list(_node(root, ""))
     if root["properties"].get("metadata") != {"type": "object"}:
@@ -42,14 +42,14 @@ def complaints(root: Node) -> list[str]:
 
 
 def _node(node: Node, path: str) -> Iterator[str]:
-    if set(node) <= {ANY, "description"} and node.get(ANY) is True:
+    if set(node) <= {PRESERVE_UNKNOWN, "description"} and node.get(PRESERVE_UNKNOWN) is True:
         return
-    kind = node.get("type", "string" if node.get(EITHER) else "")
-    if kind not in WORDS:
+    kind = node.get("type", "string" if node.get(INT_OR_STRING) else "")
+    if kind not in KEYWORDS:
         yield f"{path}: no type"
         return
-    for word in set(node) - ANYWHERE - WORDS[kind] - {EITHER}:
-        yield f"{path}: {word} is not for {kind}"
+    for keyword in set(node) - COMMON_KEYWORDS - KEYWORDS[kind] - {INT_OR_STRING}:
+        yield f"{path}: {keyword} is not for {kind}"
     yield from _values(node, path)
     yield from _lists(node, path)
     yield from _rules(node, path)
@@ -58,9 +58,13 @@ def _node(node: Node, path: str) -> Iterator[str]:
     yield from (f"{path}.{name}: required but not declared" for name in _undeclared(node))
     for name, inner in node.get("properties", {}).items():
         yield from _node(inner, f"{path}.{name}")
-    for word in ("items", "additionalProperties"):
-        if word in node:
-            yield from _node(node[word], f"{path}.{word}") if isinstance(node[word], dict) else [f"{path}: bare {word}"]
+    for keyword in ("items", "additionalProperties"):
+        if keyword in node:
+            yield from (
+                _node(node[keyword], f"{path}.{keyword}")
+                if isinstance(node[keyword], dict)
+                else [f"{path}: bare {keyword}"]
+            )
 
 
 def _undeclared(node: Node) -> set[str]:
@@ -68,10 +72,13 @@ def _undeclared(node: Node) -> set[str]:
 
 
 def _values(node: Node, path: str) -> Iterator[str]:
-    shape = {word: value for word, value in node.items() if word not in (RULES, "default")}
+    shape = {keyword: value for keyword, value in node.items() if keyword not in (RULES, "default")}
     if "default" in node and not jsonschema_rs.Draft4Validator(shape).is_valid(node["default"]):
         yield f"{path}: the default does not fit"
-    if not all(isinstance(value, PYTHON[node["type"]]) for value in node.get("enum", ())) or node.get("enum") == []:
+    if (
+        not all(isinstance(value, PYTHON_TYPES[node["type"]]) for value in node.get("enum", ()))
+        or node.get("enum") == []
+    ):
         yield f"{path}: the enum does not fit"
     if re.search(r"\(\?[=!<]|\\[1-9]", node.get("pattern", "")):
         yield f"{path}: the pattern is not RE2"
@@ -96,9 +103,9 @@ def _rules(node: Node, path: str) -> Iterator[str]:
         where = f"{path}: rule {rule.get('rule', '')[:30]!r}"
         program = cel.compile(rule["rule"])
         if (
-            named := {word for word in program.functions() if word.isidentifier() and word[0] != "_"}
-            - CORE
-            - FOR_VERSIONS
+            named := {keyword for keyword in program.functions() if keyword.isidentifier() and keyword[0] != "_"}
+            - CORE_FUNCTIONS
+            - VERSION_FUNCTIONS
         ):
             yield f"{where}: outside the common core: {named}"
         if rule.get("reason", "FieldValueInvalid") not in REASONS:

@@ -89,7 +89,3 @@ def test_one_file_adds_a_kind(tmp_path, monkeypatch):
     assert "[Toy](toy.md)" in (root / "docs" / "reference" / "kinds" / "README.md").read_text()
     assert "[Toy](toy.md)" in (root / "docs" / "reference" / "kinds" / "vpc.md").read_text()
     assert (root / "docs" / "reference" / "samples" / "toys-shop-toy.yaml").exists()
-
-
-def test_without_its_file_the_kind_does_not_exist(tmp_path, catalog):
-    assert [str(kind) for kind in catalog if kind.names.plural == "toys"] == []

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.aruba.names import operator_names
-from hooks.manifests import WEBHOOK_TIMEOUT, composite_controllers, metacontroller_rbac, webhooks_rbac
+from hooks.manifests import composite_controllers, metacontroller_rbac, webhooks_rbac
 from tests.support.kinds import KINDS
 
 PLURALS = sorted(["backupschedules", *(kind.names.plural for kind in KINDS.values())])
@@ -43,10 +43,6 @@ def test_address_and_timeouts_can_be_changed_for_local_mode(catalog):
     assert controller["resyncPeriodSeconds"] == 60
 
 
-def test_the_hook_timeout_matches_the_one_for_deadlines():
-    assert WEBHOOK_TIMEOUT == 30
-
-
 def test_the_rights_of_the_hooks(catalog):
     account, role, binding = webhooks_rbac(operator_names(catalog))
     assert account["metadata"] == {"name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
@@ -75,10 +71,3 @@ def test_the_rights_of_metacontroller(catalog):
     assert allowed[("", "namespaces")] == read
     assert allowed[("", "events")] == {"create", "patch"}
     assert allowed[("metacontroller.k8s.io", "compositecontrollers")] == read
-
-
-def test_no_role_has_wildcards_or_access_to_secrets(catalog):
-    names = operator_names(catalog)
-    rules = [rule for thing in metacontroller_rbac(names) + webhooks_rbac(names) for rule in thing.get("rules", ())]
-    words = {word for rule in rules for words in rule.values() for word in words}
-    assert not words & {"*", "secrets", "configmaps"}

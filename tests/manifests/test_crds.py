@@ -10,8 +10,8 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crd
 from tests.kinds.data import kind_data
-from tests.manifests.objects import part, schema_of
-from tests.manifests.structural import complaints
+from tests.manifests.objects import schema_of, top_level_schema
+from tests.manifests.structural import structural_errors
 
 KINDS = [kind.names.kind for kind in discover()]
 
@@ -19,8 +19,8 @@ KINDS = [kind.names.kind for kind in discover()]
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_crd_is_valid_and_complete(catalog, crd_of, kind):
     kubernetes_validate.validate(crd_of[kind], kubernetes_validate.latest_version(), strict=True)
-    assert complaints(schema_of(crd_of[kind])) == []
-    spec, status = (part(crd_of[kind], name)["properties"] for name in ("spec", "status"))
+    assert structural_errors(schema_of(crd_of[kind])) == []
+    spec, status = (top_level_schema(crd_of[kind], name)["properties"] for name in ("spec", "status"))
     assert [name for name, node in (*spec.items(), *status.items()) if not node.get("description", "").strip()] == []
     assert status["conditions"]["x-kubernetes-list-type"] == "map"
     assert status["conditions"]["x-kubernetes-list-map-keys"] == ["type"]
@@ -36,7 +36,7 @@ def test_the_validation_finds_a_misspelt_field(crd_of):
 
 
 @pytest.mark.parametrize(
-    ("spoil", "said"),
+    ("damage", "expected_text"),
     [
         (lambda spec, _: spec["properties"]["region"].pop("type"), "no type"),
         (lambda spec, _: spec["properties"]["region"].update(default=1), "default does not fit"),
@@ -53,15 +53,10 @@ def test_the_validation_finds_a_misspelt_field(crd_of):
         (lambda _, root: root["properties"]["metadata"].update(properties={}), "only its type"),
     ],
 )
-def test_the_check_for_structural_schemas_finds_errors(crd_of, spoil, said):
+def test_the_check_for_structural_schemas_finds_errors(crd_of, damage, expected_text):
     root = copy.deepcopy(schema_of(crd_of["Subnet"]))
-    spoil(root["properties"]["spec"], root)
-    assert any(said in complaint for complaint in complaints(root))
-
-
-def test_names_are_unique(catalog):
-    words = [word for kind in catalog for word in {*kind.names, kind.names.singular}]
-    assert sorted(set(words)) == sorted(words)
+    damage(root["properties"]["spec"], root)
+    assert any(expected_text in error for error in structural_errors(root))
 
 
 def test_names_and_scope(crd_of):
@@ -82,9 +77,9 @@ def test_names_and_scope(crd_of):
 
 
 def test_numbers_and_times_have_a_format(crd_of):
-    assert part(crd_of["BlockStorage"], "spec")["properties"]["sizeGB"]["format"] == "int32"
-    assert part(crd_of["VPC"], "status")["properties"]["observedGeneration"]["format"] == "int64"
-    assert part(crd_of["VPC"], "status")["properties"]["phaseStartTime"]["format"] == "date-time"
+    assert top_level_schema(crd_of["BlockStorage"], "spec")["properties"]["sizeGB"]["format"] == "int32"
+    assert top_level_schema(crd_of["VPC"], "status")["properties"]["observedGeneration"]["format"] == "int64"
+    assert top_level_schema(crd_of["VPC"], "status")["properties"]["phaseStartTime"]["format"] == "date-time"
 
 
 @pytest.mark.parametrize("kind", KINDS)

@@ -9,16 +9,16 @@ from typing import Any, NamedTuple
 import pytest
 
 from hooks.aruba.model.tenant import TENANT
-from tests.manifests.objects import faults, part
+from tests.manifests.objects import top_level_schema, validation_errors
 from tests.support.go_samples import sample_names, samples
 from tests.support.kinds import GO_OPERATOR_KINDS
 
 CIDR = r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$"
-OURS = {"userData", "userDataFrom", "powerState", "resizePolicy", "snapshotReference", "backupReference"}
+ADDITIONAL_FIELDS = {"userData", "userDataFrom", "powerState", "resizePolicy", "snapshotReference", "backupReference"}
 """Fields that the Go operator lacks."""
 
 
-class Upstream(NamedTuple):
+class GoField(NamedTuple):
     """A field in the Go operator's schemas."""
 
     type: str
@@ -28,59 +28,59 @@ class Upstream(NamedTuple):
     limits: Mapping[str, Any] = MappingProxyType({})
 
 
-TEXT, NEEDED, TEXTS = Upstream("string"), Upstream("string", required=True), Upstream("array")
-REF, MAYBE_REF = Upstream("object", required=True), Upstream("object")
-SOME_REFS = Upstream("array", required=True, limits={"minItems": 1})
+TEXT, REQUIRED_TEXT, TEXTS = GoField("string"), GoField("string", required=True), GoField("array")
+REF, OPTIONAL_REF = GoField("object", required=True), GoField("object")
+REQUIRED_REFS = GoField("array", required=True, limits={"minItems": 1})
 COMMON = {"tenant": TEXT, "tags": TEXTS}
-REGIONAL = {**COMMON, "region": Upstream("string", required=True, default="ITBG-Bergamo"), "projectReference": REF}
-ZONE = Upstream("string", required=True, default="ITBG-1")
-PERIOD = Upstream("string", required=True, default="Hour", enum=("Hour", "Month"))
+REGIONAL = {**COMMON, "region": GoField("string", required=True, default="ITBG-Bergamo"), "projectReference": REF}
+ZONE = GoField("string", required=True, default="ITBG-1")
+PERIOD = GoField("string", required=True, default="Hour", enum=("Hour", "Month"))
 
-SPECS: dict[str, dict[str, Upstream]] = {
-    "Project": {**COMMON, "description": Upstream("string", limits={"maxLength": 1000})},
+SPECS: dict[str, dict[str, GoField]] = {
+    "Project": {**COMMON, "description": GoField("string", limits={"maxLength": 1000})},
     "VPC": REGIONAL,
     "Subnet": {
         **REGIONAL,
-        "type": Upstream("string", required=True, enum=("Advanced", "Basic")),
-        "cidr": Upstream("string", required=True, limits={"pattern": CIDR}),
+        "type": GoField("string", required=True, enum=("Advanced", "Basic")),
+        "cidr": GoField("string", required=True, limits={"pattern": CIDR}),
         "dhcp": REF,
-        "dhcp.enabled": Upstream("boolean", required=True),
+        "dhcp.enabled": GoField("boolean", required=True),
         "vpcReference": REF,
     },
     "SecurityGroup": {**REGIONAL, "vpcReference": REF},
     "SecurityRule": {
         **REGIONAL,
-        "protocol": Upstream("string", required=True, enum=("TCP", "UDP", "ICMP", "ALL")),
-        "port": NEEDED,
-        "direction": Upstream("string", required=True, enum=("Ingress", "Egress")),
+        "protocol": GoField("string", required=True, enum=("TCP", "UDP", "ICMP", "ALL")),
+        "port": REQUIRED_TEXT,
+        "direction": GoField("string", required=True, enum=("Ingress", "Egress")),
         "target": REF,
-        "target.type": Upstream("string", required=True, enum=("Ip", "SecurityGroup")),
-        "target.value": NEEDED,
+        "target.type": GoField("string", required=True, enum=("Ip", "SecurityGroup")),
+        "target.value": REQUIRED_TEXT,
         "securityGroupReference": REF,
         "vpcReference": REF,
     },
-    "KeyPair": {**REGIONAL, "value": Upstream("string", required=True, limits={"minLength": 1})},
+    "KeyPair": {**REGIONAL, "value": GoField("string", required=True, limits={"minLength": 1})},
     "ElasticIP": {**REGIONAL, "billingPeriod": PERIOD},
     "BlockStorage": {
         **REGIONAL,
         "zone": ZONE,
-        "sizeGB": Upstream("integer", required=True, default=20, limits={"minimum": 1, "maximum": 16384}),
+        "sizeGB": GoField("integer", required=True, default=20, limits={"minimum": 1, "maximum": 16384}),
         "billingPeriod": PERIOD,
-        "type": Upstream("string", enum=("Standard", "Performance")),
-        "bootable": Upstream("boolean"),
+        "type": GoField("string", enum=("Standard", "Performance")),
+        "bootable": GoField("boolean"),
         "image": TEXT,
     },
     "CloudServer": {
         **REGIONAL,
         "zone": ZONE,
-        "flavorName": NEEDED,
+        "flavorName": REQUIRED_TEXT,
         "vpcReference": REF,
-        "subnetReferences": SOME_REFS,
-        "securityGroupReferences": SOME_REFS,
+        "subnetReferences": REQUIRED_REFS,
+        "securityGroupReferences": REQUIRED_REFS,
         "keyPairReference": REF,
         "bootVolumeReference": REF,
         "dataVolumeReferences": TEXTS,
-        "elasticIPReference": MAYBE_REF,
+        "elasticIPReference": OPTIONAL_REF,
     },
 }
 STATUS = "phase message resourceID observedGeneration phaseStartTime conditions".split()
@@ -106,12 +106,13 @@ SHORT_NAMES = {
     "blockstorages": ["bs", "arubs"],
     "cloudservers": ["cs", "arucs"],
 }
-NARROWS_UP = ("minLength", "minimum", "minItems")
-NARROWS_DOWN = ("maxLength", "maximum", "maxItems")
+LOWER_BOUNDS = ("minLength", "minimum", "minItems")
+"""The keywords that reject more values as they rise. Those of UPPER_BOUNDS do so as they fall."""
+UPPER_BOUNDS = ("maxLength", "maximum", "maxItems")
 FIELDS = [(kind, name) for kind, fields in SPECS.items() for name in fields]
 
 
-def at(spec: dict[str, Any], path: str) -> tuple[dict[str, Any], bool]:
+def field_schema(spec: dict[str, Any], path: str) -> tuple[dict[str, Any], bool]:
     """Returns the schema of a field, and whether the field is required."""
     required = False
     for step in path.split("."):
@@ -123,42 +124,42 @@ def at(spec: dict[str, Any], path: str) -> tuple[dict[str, Any], bool]:
 @pytest.mark.parametrize(("kind", "name"), FIELDS)
 def test_a_field_accepts_every_value_that_the_go_operator_accepts(crd_of, kind, name):
     theirs = SPECS[kind][name]
-    ours, required = at(part(crd_of[kind], "spec"), name)
+    ours, required = field_schema(top_level_schema(crd_of[kind], "spec"), name)
     assert theirs.type in (("string", "integer") if ours.get("x-kubernetes-int-or-string") else (ours["type"],))
     assert theirs.required or not required
     assert ours.get("default") == theirs.default or theirs.default is None
     assert set(theirs.enum) <= set(ours.get("enum", theirs.enum))
     # A tenant is part of a path in Vault, so names that no tenant can have are rejected.
     assert ours.get("pattern") == (TENANT if name == "tenant" else theirs.limits.get("pattern"))
-    assert all(ours[word] <= theirs.limits.get(word, 0) for word in NARROWS_UP if word in ours)
-    assert all(ours[word] >= theirs.limits.get(word, float("inf")) for word in NARROWS_DOWN if word in ours)
+    assert all(ours[word] <= theirs.limits.get(word, 0) for word in LOWER_BOUNDS if word in ours)
+    assert all(ours[word] >= theirs.limits.get(word, float("inf")) for word in UPPER_BOUNDS if word in ours)
 
 
 @pytest.mark.parametrize("kind", SPECS)
 def test_enums_and_limits_are_those_of_the_go_operator(crd_of, kind):
     for name, theirs in SPECS[kind].items():
-        ours, _ = at(part(crd_of[kind], "spec"), name)
+        ours, _ = field_schema(top_level_schema(crd_of[kind], "spec"), name)
         assert set(ours.get("enum", ())) - {"Year"} == set(theirs.enum), name
         assert {word: ours[word] for word in theirs.limits} == theirs.limits, name
 
 
 @pytest.mark.parametrize("kind", SPECS)
 def test_no_additional_field_is_required(crd_of, kind):
-    spec = part(crd_of[kind], "spec")
+    spec = top_level_schema(crd_of[kind], "spec")
     assert set(spec.get("required", ())) <= {name for name, field in SPECS[kind].items() if field.required}
-    assert set(spec["properties"]) - OURS == {name for name in SPECS[kind] if "." not in name}
+    assert set(spec["properties"]) - ADDITIONAL_FIELDS == {name for name in SPECS[kind] if "." not in name}
 
 
 @pytest.mark.parametrize("kind", SPECS)
 def test_the_status_has_the_go_operators_fields(crd_of, kind):
-    status = part(crd_of[kind], "status")["properties"]
+    status = top_level_schema(crd_of[kind], "status")["properties"]
     assert {*STATUS, *IDS[kind].split()} <= set(status)
     assert all(status[name]["type"] == "string" for name in IDS[kind].split())
     assert "enum" not in status["phase"]
 
 
 def test_the_status_of_a_server_has_the_go_operators_lists(crd_of):
-    status = part(crd_of["CloudServer"], "status")["properties"]
+    status = top_level_schema(crd_of["CloudServer"], "status")["properties"]
     for name in ("subnetIDs", "securityGroupIDs", "dataVolumeIDs", "volumeIDs"):
         assert status[name]["type"] == "array"
         assert status[name]["items"] == {"type": "string"}
@@ -170,24 +171,24 @@ def test_plurals_and_short_names(crd_of):
 
 
 def test_a_reference_needs_only_a_name(crd_of):
-    reference = part(crd_of["VPC"], "spec")["properties"]["projectReference"]
+    reference = top_level_schema(crd_of["VPC"], "spec")["properties"]["projectReference"]
     assert reference["required"] == ["name"]
     assert set(reference["properties"]) == {"name", "namespace"}
 
 
 def test_an_object_without_a_spec_is_accepted_as_by_the_go_operator(crd_of):
     bare = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "bare"}}
-    assert faults(crd_of["Project"], bare) == []
+    assert validation_errors(crd_of["Project"], bare) == []
 
 
 def test_the_go_operators_samples_are_accepted(crd_of):
-    things = samples(sample_names())
-    assert {thing["kind"] for thing in things} == set(GO_OPERATOR_KINDS)
-    assert [fault for thing in things for fault in faults(crd_of[thing["kind"]], thing)] == []
+    resources = samples(sample_names())
+    assert {resource["kind"] for resource in resources} == set(GO_OPERATOR_KINDS)
+    assert [fault for resource in resources for fault in validation_errors(crd_of[resource["kind"]], resource)] == []
 
 
 @pytest.mark.parametrize(
-    ("kind", "change", "said"),
+    ("kind", "change", "expected_text"),
     [
         ("BlockStorage", {"sizeGB": 0}, "spec.sizeGB"),
         ("BlockStorage", {"sizeGB": "big"}, "spec.sizeGB"),
@@ -199,8 +200,8 @@ def test_the_go_operators_samples_are_accepted(crd_of):
         ("VPC", {"projectReference": {"namespace": "shop"}}, "spec.projectReference"),
     ],
 )
-def test_values_that_the_go_operator_rejects_are_rejected(catalog, crd_of, kind, change, said):
+def test_values_that_the_go_operator_rejects_are_rejected(catalog, crd_of, kind, change, expected_text):
     spec = {**catalog[kind].sample, **change}
-    thing = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {"name": "x"}, "spec": spec}
-    (found,) = faults(crd_of[kind], thing)
-    assert found.startswith(said)
+    resource = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {"name": "x"}, "spec": spec}
+    (found,) = validation_errors(crd_of[kind], resource)
+    assert found.startswith(expected_text)

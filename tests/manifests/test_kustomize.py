@@ -2,32 +2,26 @@
 
 from __future__ import annotations
 
-import subprocess
-import sys
 from collections import Counter
 from pathlib import Path
 
-import yaml
-
+from tests.manifests.commands import kustomize
 from tests.support import kinds
 
 TOP = Path(__file__).parents[2]
-KUBECTL = Path(sys.executable).parent / "kubectl"
 
 
-def build(folder: Path) -> Counter[str]:
-    done = subprocess.run([KUBECTL, "kustomize", folder], capture_output=True, text=True, check=False, timeout=60)
-    assert done.returncode == 0, done.stderr
-    return Counter(thing["kind"] for thing in yaml.safe_load_all(done.stdout))
+def count_kinds(folder: Path) -> Counter[str]:
+    return Counter(item["kind"] for item in kustomize(folder))
 
 
-def test_the_crds():
-    assert build(TOP / "crds") == {"CustomResourceDefinition": len(kinds.CORE_KINDS)}
+def test_the_folder_crds_has_the_core_kinds():
+    assert count_kinds(TOP / "crds") == {"CustomResourceDefinition": len(kinds.CORE_KINDS)}
 
 
-def test_the_component_operator():
+def test_the_folder_of_the_component_operator_has_its_own_kinds():
     """Each operator installs only its own kinds."""
-    assert build(TOP / "component-operator" / "metacontroller") == {
+    assert count_kinds(TOP / "component-operator" / "metacontroller") == {
         "CustomResourceDefinition": 3,
         "CompositeController": 2,
         "DecoratorController": 2,
@@ -37,8 +31,8 @@ def test_the_component_operator():
     }
 
 
-def test_the_whole_installation():
-    assert build(TOP / "metacontroller") == {
+def test_the_folder_metacontroller_has_the_whole_installation():
+    assert count_kinds(TOP / "metacontroller") == {
         "CustomResourceDefinition": len(kinds.CORE_KINDS),
         "CompositeController": len(kinds.CORE_KINDS),
         "ServiceAccount": 1,

@@ -50,5 +50,7 @@ def test_no_name_hides_a_well_known_kind():
 
 
 def test_no_two_kinds_share_a_name():
-    counts = Counter(name for kind in discover() for name in {item.lower() for item in kind.names})
+    counts = Counter(
+        name for kind in discover() for name in {item.lower() for item in (*kind.names, kind.names.singular)}
+    )
     assert [name for name, count in counts.items() if count > 1] == []

@@ -13,8 +13,8 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crd
 from hooks.cli import generate, new_kind
 from tests.manifests.commands import add_kind, checkout, run
-from tests.manifests.objects import faults, schema_of
-from tests.manifests.structural import complaints
+from tests.manifests.objects import schema_of, validation_errors
+from tests.manifests.structural import structural_errors
 
 TOP = Path(__file__).parents[2]
 
@@ -34,10 +34,10 @@ def test_the_new_file_can_be_imported_and_generates_manifests(root, monkeypatch,
     assert kind.names == ("LoadBalancer", "loadbalancers", "lb", "arulb")
     assert kind.owner is not None
     assert kind.owner.name == "projectReference"
-    made = crd(kind)
-    assert complaints(schema_of(made)) == []
+    created = crd(kind)
+    assert structural_errors(schema_of(created)) == []
     sample = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "LoadBalancer", "metadata": {"name": "x"}}
-    assert faults(made, {**sample, "spec": dict(kind.full_sample)}) == []
+    assert validation_errors(created, {**sample, "spec": dict(kind.full_sample)}) == []
     assert run(generate, "--root", str(root)) == 0
     assert (root / "crds" / "loadbalancers.yaml").exists()
 
@@ -62,8 +62,8 @@ def test_the_new_file_passes_ruff(root):
     config = ["--config", TOP / "pyproject.toml", "--no-cache"]
     # pyproject.toml disables these rules for the real folder of the kinds
     for words in (["check", *config, "--ignore", "N815,INP001"], ["format", "--check", *config]):
-        done = subprocess.run([*ruff, *words, path], capture_output=True, text=True, check=False, timeout=60)
-        assert done.returncode == 0, done.stdout + done.stderr
+        result = subprocess.run([*ruff, *words, path], capture_output=True, text=True, check=False, timeout=60)
+        assert result.returncode == 0, result.stdout + result.stderr
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ def test_names_can_be_given():
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("words", "expected_text"),
     [
         (("loadbalancer",), "use a name such as LoadBalancer"),
         (("../Evil",), "use a name such as LoadBalancer"),
@@ -92,9 +92,9 @@ def test_names_can_be_given():
         (("Vpc",), "'vpcs' is already a name of VPC"),
     ],
 )
-def test_invalid_names_and_those_in_use_are_rejected(root, capsys, words, said):
+def test_invalid_names_and_those_in_use_are_rejected(root, capsys, words, expected_text):
     assert run(new_kind, *words, "--root", str(root)) == 1
-    assert said in capsys.readouterr().err
+    assert expected_text in capsys.readouterr().err
     assert list((root / "hooks" / "aruba" / "kinds").iterdir()) == []
 
 

@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from tests.docs.test_links import anchors
-from tests.manifests.chart.charted import BASE, IMAGE, TOKEN, at, objects, only
+from tests.manifests.chart.rendering import BASE, IMAGE, TOKEN, merged, nested, only, render
 from tests.support.pages import TOP, steps
-from tools.charts import COMPONENT, Object, merge_values
+from tools.charts import COMPONENT, Object
 
 BOTH_CHARTS = pytest.mark.parametrize("chart", ["aruba-cloud-operator", "component-operator"])
 TROUBLESHOOTING = "docs/troubleshooting.md"
@@ -18,8 +18,8 @@ TROUBLESHOOTING = "docs/troubleshooting.md"
 
 def rendered(chart: str, values: Object) -> list[Object]:
     if chart == "component-operator":
-        return objects(merge_values(IMAGE | TOKEN, values), *COMPONENT)
-    return objects(merge_values(BASE, values))
+        return render(merged(IMAGE | TOKEN, values), *COMPONENT)
+    return render(merged(BASE, values))
 
 
 def runbooks(chart: str, docs_url: str) -> dict[str, str]:
@@ -54,12 +54,12 @@ def test_docs_url_makes_the_links_absolute(chart: str, slash: str) -> None:
 @BOTH_CHARTS
 @pytest.mark.parametrize("page", ["monitor", "proxy", "sizing", "tls"])
 def test_both_charts_accept_the_values_of_a_guide(chart: str, page: str) -> None:
-    files = [yaml.safe_load(step.text) for step in steps(f"docs/operate/{page}.md") if step.file]
-    assert files
-    for values in files:
+    render_files = [yaml.safe_load(step.text) for step in steps(f"docs/operate/{page}.md") if step.file]
+    assert render_files
+    for values in render_files:
         assert rendered(chart, values) != rendered(chart, {})
 
 
 def test_the_address_of_the_notifications_guide_reaches_the_operator() -> None:
     path, address = steps("docs/operate/notifications.md")[0].text.split()[-1].split("=")
-    assert address in str(only("Deployment", rendered("component-operator", at(path, address))))
+    assert address in str(only("Deployment", rendered("component-operator", nested(path, address))))

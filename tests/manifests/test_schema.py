@@ -16,25 +16,25 @@ class Inner(BaseModel):
     name: str
 
 
-def of(annotation: Any, **more: Any) -> dict[str, Any]:
+def schema_with_field(annotation: Any, **more: Any) -> dict[str, Any]:
     model = type("Model", (BaseModel,), {"__annotations__": {"x": annotation}, "__module__": __name__, **more})
     return structural_schema(model)
 
 
 def field(annotation: Any, **more: Any) -> dict[str, Any]:
-    return of(annotation, **more)["properties"]["x"]
+    return schema_with_field(annotation, **more)["properties"]["x"]
 
 
 def test_an_optional_field_is_not_required_and_has_no_null():
-    assert of(str | None, x=None) == {"type": "object", "properties": {"x": {"type": "string"}}}
+    assert schema_with_field(str | None, x=None) == {"type": "object", "properties": {"x": {"type": "string"}}}
 
 
 def test_a_field_without_a_default_is_required():
-    assert of(str)["required"] == ["x"]
+    assert schema_with_field(str)["required"] == ["x"]
 
 
 def test_a_default_makes_a_field_optional():
-    schema = of(bool, x=False)
+    schema = schema_with_field(bool, x=False)
     assert "required" not in schema
     assert schema["properties"]["x"] == {"type": "boolean", "default": False}
 
@@ -54,11 +54,11 @@ def test_the_description_of_the_field_has_priority():
 
 
 def test_exclusive_bounds_become_flags():
-    said = field(Annotated[int, Field(gt=0, lt=10)])
-    assert said["minimum"] == 0
-    assert said["exclusiveMinimum"] is True
-    assert said["maximum"] == 10
-    assert said["exclusiveMaximum"] is True
+    schema = field(Annotated[int, Field(gt=0, lt=10)])
+    assert schema["minimum"] == 0
+    assert schema["exclusiveMinimum"] is True
+    assert schema["maximum"] == 10
+    assert schema["exclusiveMaximum"] is True
 
 
 def test_a_map_keeps_the_type_of_its_values():
@@ -82,4 +82,4 @@ def test_a_keyword_is_removed_at_all_levels():
 @pytest.mark.parametrize("annotation", [int | str, Any, tuple[int, str], dict[str, Any]])
 def test_types_that_a_crd_cannot_have_are_rejected(annotation):
     with pytest.raises(ValueError, match="a CRD does not support"):
-        of(annotation)
+        schema_with_field(annotation)

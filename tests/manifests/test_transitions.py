@@ -1,4 +1,4 @@
-"""Immutable fields: free before the cloud has the resource, then fixed, and never an obstacle for a deletion."""
+"""Immutable fields can change until the cloud resource exists, and never block a deletion."""
 
 from __future__ import annotations
 
@@ -12,57 +12,62 @@ from hooks.aruba.manifests import samples
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from tests.kinds.data import kind_data
 from tests.manifests import objects
-from tests.manifests.objects import part, schema_of
+from tests.manifests.objects import schema_of, top_level_schema
 
 CATALOG = discover()
 KINDS = [str(kind) for kind in CATALOG]
-OTHERS = {
+OTHER_VALUES = {
     "string": "other",
     "integer": 9000,
     "boolean": None,
     "array": ["other"],
     "object": {"name": "o", "namespace": "o"},
 }
+"""For each type, a value that no sample has."""
 
 
-def refusals(*arguments: Any) -> list[str]:
+def rejected_fields(*arguments: Any) -> list[str]:
     """Leaves out the rules about fields that exclude each other, since these tests change one field at a time."""
     return [
-        path for path in objects.refusals(*arguments) if path not in (".spec", ".spec.target", ".spec.userDataFrom")
+        path
+        for path in objects.rejected_fields(*arguments)
+        if path not in (".spec", ".spec.target", ".spec.userDataFrom")
     ]
 
 
-def thing(kind: str, **status: Any) -> dict[str, Any]:
-    made = samples(CATALOG[kind])["full"]
-    return {**made, "status": {"phase": "Active", **status}}
+def active_object(kind: str, **status: Any) -> dict[str, Any]:
+    item = samples(CATALOG[kind])["full"]
+    return {**item, "status": {"phase": "Active", **status}}
 
 
-def with_field(made: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
+def with_field(item: dict[str, Any], path: str, value: Any) -> dict[str, Any]:
     """Returns a copy with another value of one field in the spec. None removes the field."""
-    made = copy.deepcopy(made)
+    item = copy.deepcopy(item)
     *outer, last = path.split(".")
-    place = made["spec"]
+    parent = item["spec"]
     for step in outer:
-        place = place.setdefault(step, {})
+        parent = parent.setdefault(step, {})
     if value is None:
-        place.pop(last, None)
+        parent.pop(last, None)
     else:
-        place[last] = value
-    return made
+        parent[last] = value
+    return item
 
 
-def another(crd: dict[str, Any], made: dict[str, Any], path: str) -> Any:
+def other_value(crd: dict[str, Any], item: dict[str, Any], path: str) -> Any:
     """Returns a value that differs from the current one."""
-    node, now = part(crd, "spec"), made["spec"]
+    node, current = top_level_schema(crd, "spec"), item["spec"]
     for step in path.split("."):
-        node, now = node["properties"][step], (now or {}).get(step)
+        node, current = node["properties"][step], (current or {}).get(step)
     if "type" not in node:  # an integer or a string
         return 7
     if node["type"] == "boolean":
-        return not now
+        return not current
     if node["type"] == "array" and "properties" in node["items"]:
-        return [OTHERS["object"]]
-    return next((word for word in node.get("enum", ()) if word != (now or node.get("default"))), OTHERS[node["type"]])
+        return [OTHER_VALUES["object"]]
+    return next(
+        (word for word in node.get("enum", ()) if word != (current or node.get("default"))), OTHER_VALUES[node["type"]]
+    )
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -94,86 +99,90 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
             if field.name in kind_data(kind).paired:
                 continue  # the kind's own rules apply, which have their own tests
             if mutability_of(CATALOG[kind], field) in (Mutability.FREE, Mutability.REPLACES):
-                can_always_change(crd_of[kind], kind, field.name)
+                check_mutable(crd_of[kind], kind, field.name)
             elif field.to is not None:
-                can_get_another_name(crd_of[kind], kind, field.name)
+                check_renamable(crd_of[kind], kind, field.name)
                 if field.optional and field.inherited is None:
-                    cannot_be_added_or_removed(crd_of[kind], kind, field.name)
+                    check_presence_is_fixed(crd_of[kind], kind, field.name)
             elif mutability_of(CATALOG[kind], field) in (Mutability.BOUND, Mutability.RESIZES):
-                can_change_only_before_the_resource_exists(crd_of[kind], kind, field.name)
+                check_immutable_once_created(crd_of[kind], kind, field.name)
                 if field.optional:
-                    cannot_be_added_or_removed(crd_of[kind], kind, field.name)
+                    check_presence_is_fixed(crd_of[kind], kind, field.name)
     bare = {"apiVersion": "arubacloud.com/v1alpha1", "kind": kind, "metadata": {}, "status": {"resourceID": "abc"}}
     for old in (bare, {**bare, "spec": {}}):
-        assert refusals(crd_of[kind], old, copy.deepcopy(old)) == [], "a stored object with an incomplete spec"
+        assert rejected_fields(crd_of[kind], old, copy.deepcopy(old)) == [], "a stored object with an incomplete spec"
 
 
-def can_change_only_before_the_resource_exists(crd, kind, name):
-    without_status = {part: value for part, value in thing(kind).items() if part != "status"}
-    for old in (without_status, thing(kind), thing(kind, resourceID="")):
-        assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == []
-    old = thing(kind, resourceID="abc")
-    assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == [f".spec.{name}"]
+def check_immutable_once_created(crd, kind, name):
+    without_status = {
+        top_level_schema: value
+        for top_level_schema, value in active_object(kind).items()
+        if top_level_schema != "status"
+    }
+    for old in (without_status, active_object(kind), active_object(kind, resourceID="")):
+        assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == []
+    old = active_object(kind, resourceID="abc")
+    assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == [f".spec.{name}"]
     for differing, refused in (([name], []), (["another"], [f".spec.{name}"])):
-        old = thing(kind, resourceID="abc", differingFields=differing)
-        assert refusals(crd, old, with_field(old, name, another(crd, old, name))) == refused
+        old = active_object(kind, resourceID="abc", differingFields=differing)
+        assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == refused
 
 
-def can_get_another_name(crd, kind, name):
-    old = with_field(thing(kind, resourceID="abc"), name, {"name": "before"})
-    assert refusals(crd, old, with_field(old, name, OTHERS["object"])) == []
+def check_renamable(crd, kind, name):
+    old = with_field(active_object(kind, resourceID="abc"), name, {"name": "before"})
+    assert rejected_fields(crd, old, with_field(old, name, OTHER_VALUES["object"])) == []
 
 
-def can_always_change(crd, kind, name):
-    old = thing(kind, resourceID="abc")
-    for new in (with_field(old, name, another(crd, old, name)), with_field(old, name, None)):
-        assert refusals(crd, old, new) == []
-        assert refusals(crd, new, old) == []
+def check_mutable(crd, kind, name):
+    old = active_object(kind, resourceID="abc")
+    for new in (with_field(old, name, other_value(crd, old, name)), with_field(old, name, None)):
+        assert rejected_fields(crd, old, new) == []
+        assert rejected_fields(crd, new, old) == []
 
 
-def cannot_be_added_or_removed(crd, kind, name):
-    full = thing(kind, resourceID="abc")
+def check_presence_is_fixed(crd, kind, name):
+    full = active_object(kind, resourceID="abc")
     less = with_field(full, name, None)
-    full = with_field(full, name, another(crd, less, name))
-    assert refusals(crd, full, less) == ([] if CATALOG[kind].by_name[name].seed else [f".spec.{name}"])
-    assert refusals(crd, less, full) == [f".spec.{name}"]
-    assert refusals(crd, less, less) == []
+    full = with_field(full, name, other_value(crd, less, name))
+    assert rejected_fields(crd, full, less) == ([] if CATALOG[kind].by_name[name].seed else [f".spec.{name}"])
+    assert rejected_fields(crd, less, full) == [f".spec.{name}"]
+    assert rejected_fields(crd, less, less) == []
 
 
 def test_an_existing_volume_can_grow_but_not_shrink(crd_of):
-    old = thing("BlockStorage", resourceID="abc")
-    assert refusals(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 41)) == []
-    assert refusals(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 39)) == [".spec.sizeGB"]
-    assert refusals(crd_of["BlockStorage"], old, with_field(old, "sizeGB", None)) == [".spec.sizeGB"]
+    old = active_object("BlockStorage", resourceID="abc")
+    assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 41)) == []
+    assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 39)) == [".spec.sizeGB"]
+    assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", None)) == [".spec.sizeGB"]
 
 
 def test_a_version_goes_up_by_its_numbers_or_back_to_the_one_that_runs(crd_of):
-    old = with_field(thing("KaaS", resourceID="abc", kubernetesVersion="1.8.0"), "kubernetesVersion", "1.9.9")
+    old = with_field(active_object("KaaS", resourceID="abc", kubernetesVersion="1.8.0"), "kubernetesVersion", "1.9.9")
     for version in ("1.9.9", "1.9.10", "1.10.0", "2.0.0", "1.8.0", "1.9.8", "1.8.999", "0.10.10"):
         lower = [".spec.kubernetesVersion"] * (version in ("1.9.8", "1.8.999", "0.10.10"))
-        assert refusals(crd_of["KaaS"], old, with_field(old, "kubernetesVersion", version)) == lower, version
+        assert rejected_fields(crd_of["KaaS"], old, with_field(old, "kubernetesVersion", version)) == lower, version
 
 
 def test_a_volume_can_shrink_before_it_exists(crd_of):
-    old = thing("BlockStorage")
-    assert refusals(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 1)) == []
+    old = active_object("BlockStorage")
+    assert rejected_fields(crd_of["BlockStorage"], old, with_field(old, "sizeGB", 1)) == []
 
 
 @pytest.mark.parametrize("status", [{}, {"resourceID": "abc"}])
 def test_the_tenant_of_a_project_can_never_change(crd_of, status):
-    old = thing("Project", **status)
+    old = active_object("Project", **status)
     for tenant in ("ARU-000002", None):
-        assert refusals(crd_of["Project"], old, with_field(old, "tenant", tenant)) == [".spec.tenant"]
+        assert rejected_fields(crd_of["Project"], old, with_field(old, "tenant", tenant)) == [".spec.tenant"]
 
 
 def test_a_project_without_a_tenant_can_be_updated(crd_of):
     """The Go operator's rule lacks this exception and rejects every later update of such a Project (go §1.1)."""
-    old = with_field(thing("Project", resourceID="abc"), "tenant", None)
-    assert refusals(crd_of["Project"], old, with_field(old, "description", "new")) == []
-    assert refusals(crd_of["Project"], old, with_field(old, "tenant", "ARU-000001")) == []
+    old = with_field(active_object("Project", resourceID="abc"), "tenant", None)
+    assert rejected_fields(crd_of["Project"], old, with_field(old, "description", "new")) == []
+    assert rejected_fields(crd_of["Project"], old, with_field(old, "tenant", "ARU-000001")) == []
 
 
 def test_the_spec_cannot_be_removed(crd_of):
-    old = thing("VPC", resourceID="abc")
+    old = active_object("VPC", resourceID="abc")
     new = {name: value for name, value in old.items() if name != "spec"}
-    assert refusals(crd_of["VPC"], old, new) == [".spec.region"]
+    assert rejected_fields(crd_of["VPC"], old, new) == [".spec.region"]

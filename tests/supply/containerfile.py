@@ -28,18 +28,18 @@ class Stage:
 
 def stages(text: str) -> tuple[dict[str, str], list[Stage]]:
     """Returns the ARG defaults before the first FROM, and the stages in order."""
-    made: list[Stage] = []
+    result: list[Stage] = []
     arguments: dict[str, str] = {}
     for word, argument in steps(text):
         if word == "FROM":
-            made.append(Stage(()))
-        elif not made:
+            result.append(Stage(()))
+        elif not result:
             assert word == "ARG", f"{word} before the first FROM"
             name, _, value = argument.partition("=")
             arguments[name] = value
         else:
-            made[-1] = Stage((*made[-1].steps, (word, argument)))
-    return arguments, made
+            result[-1] = Stage((*result[-1].steps, (word, argument)))
+    return arguments, result
 
 
 def steps(text: str) -> list[tuple[str, str]]:

@@ -16,8 +16,9 @@ from tools.release.audit import SCANNED_LISTS, audit
 from tools.release.installed import InstalledPackage, find_installed, to_spdx
 from tools.release.pins import IMAGE_ENVIRONMENT
 
+pytestmark = pytest.mark.sweep
 ROOT = Path(__file__).parents[2]
-DEAF = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
+UNREACHABLE = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
 
 
 @cache
@@ -26,7 +27,7 @@ def versions():
 
 
 @cache
-def here(name):
+def installed_package(name):
     """Returns the installed package. Those of the audit and of the site always count as installed."""
     listed = versions()
     optional = listed["audit.txt"] | listed["docs.txt"]
@@ -35,7 +36,7 @@ def here(name):
     return find_installed(name)
 
 
-def asked():
+def scanned_versions():
     """Returns the name and version of all packages that are checked for vulnerabilities."""
     listed = [pinned for pinned in offline.read_pin_lists(ROOT) if pinned.file.removesuffix(".txt") in SCANNED_LISTS]
     return {
@@ -46,37 +47,38 @@ def asked():
     }
 
 
-def answer(vulnerable=(), skipped=()):
-    told = [
+def pip_audit_output(vulnerable=(), skipped=()):
+    """Returns the standard output and the standard error of pip-audit."""
+    dependencies = [
         {"name": name, "skip_reason": "not found"}
         if name in skipped
-        else {"name": name, "version": version, "vulns": [FLAW] if name in vulnerable else []}
-        for name, version in asked().items()
+        else {"name": name, "version": version, "vulns": [VULNERABILITY] if name in vulnerable else []}
+        for name, version in scanned_versions().items()
     ]
-    return json.dumps({"dependencies": told, "fixes": []}), ""
+    return json.dumps({"dependencies": dependencies, "fixes": []}), ""
 
 
-FLAW = {"id": "PYSEC-2026-1", "fix_versions": ["9.9"], "aliases": ["CVE-2026-1"], "description": "bad"}
+VULNERABILITY = {"id": "PYSEC-2026-1", "fix_versions": ["9.9"], "aliases": ["CVE-2026-1"], "description": "bad"}
 
 
-def run_audit(capsys, answers, look=here, **environ):
+def run_audit(capsys, outputs, lookup=installed_package, **environ):
     """Runs the audit. Returns its exit code, its output and the commands it ran."""
-    ran = []
+    commands = []
 
     def run(words):
-        ran.append(words)
-        return answers[len(ran) - 1]
+        commands.append(words)
+        return outputs[len(commands) - 1]
 
-    code = audit(ROOT, environ, look, run)
-    return code, capsys.readouterr().out.splitlines(), ran
+    code = audit(ROOT, environ, lookup, run)
+    return code, capsys.readouterr().out.splitlines(), commands
 
 
 def test_the_lists_of_this_repository_have_no_errors():
-    assert offline.find_problems(ROOT, offline.read_pin_lists(ROOT), here) == []
+    assert offline.find_problems(ROOT, offline.read_pin_lists(ROOT), installed_package) == []
 
 
 def test_the_licence_list_names_the_lgpl_part_of_pysequoia(capsys):
-    code, lines, _ = run_audit(capsys, [answer()])
+    code, lines, _ = run_audit(capsys, [pip_audit_output()])
     (line,) = (line for line in lines if line.startswith("licence: pysequoia "))
     assert code == 0
     assert "sequoia-openpgp" in line
@@ -88,29 +90,26 @@ def test_no_list_names_an_index():
         assert "://" not in path.read_text("utf-8"), path
 
 
-@pytest.mark.sweep
 def test_no_known_vulnerabilities(capsys):
-    code, lines, ran = run_audit(capsys, [answer()])
-    assert (code, len(ran)) == (0, 1)
-    assert lines[-1] == f"audit: pins ok; no known vulnerabilities in {len(asked())} distributions"
-    assert "--disable-pip" in ran[0]
-    assert str(ROOT / "requirements" / "runtime.txt") in ran[0]
+    code, lines, commands = run_audit(capsys, [pip_audit_output()])
+    assert (code, len(commands)) == (0, 1)
+    assert lines[-1] == f"audit: pins ok; no known vulnerabilities in {len(scanned_versions())} distributions"
+    assert "--disable-pip" in commands[0]
+    assert str(ROOT / "requirements" / "runtime.txt") in commands[0]
 
 
-@pytest.mark.sweep
 def test_a_known_vulnerability_is_reported_with_its_fix(capsys):
-    code, lines, _ = run_audit(capsys, [answer(vulnerable={"starlette"})])
+    code, lines, _ = run_audit(capsys, [pip_audit_output(vulnerable={"starlette"})])
     assert code == 1
-    assert f"FOUND starlette {asked()['starlette']}: PYSEC-2026-1, CVE-2026-1; fixed in 9.9" in lines
+    assert f"FOUND starlette {scanned_versions()['starlette']}: PYSEC-2026-1, CVE-2026-1; fixed in 9.9" in lines
     assert lines[-1] == "audit: pins ok; 1 known vulnerabilities"
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(("strict", "code"), [("", 0), ("0", 0), ("1", 1)])
 def test_packages_that_were_not_checked_appear_in_the_last_line(capsys, strict, code):
-    got, lines, ran = run_audit(capsys, [DEAF, DEAF], AUDIT_STRICT=strict)
-    assert (got, len(ran)) == (code, 2)
-    number = len(asked())
+    got, lines, commands = run_audit(capsys, [UNREACHABLE, UNREACHABLE], AUDIT_STRICT=strict)
+    assert (got, len(commands)) == (code, 2)
+    number = len(scanned_versions())
     assert lines[-1] == (
         f"audit: pins ok; vulnerabilities NOT checked: {number} of {number} distributions;"
         " PyPI: ConnectionError: could not resolve osv.example"
@@ -118,38 +117,35 @@ def test_packages_that_were_not_checked_appear_in_the_last_line(capsys, strict, 
     assert any("to check: run `make audit` where" in line for line in lines)
 
 
-@pytest.mark.sweep
 def test_packages_unknown_to_the_service_count_as_not_checked(capsys):
-    code, lines, _ = run_audit(capsys, [answer(skipped=set(asked())), DEAF])
-    number = len(asked())
+    code, lines, _ = run_audit(capsys, [pip_audit_output(skipped=set(scanned_versions())), UNREACHABLE])
+    number = len(scanned_versions())
     assert code == 0
     assert f"NOT CHECKED for known vulnerabilities: {number} of {number} distributions (all)" in lines
     assert "vulnerabilities NOT checked" in lines[-1]
 
 
-@pytest.mark.sweep
 def test_a_second_service_checks_the_remaining_packages(capsys):
-    code, lines, ran = run_audit(capsys, [answer(skipped={"anyio", "h11"}), answer(vulnerable={"h11"})])
-    assert (code, len(ran)) == (1, 2)
+    code, lines, commands = run_audit(
+        capsys, [pip_audit_output(skipped={"anyio", "h11"}), pip_audit_output(vulnerable={"h11"})]
+    )
+    assert (code, len(commands)) == (1, 2)
     assert lines[-1] == "audit: pins ok; 1 known vulnerabilities"
 
 
-@pytest.mark.sweep
 def test_a_package_that_no_service_knows_is_named(capsys):
-    code, lines, _ = run_audit(capsys, [answer(skipped={"anyio"}), DEAF], AUDIT_STRICT="1")
+    code, lines, _ = run_audit(capsys, [pip_audit_output(skipped={"anyio"}), UNREACHABLE], AUDIT_STRICT="1")
     assert code == 1
     assert any(line.endswith("distributions (anyio)") for line in lines)
 
 
-@pytest.mark.sweep
 def test_a_package_missing_in_the_answer_counts_as_not_checked(capsys):
-    told = json.loads(answer()[0])
-    told["dependencies"] = [entry for entry in told["dependencies"] if entry["name"] != "uvicorn"]
-    _, lines, _ = run_audit(capsys, [(json.dumps(told), ""), DEAF])
+    report = json.loads(pip_audit_output()[0])
+    report["dependencies"] = [entry for entry in report["dependencies"] if entry["name"] != "uvicorn"]
+    _, lines, _ = run_audit(capsys, [(json.dumps(report), ""), UNREACHABLE])
     assert lines[-1].startswith("audit: pins ok; vulnerabilities NOT checked: 1 of ")
 
 
-@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("change", "words"),
     [
@@ -161,18 +157,18 @@ def test_a_package_missing_in_the_answer_counts_as_not_checked(capsys):
     ],
 )
 def test_problems_of_an_installed_package_are_reported(capsys, change, words):
-    def odd(name):
-        found = here(name)
+    def changed_package(name):
+        found = installed_package(name)
         kept = {"version": found.version, "licence": found.licence, "python": found.python, "requirements": ()}
         return found if name != "h11" else change if change is None else InstalledPackage(**{**kept, **change})
 
-    code, lines, _ = run_audit(capsys, [answer()], look=odd)
+    code, lines, _ = run_audit(capsys, [pip_audit_output()], lookup=changed_package)
     assert code == 1
     assert any(line.startswith("WRONG h11 ") and words in line for line in lines), lines
     assert lines[-1].startswith("audit: pins WRONG; no known vulnerabilities")
 
 
-def copy(tmp_path, change):
+def copy_lists(tmp_path, change):
     """Copies this repository's lists and changes one of them."""
     (tmp_path / "requirements").mkdir()
     (tmp_path / "pyproject.toml").write_bytes((ROOT / "pyproject.toml").read_bytes())
@@ -182,30 +178,27 @@ def copy(tmp_path, change):
     return tmp_path
 
 
-@pytest.mark.sweep
 def test_lists_with_different_versions_are_reported(tmp_path):
     def change(name, text):
         return re.sub(r"^anyio==\S+", "anyio==99.0", text, flags=re.MULTILINE) if name == "runtime.txt" else text
 
-    found = offline.find_problems(root := copy(tmp_path, change), offline.read_pin_lists(root), here)
+    found = offline.find_problems(root := copy_lists(tmp_path, change), offline.read_pin_lists(root), installed_package)
     assert any(line.startswith("local.txt: anyio is ") and line.endswith("and 99.0 in runtime.txt") for line in found)
 
 
-@pytest.mark.sweep
 def test_missing_and_outdated_dependencies_are_reported(tmp_path):
     def change(name, text):
         text = re.sub(r"^hvac==(.*\n)( +--hash.*\n)+", "", text, flags=re.MULTILINE)
         return re.sub(r"^anyio==\S+", "anyio==1.0", text, flags=re.MULTILINE)
 
-    found = offline.find_problems(root := copy(tmp_path, change), offline.read_pin_lists(root), here)
+    found = offline.find_problems(root := copy_lists(tmp_path, change), offline.read_pin_lists(root), installed_package)
     assert "runtime.txt: hvac is wanted by pyproject.toml and not listed: run `make requirements`" in found
     assert "runtime.txt: anyio 1.0 is not >=4.16, as pyproject.toml has it" in found
 
 
-@pytest.mark.sweep
 def test_an_unreadable_list_is_not_sent_to_a_service(tmp_path, capsys):
-    root = copy(tmp_path, lambda name, text: text + "surprise\n" if name == "test.txt" else text)
-    assert audit(root, {}, here, lambda words: pytest.fail("asked")) == 1
+    root = copy_lists(tmp_path, lambda name, text: text + "surprise\n" if name == "test.txt" else text)
+    assert audit(root, {}, installed_package, lambda words: pytest.fail("asked")) == 1
     assert capsys.readouterr().out.splitlines()[-1].startswith("audit: pins WRONG; vulnerabilities NOT checked")
 
 
@@ -224,7 +217,7 @@ def test_licence_texts_become_spdx_names(offered, name):
 
 
 @pytest.mark.parametrize(
-    ("expression", "fine"),
+    ("expression", "allowed"),
     [
         ("MIT", True),
         ("MIT OR GPL-3.0-only", True),
@@ -235,17 +228,17 @@ def test_licence_texts_become_spdx_names(offered, name):
         ("", False),
     ],
 )
-def test_allowed_licences(expression, fine):
-    assert offline.is_allowed(expression) is fine
+def test_allowed_licences(expression, allowed):
+    assert offline.is_allowed(expression) is allowed
 
 
-class Osv(BaseHTTPRequestHandler):
+class FakeOsvService(BaseHTTPRequestHandler):
     """Answers like an OSV service that knows one vulnerability, of h11."""
 
     def do_POST(self):
-        told = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["package"]["name"]
-        flaw = {"id": "GHSA-x", "aliases": [], "summary": "bad", "affected": []}
-        body = json.dumps({"vulns": [flaw]} if told == "h11" else {}).encode()
+        package = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["package"]["name"]
+        vulnerability = {"id": "GHSA-x", "aliases": [], "summary": "bad", "affected": []}
+        body = json.dumps({"vulns": [vulnerability]} if package == "h11" else {}).encode()
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
@@ -257,7 +250,7 @@ class Osv(BaseHTTPRequestHandler):
 
 def test_the_real_pip_audit_uses_the_configured_service():
     pytest.importorskip("pip_audit", reason="needs pip-audit: make audit installs it")
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Osv)
+    server = ThreadingHTTPServer(("127.0.0.1", 0), FakeOsvService)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:
         environ = {"AUDIT_OSV_URL": f"http://127.0.0.1:{server.server_address[1]}/v1/query"}

@@ -59,10 +59,10 @@ def test_the_first_working_engine_is_used(engine, find):
 def test_it_builds_with_the_given_name_and_base(capfd, engine, find):
     engine("podman", 'test "$1" = info || echo "BUILT $@"')
     assert build_image(ROOT, "shop.example/operator:1", "python@sha256:abc", find=find) == 0
-    told = capfd.readouterr().out
+    output = capfd.readouterr().out
     version = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["version"]
-    assert f"BUILT build --file {ROOT}/Containerfile --build-arg VERSION={version} --build-arg REVISION=" in told
-    assert f"--build-arg BASE=python@sha256:abc --tag shop.example/operator:1 {ROOT}" in told
+    assert f"BUILT build --file {ROOT}/Containerfile --build-arg VERSION={version} --build-arg REVISION=" in output
+    assert f"--build-arg BASE=python@sha256:abc --tag shop.example/operator:1 {ROOT}" in output
 
 
 def test_the_component_image_has_its_extra_but_not_local_mode(capfd, engine, find):

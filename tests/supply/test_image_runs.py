@@ -48,8 +48,8 @@ def install(tree: Path, wheel: Path | str) -> Path:
     """Installs a wheel or a URL like the build stage, but with the dependencies of the test environment."""
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", str(tree)], check=True)
     python = tree / "bin" / "python"
-    ask = [python, "-c", "import sysconfig; print(sysconfig.get_path('purelib'))"]
-    site = Path(subprocess.run(ask, check=True, capture_output=True, text=True).stdout.strip())
+    command = [python, "-c", "import sysconfig; print(sysconfig.get_path('purelib'))"]
+    site = Path(subprocess.run(command, check=True, capture_output=True, text=True).stdout.strip())
     (site / "dependencies.pth").write_text(sysconfig.get_path("purelib") + "\n", "utf-8")
     pip = [sys.executable, "-m", "pip", "--python", str(python), "install", "--quiet", "--disable-pip-version-check"]
     subprocess.run([*pip, "--no-compile", "--no-deps", "--no-index", "--no-build-isolation", str(wheel)], check=True)
@@ -88,9 +88,9 @@ def unprivileged(python: Path) -> list[str]:
     return [setpriv, "--no-new-privs", "--bounding-set=-all", "--inh-caps=-all"]
 
 
-def refused(lowered: list[str], python: Path, file: Path) -> bool:
+def cannot_write(command_prefix: list[str], python: Path, file: Path) -> bool:
     """Checks that the server's user cannot create this file."""
-    words = [*lowered, python, "-c", f"open({str(file)!r}, 'w')"]
+    words = [*command_prefix, python, "-c", f"open({str(file)!r}, 'w')"]
     return subprocess.run(words, capture_output=True, check=False).returncode != 0
 
 
@@ -99,7 +99,7 @@ def snapshot(*folders: Path) -> dict[str, tuple[int, int]]:
     return {str(path): (path.lstat().st_mtime_ns, path.lstat().st_size) for path in found}
 
 
-def mounted(folder: Path) -> list[str]:
+def write_mounted_files(folder: Path) -> list[str]:
     """Writes the files that a pod mounts. Returns the arguments of `serve` for them."""
     for name, key, text in [
         ("config", "api-gateway", "http://127.0.0.1:9"),
@@ -122,14 +122,14 @@ async def read_url(process: asyncio.subprocess.Process) -> str:
     assert process.stderr is not None
     async with asyncio.timeout(120):
         while line := await process.stderr.readline():
-            told = json.loads(line)
-            if told.get("event") == "serving" or told.get("message") == "serving":
-                return str(told["url"])
+            record = json.loads(line)
+            if record.get("event") == "serving" or record.get("message") == "serving":
+                return str(record["url"])
     raise AssertionError("it ended without serving")
 
 
 @pytest.fixture
-def room():
+def public_folder():
     """A folder that other users can enter, unlike pytest's own."""
     with tempfile.TemporaryDirectory() as name:
         Path(name).chmod(0o755)
@@ -137,20 +137,22 @@ def room():
 
 
 @pytest.mark.real_time
-async def test_the_wheel_runs_read_only(room):
-    tree, mounts = room / "tree", room / "mounts"
+async def test_the_wheel_runs_read_only(public_folder):
+    tree, mounts = public_folder / "tree", public_folder / "mounts"
     mounts.mkdir()
-    python = install(tree, build_wheel(room / "wheel"))
-    words = [RUNTIME.words("CMD")[0], *mounted(mounts)]
+    python = install(tree, build_wheel(public_folder / "wheel"))
+    words = [RUNTIME.words("CMD")[0], *write_mounted_files(mounts)]
     environ = {**RUNTIME.pairs("ENV"), "TMPDIR": str(mounts / "temporary")}
     with read_only(tree), read_only(mounts):
-        lowered = unprivileged(python)
-        assert refused(lowered, python, tree / "x") or not (lowered or os.geteuid()), "the tree is not read-only"
+        command_prefix = unprivileged(python)
+        assert cannot_write(command_prefix, python, tree / "x") or not (command_prefix or os.geteuid()), (
+            "the tree is not read-only"
+        )
         (tree / "x").unlink(missing_ok=True)
         before = snapshot(tree, mounts)
         script = tree / "bin" / RUNTIME.words("ENTRYPOINT")[0]
         process = await asyncio.create_subprocess_exec(
-            *lowered, script, *words, env=environ, cwd="/", stderr=asyncio.subprocess.PIPE
+            *command_prefix, script, *words, env=environ, cwd="/", stderr=asyncio.subprocess.PIPE
         )
         try:
             url = await read_url(process)
@@ -190,11 +192,13 @@ for package in packages.split():
 
 def test_serve_needs_only_the_packages_of_the_image():
     """The test above has all packages of the test environment. The image has only the runtime list."""
-    held = {pin.name for pin in read_pins(ROOT / "requirements" / "runtime.txt").pins}
-    owners = {name: {canonicalize_name(o) for o in some} for name, some in packages_distributions().items()}
-    lacking = [name for name, some in owners.items() if name.isidentifier() and not some & held]
+    pinned = {pin.name for pin in read_pins(ROOT / "requirements" / "runtime.txt").pins}
+    owners = {
+        name: {canonicalize_name(o) for o in distributions} for name, distributions in packages_distributions().items()
+    }
+    lacking = [name for name, distributions in owners.items() if name.isidentifier() and not distributions & pinned]
     assert {"rich", "cel", "pytest"} <= set(lacking)
-    done = subprocess.run(
+    result = subprocess.run(
         [sys.executable, "-c", IMPORT, *lacking], cwd=ROOT, check=False, capture_output=True, text=True
     )
-    assert done.returncode == 0, done.stderr
+    assert result.returncode == 0, result.stderr

@@ -18,8 +18,8 @@ def would_run(tmp_path, *words):
 
 
 def test_every_list_is_installed_with_hashes(tmp_path):
-    told = would_run(tmp_path, "demo", "demo-component", "audit") + would_run(tmp_path, "demo", "TENANTS=vault")
-    installs = [line for line in told.splitlines() if " pip install " in line]
+    output = would_run(tmp_path, "demo", "demo-component", "audit") + would_run(tmp_path, "demo", "TENANTS=vault")
+    installs = [line for line in output.splitlines() if " pip install " in line]
     assert installs
     assert all("--require-hashes" in line for line in installs)
 

@@ -1,21 +1,23 @@
+"""Reading lists of pinned requirements, and the errors that are reported."""
+
 from __future__ import annotations
 
 import pytest
 
 from tools.release.pins import IMAGE_ENVIRONMENT, read_pins
 
-GOOD = f"alpha==1.0 \\\n    --hash=sha256:{'a' * 64} \\\n    --hash=sha256:{'b' * 64}\n"
+VALID_PIN = f"alpha==1.0 \\\n    --hash=sha256:{'a' * 64} \\\n    --hash=sha256:{'b' * 64}\n"
 
 
-def listed(tmp_path, text):
+def parse_pins(tmp_path, text):
     path = tmp_path / "some.txt"
     path.write_text(text, "utf-8")
     return read_pins(path)
 
 
 def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
-    text = f"# why\nBig_Name==2!1.0.post1 ; sys_platform == 'win32' \\\n    --hash=sha256:{'c' * 64}\n{GOOD}"
-    found = listed(tmp_path, text)
+    text = f"# why\nBig_Name==2!1.0.post1 ; sys_platform == 'win32' \\\n    --hash=sha256:{'c' * 64}\n{VALID_PIN}"
+    found = parse_pins(tmp_path, text)
     assert found.problems == ()
     first, second = found.pins
     assert (first.name, first.version, first.hashes) == ("big-name", "2!1.0.post1", ("sha256:" + "c" * 64,))
@@ -39,17 +41,17 @@ def test_a_pin_has_its_name_version_marker_and_hashes(tmp_path):
         ("-e .\n", "-e is an option"),
         ("alpha @ https://files.example/a.whl\n", "alpha comes from an address of its own"),
         ("https://files.example/a.whl\n", "is not a requirement"),
-        (f"{GOOD}ALPHA==2.0 --hash=sha256:{'d' * 64}\n", "some.txt: alpha is listed twice"),
-        (f"{GOOD}{GOOD}", "some.txt: alpha is listed twice"),
-        (f"{GOOD}# more\nbeta==1\n", "some.txt:5: beta has no hash"),
+        (f"{VALID_PIN}ALPHA==2.0 --hash=sha256:{'d' * 64}\n", "some.txt: alpha is listed twice"),
+        (f"{VALID_PIN}{VALID_PIN}", "some.txt: alpha is listed twice"),
+        (f"{VALID_PIN}# more\nbeta==1\n", "some.txt:5: beta has no hash"),
     ],
 )
 def test_errors_are_reported_with_their_line(tmp_path, text, fault):
-    found = listed(tmp_path, text).problems
+    found = parse_pins(tmp_path, text).problems
     assert any(fault in line for line in found), found
 
 
 def test_a_package_can_have_two_lines_with_different_markers(tmp_path):
     hashed = f"--hash=sha256:{'e' * 64}"
     text = f"a==1 ; sys_platform == 'win32' {hashed}\na==2 ; sys_platform != 'win32' {hashed}\n"
-    assert listed(tmp_path, text).problems == ()
+    assert parse_pins(tmp_path, text).problems == ()

@@ -20,8 +20,8 @@ LOCATION, VERSION, TAG = "registry.example/team", "1.0.0", "v1.0.0"
 PUBLISHED = "already published: release a new version"
 
 
-class World:
-    """The call with the number `fails_at` fails. With `after_effect`, only its response is lost."""
+class FakeRelease:
+    """A fake registry and GitHub. Call number `fails_at` fails; with `after_effect`, only its response is lost."""
 
     def __init__(self, root, monkeypatch):
         self.root, self.manifests, self.github = root, {}, {"tags": {}, "pages": []}
@@ -97,50 +97,50 @@ class World:
 def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path, monkeypatch, after_effect):
     expected = {}
     for commit in ("first", "fix"):
-        (world := World(tmp_path, monkeypatch)).release(commit)
-        expected[commit] = world.visible()
+        (release := FakeRelease(tmp_path, monkeypatch)).release(commit)
+        expected[commit] = release.visible()
     assert len(expected["fix"][0]) == 5
     failures_after_the_page = 0
     for call in count(1):
-        world = World(tmp_path, monkeypatch)
-        world.fails_at, world.after_effect = call, after_effect
+        release = FakeRelease(tmp_path, monkeypatch)
+        release.fails_at, release.after_effect = call, after_effect
         with suppress(ReleaseError):
-            world.release("first")
+            release.release("first")
             break
-        if world.is_published():
+        if release.is_published():
             failures_after_the_page += 1
-            world.promote()  # the failed job runs again
+            release.promote()  # the failed job runs again
             with pytest.raises(ReleaseError, match=PUBLISHED):
-                world.release("fix")
-            assert world.visible() == expected["first"], call
+                release.release("fix")
+            assert release.visible() == expected["first"], call
         else:
-            world.release("fix")
-            assert world.visible() == expected["fix"], call
-    assert call > world.calls
+            release.release("fix")
+            assert release.visible() == expected["fix"], call
+    assert call > release.calls
     assert failures_after_the_page == 2 + after_effect  # the calls for the final tag, and the one that publishes
 
 
 @pytest.mark.parametrize("page", ["published", "a draft, because the tag was deleted", "deleted"])
 def test_a_published_version_is_never_overwritten(tmp_path, monkeypatch, page):
-    (world := World(tmp_path, monkeypatch)).release("first")
-    world.github["pages"][0]["isDraft"] = page != "published"
+    (release := FakeRelease(tmp_path, monkeypatch)).release("first")
+    release.github["pages"][0]["isDraft"] = page != "published"
     if page == "deleted":
-        world.github["pages"].clear()
-    before = world.visible()
-    world.commit = world.github["tags"][TAG] = "fix"
-    world.build()
+        release.github["pages"].clear()
+    before = release.visible()
+    release.commit = release.github["tags"][TAG] = "fix"
+    release.build()
     with pytest.raises(ReleaseError, match=PUBLISHED):
-        world.promote()
-    assert world.visible() == before
+        release.promote()
+    assert release.visible() == before
 
 
 def test_only_the_files_of_the_tagged_commit_are_published(tmp_path, monkeypatch):
-    world = World(tmp_path, monkeypatch)
-    world.commit, world.github["tags"][TAG] = "first", "fix"
-    world.build()
+    release = FakeRelease(tmp_path, monkeypatch)
+    release.commit, release.github["tags"][TAG] = "first", "fix"
+    release.build()
     with pytest.raises(ReleaseError, match="is at commit fix, not at first"):
-        world.promote()
-    world.commit = "fix"
+        release.promote()
+    release.commit = "fix"
     with pytest.raises(ReleaseError, match="is not the last build of commit fix"):
-        world.promote()
-    assert world.visible() == ({}, "[]")
+        release.promote()
+    assert release.visible() == ({}, "[]")

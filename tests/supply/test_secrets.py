@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import subprocess
 from collections.abc import Iterator
-from dataclasses import dataclass
-from fnmatch import fnmatchcase
 from pathlib import Path
 
 import pytest
@@ -13,26 +11,11 @@ import yaml
 
 from tests.supply.scanner import Finding, random_looking, scan
 
+pytestmark = pytest.mark.field_case(87)
 ROOT = Path(__file__).parents[2]
 
 
-@dataclass(frozen=True)
-class Allowed:
-    """A value that only looks like a secret: its files, its first characters, and why it is none."""
-
-    files: str
-    begins: str
-    reason: str
-
-    def covers(self, finding: Finding) -> bool:
-        return fnmatchcase(finding.file, self.files) and finding.value.startswith(self.begins)
-
-
-ALLOWED: tuple[Allowed, ...] = ()
-"""Prefer a value that says that it is invented (scanner.MADE_UP) to an entry here."""
-
-
-def tracked() -> list[str]:
+def tracked_files() -> list[str]:
     words = ["git", "-C", str(ROOT), "ls-files", "-z"]
     listed = subprocess.run(words, capture_output=True, text=True, check=True).stdout.split("\0")
     return [name for name in listed if name and (ROOT / name).is_file()]
@@ -43,26 +26,23 @@ def findings(names: list[str]) -> Iterator[Finding]:
         yield from scan(name, (ROOT / name).read_text("utf-8", errors="replace"))
 
 
-@pytest.mark.field_case(87)
 def test_no_file_contains_a_secret():
-    names = tracked()
+    names = tracked_files()
     assert {"README.md", "hooks/common/http/__init__.py", "requirements/runtime.txt"} <= set(names), (
         "it looks at the right files"
     )
-    found = list(findings(names))
-    told = [str(finding) for finding in found if not any(entry.covers(finding) for entry in ALLOWED)]
-    assert told == [], "take it out, or spell it so that it says it is made up (tests/supply/scanner.py)"
-    assert [entry for entry in ALLOWED if not any(map(entry.covers, found))] == [], "no longer needed"
+    found = [str(finding) for finding in findings(names)]
+    assert found == [], "remove the value, or mark it as invented (MADE_UP in tests/supply/scanner.py)"
 
 
-def turned(text: str) -> str:
+def reverse(text: str) -> str:
     """Reverses a text. The planted values are written backwards, since this file is checked too."""
     return text[::-1]
 
 
-LIVE = turned("6Yq9kLmX2vTf7RbN4wZs8GdJ")
-UUID = turned("e1a7c93f0b52-d84a-6f41-93c7-2b5e80d1")
-HEX = turned("9f3a70c1d85e4b26af91c0d37e5b8264")
+RANDOM_TEXT = reverse("6Yq9kLmX2vTf7RbN4wZs8GdJ")
+UUID = reverse("e1a7c93f0b52-d84a-6f41-93c7-2b5e80d1")
+HEX = reverse("9f3a70c1d85e4b26af91c0d37e5b8264")
 
 
 @pytest.mark.parametrize(
@@ -81,20 +61,19 @@ HEX = turned("9f3a70c1d85e4b26af91c0d37e5b8264")
         ("batch " + "hvb" + ".AAAAAQJ7x2kQ9vLmTf4RbNwZs8GdJ6Yq1", "Vault token"),
         ("git clone https://x:" + "gh" + "p_7x2kQ9vLmTf4RbNwZs8GdJ6Yq1vKxQ9LmTfA", "token of a code host"),
         ("proxy: http://operator:" + "hunter22@proxy.local:3128", "password in a URL"),
-        (f"helm install x --set clientSecret={LIVE}", "secret by its name"),
-        (f"    client-secret: {LIVE}", "secret by its name"),
+        (f"helm install x --set clientSecret={RANDOM_TEXT}", "secret by its name"),
+        (f"    client-secret: {RANDOM_TEXT}", "secret by its name"),
         (f'{{"client_id": "{UUID}"}}', "secret by its name"),
         (f"Log in with client id `{UUID}` and the secret", "secret by its name"),
-        (f"      - name: ARUBA_CLIENT_SECRET\n        value: {LIVE}", "secret by its name"),
-        (f"{{name: ARUBA_CLIENT_SECRET, value: {LIVE}}}", "secret by its name"),
+        (f"      - name: ARUBA_CLIENT_SECRET\n        value: {RANDOM_TEXT}", "secret by its name"),
+        (f"{{name: ARUBA_CLIENT_SECRET, value: {RANDOM_TEXT}}}", "secret by its name"),
         (f"bao write auth/approle/login role_id={UUID}", "secret by its name"),
         (f"ARUBA_ROLE_SECRET={UUID}", "secret by its name"),
         (f"password = {HEX!r}", "secret by its name"),
         (f"aruba-tool --token {HEX}", "secret by its name"),
-        (f"api_key: {LIVE}{LIVE}", "secret by its name"),
+        (f"api_key: {RANDOM_TEXT}{RANDOM_TEXT}", "secret by its name"),
     ],
 )
-@pytest.mark.field_case(87)
 def test_a_planted_secret_is_found(text, shape):
     text = f"# Title\n\nSome words before.\n{text}\n"
     found = list(scan("docs/planted.md", text))
@@ -103,14 +82,13 @@ def test_a_planted_secret_is_found(text, shape):
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/start/local-mode.md", "hooks/cli/demo/__init__.py"])
-@pytest.mark.field_case(87)
 def test_a_planted_secret_is_found_in_a_real_file(name):
     text = (ROOT / name).read_text("utf-8")
     assert list(scan(name, text)) == []
     middle = text.index("\n", len(text) // 2)
-    [found] = scan(name, text[:middle] + f"\n  client-secret: {LIVE}" + text[middle:])
+    [found] = scan(name, text[:middle] + f"\n  client-secret: {RANDOM_TEXT}" + text[middle:])
     assert found.line == text[:middle].count("\n") + 2
-    assert LIVE not in str(found), "a report of a secret must not tell it"
+    assert RANDOM_TEXT not in str(found), "a report of a secret must not tell it"
 
 
 @pytest.mark.parametrize(
@@ -127,17 +105,16 @@ def test_a_planted_secret_is_found_in_a_real_file(name):
         "secretName: aruba-cloud-operator-credentials-2",
     ],
 )
-@pytest.mark.field_case(87)
 def test_ordinary_texts_and_invented_values_are_ignored(text):
     assert list(scan("docs/some.md", text)) == []
 
 
 @pytest.mark.parametrize(
     ("value", "random"),
-    [(LIVE, True), (UUID, True), (HEX, True), ("aruba-cloud-operator-hooks", False), ("ARU-000001-ITBG-2026", False),
-     ("11111111-1111-1111-1111-111111111111", False), ("0000000000000000", False)],
+    [(RANDOM_TEXT, True), (UUID, True), (HEX, True), ("aruba-cloud-operator-hooks", False),
+     ("ARU-000001-ITBG-2026", False), ("11111111-1111-1111-1111-111111111111", False),
+     ("0000000000000000", False)],
 )  # fmt: skip
-@pytest.mark.field_case(87)
 def test_random_values_and_names_are_distinguished(value, random):
     assert random_looking(value) is random
 
@@ -158,7 +135,6 @@ def rules() -> Iterator[tuple[str, dict]]:
                         yield f"{path.name}: {document['metadata']['name']}", rule
 
 
-@pytest.mark.field_case(87)
 def test_no_role_grants_secrets_or_wildcards():
     seen = set()
     for role, rule in rules():
@@ -172,7 +148,6 @@ def test_no_role_grants_secrets_or_wildcards():
     assert seen == {"rbac-hooks.yaml", "rbac-metacontroller.yaml", "rbac.yaml"}
 
 
-@pytest.mark.field_case(87)
 def test_role_bindings_refer_to_the_operators_own_roles():
     for path in sorted(path for path in (ROOT / "metacontroller").rglob("*.yaml") if "overlays" not in path.parts):
         for document in yaml.safe_load_all(path.read_text("utf-8")):

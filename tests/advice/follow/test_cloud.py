@@ -34,7 +34,7 @@ from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
 from tests.support.shop import PROTECTED, renamed
 
-SOON = creating.SOON["environ"]
+SOON = creating.FAST_POLLING["environ"]
 BY_NAMESPACE = {"ARUBA_ADOPTION_SCOPE": "namespace"}
 RESTORES, DATABASES, BACKUPS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
 
@@ -185,14 +185,14 @@ async def suspended_by_namespace(system):
 
 
 async def deleted_elsewhere(system):
-    await adopting.stays(installation="prod other-cluster {uid}")(system)
+    await adopting.annotated_when_active(installation="prod other-cluster {uid}")(system)
     await databases.until_reason(system, "VPC", "ManagedElsewhere")
     await system.delete("VPC", "shop")
     return "VPC"
 
 
 async def ambiguous_deletion(system):
-    await adopting.tags_and_answer_lost(system)
+    await adopting.tags_and_response_lost(system)
     await databases.until_reason(system, "VPC", "Ambiguous")
     await system.delete("VPC", "shop")
     return "VPC"
@@ -223,7 +223,7 @@ async def late_move(system):
 
 
 async def misspelt_move(system):
-    await adopting.moves("shpo", "files")(system)
+    await adopting.renamed_from("shpo", "files")(system)
     await system.delete("BlockStorage", "shop")
     return "BlockStorage"
 
@@ -267,7 +267,7 @@ async def move_to_other_namespace(system):
 
 
 async def successor_is_gone(system):
-    await adopting.moves("shop", "shop")(system)
+    await adopting.renamed_from("shop", "shop")(system)
     await databases.until_reason(system, "BlockStorage", "Available", "files")
     await system.annotate("BlockStorage", "files", delete_policy="orphan")
     await system.delete("BlockStorage", "files")
@@ -297,7 +297,7 @@ async def tags_are_refused(system):
 
 
 async def create_by_hand(problem: CloudProblem) -> None:
-    await creating.somebody_elses(problem.system, tags=[])
+    await creating.create_foreign_vpc(problem.system, tags=[])
     await annotates(resource_id="{id}")(problem)
 
 
@@ -398,7 +398,7 @@ async def keeps_other_tenant(problem: CloudProblem) -> bool:
 
 
 async def may_not_adopt(system):
-    return await adopting.there([], by_id=True)(system)
+    return await adopting.existing_vpcs([], by_id=True)(system)
 
 
 async def reference_is_not_granted(system):
@@ -458,17 +458,19 @@ SERVER = ("DBaaS", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 KEEP, ON_PURPOSE = remedies.KEEP_RESOURCE, remedies.DELETE_ON_PURPOSE
 ROWS = [
     CloudCase(KEEP, "protected", adopting.deleted(**PROTECTED), is_gone),
-    CloudCase(KEEP, "protected child", adopting.child_says(**PROTECTED), is_gone),
+    CloudCase(KEEP, "protected child", adopting.child_annotated(**PROTECTED), is_gone),
     CloudCase(KEEP, "protected owner", adopting.owner_is_protected, is_gone),
     CloudCase(KEEP, "suspended", adopting.deleted(suspend="true"), is_gone),
     CloudCase(KEEP, "managed elsewhere", deleted_elsewhere, is_gone),
-    CloudCase(KEEP, "unreachable", deleting.cut_off, is_gone),
+    CloudCase(KEEP, "unreachable", deleting.api_unreachable, is_gone),
     CloudCase(KEEP, "snapshots", deleting.has_snapshots, is_gone),
     CloudCase(KEEP, "waits for its owner", deleting.is_deleted_with_its_owner, is_gone),
     CloudCase(KEEP, "waits for its source", deleting.is_deleted_with_its_source, is_gone, kinds=BACKUPS),
     CloudCase(KEEP, "ambiguous", ambiguous_deletion, is_gone),
     CloudCase(KEEP, "database without object", database_without_object, is_gone, kinds=DATABASES),
-    CloudCase(remedies.KEEP_WHEN_DELETED, "tag of another", creating.tag_is_anothers, will_keep_resource, environ=SOON),
+    CloudCase(
+        remedies.KEEP_WHEN_DELETED, "tag of another", creating.foreign_owner_tag, will_keep_resource, environ=SOON
+    ),
     CloudCase(ON_PURPOSE, "protected owner", adopting.owner_is_protected, is_deleted("Subnet"), loses=("Subnet",)),
     CloudCase(
         ON_PURPOSE, "waits for its owner", deleting.is_deleted_with_its_owner, is_deleted("Subnet"), loses=("Subnet",)
@@ -489,13 +491,15 @@ ROWS = [
         loses=("DBaaSDatabase", "DBaaSGrant"),
         kinds=DATABASES,
     ),
-    CloudCase(remedies.DELETE_PROTECTED, "child", adopting.child_says(**PROTECTED), is_deleted("VPC"), loses=NETWORK),
+    CloudCase(
+        remedies.DELETE_PROTECTED, "child", adopting.child_annotated(**PROTECTED), is_deleted("VPC"), loses=NETWORK
+    ),
     CloudCase(remedies.DELETE_PROTECTED, "object", adopting.deleted(**PROTECTED), is_deleted("VPC"), loses=VPC),
     CloudCase(remedies.DELETE_PROTECTED, "Namespace", protected_by_namespace, is_deleted("BlockStorage"), loses=VOLUME),
     CloudCase(
         remedies.DELETE_KEPT,
         "orphaned child",
-        adopting.child_says(delete_policy="orphan"),
+        adopting.child_annotated(delete_policy="orphan"),
         is_deleted("VPC"),
         loses=NETWORK,
     ),
@@ -512,14 +516,14 @@ ROWS = [
     CloudCase(
         remedies.RESUME_DELETION,
         "suspended child",
-        adopting.child_says(suspend="true"),
+        adopting.child_annotated(suspend="true"),
         is_deleted("VPC"),
         loses=NETWORK,
     ),
     CloudCase(
         remedies.RESUME_DELETION,
         "observed child",
-        adopting.child_says(mode="observe"),
+        adopting.child_annotated(mode="observe"),
         is_deleted("VPC"),
         loses=NETWORK,
     ),
@@ -527,15 +531,17 @@ ROWS = [
     CloudCase(remedies.DELETE_FROM_HERE, "deleted", deleted_elsewhere, is_deleted("VPC"), loses=VPC),
     CloudCase(remedies.UNDELETE, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUPS),
     CloudCase(remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUPS),
-    CloudCase(remedies.DELETE_OBJECT, "moved", adopting.moves("shop", "shop"), is_gone),
+    CloudCase(remedies.DELETE_OBJECT, "moved", adopting.renamed_from("shop", "shop"), is_gone),
     CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORES),
-    CloudCase(remedies.REMOVE_MANIFEST, "moved", adopting.moves("shop", "shop"), is_gone, remove_manifest),
-    CloudCase(remedies.ADOPT, "same name", creating.exists, has_resources("VPC", 1)),
-    CloudCase(remedies.ADOPT, "several", adopting.there([], 2, adoption_policy="always"), has_resources("VPC", 2)),
-    CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_answer_lost, has_resources("VPC", 1)),
+    CloudCase(remedies.REMOVE_MANIFEST, "moved", adopting.renamed_from("shop", "shop"), is_gone, remove_manifest),
+    CloudCase(remedies.ADOPT, "same name", creating.name_exists, has_resources("VPC", 1)),
+    CloudCase(
+        remedies.ADOPT, "several", adopting.existing_vpcs([], 2, adoption_policy="always"), has_resources("VPC", 2)
+    ),
+    CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_response_lost, has_resources("VPC", 1)),
     CloudCase(remedies.ADOPT_AS_OWN, "rule", rule_without_tags, is_closed_with_its_object),
     CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.STRANGERS_NAME, has_resources("VPC", 1)),
-    CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.STRANGER, has_resources("VPC", 1)),
+    CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.FOREIGN_BY_ID, has_resources("VPC", 1)),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
     CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored, has_resources("VPC", 1)),
     CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.STRANGERS_NAME, has_resources("VPC", 1)),
@@ -546,32 +552,50 @@ ROWS = [
         has_resources("BlockStorage", 1),
         annotates(resource_name="shop"),
     ),
-    CloudCase(remedies.NEW_RESOURCE, "ID of another object", adopting.another_has_it, has_resources("VPC", 2)),
-    CloudCase(remedies.NEW_RESOURCE, "same name", creating.exists, has_resources("VPC", 2)),
-    CloudCase(remedies.NEW_RESOURCE, "name of another object", adopting.another_has_its_name, has_resources("VPC", 2)),
+    CloudCase(
+        remedies.NEW_RESOURCE, "ID of another object", adopting.id_owned_by_other_object, has_resources("VPC", 2)
+    ),
+    CloudCase(remedies.NEW_RESOURCE, "same name", creating.name_exists, has_resources("VPC", 2)),
+    CloudCase(
+        remedies.NEW_RESOURCE, "name of another object", adopting.name_owned_by_other_object, has_resources("VPC", 2)
+    ),
     CloudCase(remedies.NEW_RESOURCE, "backup", adopting.restored, has_resources("VPC", 2)),
-    CloudCase(remedies.NEW_RESOURCE, "unknown ID", adopting.not_there, has_resources("VPC", 1)),
+    CloudCase(remedies.NEW_RESOURCE, "unknown ID", adopting.unknown_id, has_resources("VPC", 1)),
     CloudCase(remedies.NEW_RESOURCE, "invalid name", invalid_name, is_ready),
     CloudCase(
-        remedies.NEW_RESOURCE, "misspelt move", adopting.moves("shpo", "files"), has_resources("BlockStorage", 2)
+        remedies.NEW_RESOURCE, "misspelt move", adopting.renamed_from("shpo", "files"), has_resources("BlockStorage", 2)
     ),
     CloudCase(remedies.NEW_RESOURCE, "may not adopt", may_not_adopt, has_resources("VPC", 2), environ=BY_NAMESPACE),
     CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_files(misspelt_move), old_volume_still_waits),
-    CloudCase(remedies.NEW_RESOURCE, "namesake waits", seen_from_files(adopting.asked_for), old_volume_still_waits),
+    CloudCase(
+        remedies.NEW_RESOURCE,
+        "namesake waits",
+        seen_from_files(adopting.wanted_by_other_object),
+        old_volume_still_waits,
+    ),
     CloudCase(remedies.UNDELETE, "volume of a lost server", lost_server_with_deleted_volume, can_get_new_server),
-    CloudCase(remedies.CORRECT_ID, "other resource", adopting.another_is_named, has_no_message),
-    CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.asked_for, files_have_the_volume),
+    CloudCase(remedies.CORRECT_ID, "other resource", adopting.annotation_names_other_id, has_no_message),
+    CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.wanted_by_other_object, files_have_the_volume),
     CloudCase(remedies.TAKE_OVER, "misspelt move", misspelt_move, files_have_the_volume),
-    CloudCase(remedies.TAKE_OVER, "same ID", adopting.another_has_it, has_resources("VPC", 1)),
+    CloudCase(remedies.TAKE_OVER, "same ID", adopting.id_owned_by_other_object, has_resources("VPC", 1)),
     CloudCase(
         remedies.NAME_OLD_OBJECT, "same range", renamed_subnet, has_resources("Subnet", 1), annotates(moved_from="shop")
     ),
     CloudCase(remedies.ALLOW_MOVE, "other Namespace", move_to_other_namespace, has_resources("BlockStorage", 1)),
     CloudCase(remedies.REPEAT_MOVE, "late", late_move, has_volume_when_applied_again, loses=VOLUME),
     CloudCase(remedies.TAKE_BACK, "successor is gone", successor_is_gone, has_resources("BlockStorage", 1)),
-    CloudCase(remedies.MANAGE_HERE, "other cluster", adopting.stays(installation="prod other-cluster {uid}"), is_ready),
     CloudCase(
-        remedies.RECREATE, "volume", active.vanished("BlockStorage"), has_resources("BlockStorage", 1), environ=SOON
+        remedies.MANAGE_HERE,
+        "other cluster",
+        adopting.annotated_when_active(installation="prod other-cluster {uid}"),
+        is_ready,
+    ),
+    CloudCase(
+        remedies.RECREATE,
+        "volume",
+        active.deleted_in_cloud("BlockStorage"),
+        has_resources("BlockStorage", 1),
+        environ=SOON,
     ),
     CloudCase(remedies.CORRECT_DRIFT, "size", active.drifted("report"), has_no_message, environ=SOON),
     CloudCase(remedies.ALLOW_REPLACEMENT, "rule", edited_adopted_rule, has_resources("SecurityRule", 1)),

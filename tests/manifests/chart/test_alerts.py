@@ -7,16 +7,16 @@ import re
 
 import yaml
 
-from tests.manifests.chart.charted import BASE, NAME, objects, only
+from tests.manifests.chart.rendering import BASE, NAME, merged, only, render
 from tests.support.alerts import check_names, queries
 from tests.support.pages import steps
-from tools.charts import CHART, REPO_ROOT, merge_values
+from tools.charts import CHART, REPO_ROOT
 
 PAGE = "docs/operate/monitor.md"
 
 
 def test_the_values_of_the_page_install_its_alerts_and_the_dashboard():
-    found = objects(merge_values(BASE, yaml.safe_load(steps(PAGE)[0].text)))
+    found = render(merged(BASE, yaml.safe_load(steps(PAGE)[0].text)))
     (group,) = only("PrometheusRule", found)["spec"]["groups"]
     assert all(rule["annotations"]["runbook_url"].startswith("https://") for rule in group["rules"])
     assert json.loads(only("ConfigMap", found, f"{NAME}-dashboard")["data"]["aruba-cloud-operator.json"])["panels"]

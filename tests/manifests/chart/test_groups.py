@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import subprocess
 
 import pytest
 import yaml
@@ -16,63 +15,64 @@ from hooks.aruba.names import operator_names
 from hooks.cli import manifests
 from hooks.cli.doctor.permissions import permissions_in
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
-from tests.manifests.chart.charted import BASE, NAME, objects, of, only, refusal
-from tests.manifests.commands import run
-from tests.manifests.test_kustomize import KUBECTL
+from tests.manifests.chart.rendering import BASE, NAME, of_kind, only, pod_spec, render, render_error
+from tests.manifests.commands import kustomize, run
 from tests.support.releases import extract_release
 from tools.charts import CHART, REPO_ROOT
 from tools.overlays import OVERLAYS
 
-SOME = discover().groups
-CHOICES = [*(pytest.param((group,), marks=pytest.mark.sweep) for group in SOME), SOME]
+ALL_GROUPS = discover().groups
+CHOICES = [*(pytest.param((group,), marks=pytest.mark.sweep) for group in ALL_GROUPS), ALL_GROUPS]
 
 
 def with_groups(groups, values=BASE):
-    return objects({**values, "kindGroups": list(groups)})
+    return render({**values, "kindGroups": list(groups)})
 
 
 def names(kind, found):
-    return sorted(item["metadata"]["name"] for item in of(kind, found))
+    return sorted(item["metadata"]["name"] for item in of_kind(kind, found))
 
 
 def rights(found, name):
-    return set(permissions_in(item for item in of("ClusterRole", found) if item["metadata"]["name"].startswith(name)))
+    return set(
+        permissions_in(item for item in of_kind("ClusterRole", found) if item["metadata"]["name"].startswith(name))
+    )
 
 
-def setting(found):
-    (container,) = only("Deployment", found)["spec"]["template"]["spec"]["containers"]
+def kind_groups_setting(found):
+    (container,) = pod_spec(found)["containers"]
     return parse_groups({item["name"]: item.get("value") for item in container["env"]}.get("ARUBA_KIND_GROUPS", ""))
 
 
 @pytest.mark.sweep
 def test_without_groups_the_chart_has_the_objects_and_rights_of_the_release(tmp_path):
     folder = f"helm/{CHART.name}"
-    before, now = objects(BASE, chart=extract_release("166ccbf", tmp_path, folder) / folder), objects(BASE)
+    before, now = render(BASE, chart=extract_release("166ccbf", tmp_path, folder) / folder), render(BASE)
     for kind in ("CustomResourceDefinition", "CompositeController", "ClusterRole", "ClusterRoleBinding"):
         assert names(kind, now) == names(kind, before)
-    assert permissions_in(of("ClusterRole", now)) == permissions_in(of("ClusterRole", before))
-    assert setting(now) == ()
+    assert permissions_in(of_kind("ClusterRole", now)) == permissions_in(of_kind("ClusterRole", before))
+    assert kind_groups_setting(now) == ()
     assert with_groups([""]) == now, "what --set kindGroups={} gives"
 
 
 @pytest.mark.parametrize("groups", CHOICES)
 def test_a_group_selects_all_that_its_kinds_need(groups):
     found, catalog = with_groups(groups), discover(groups)
-    wanted = operator_names(catalog)
+    expected = operator_names(catalog)
     for kind in ("CustomResourceDefinition", "CompositeController"):
-        assert names(kind, found) == [f"{plural}.arubacloud.com" for plural in wanted.plurals]
-    assert rights(found, NAME) == set(permissions_in(webhooks_rbac(wanted)))
-    assert rights(found, wanted.metacontroller_role) >= set(permissions_in(metacontroller_rbac(wanted)))
+        assert names(kind, found) == [f"{plural}.arubacloud.com" for plural in expected.plurals]
+    assert rights(found, NAME) == set(permissions_in(webhooks_rbac(expected)))
+    assert rights(found, expected.metacontroller_role) >= set(permissions_in(metacontroller_rbac(expected)))
     assert {right.resource for right in rights(found, "aruba-cloud-operator-edit") if right.verb == "create"} == {
-        *wanted.plurals
+        *expected.plurals
     }
-    for policy in of("ValidatingAdmissionPolicy", found):
+    for policy in of_kind("ValidatingAdmissionPolicy", found):
         (rule,) = policy["spec"]["matchConstraints"]["resourceRules"]
-        assert sorted(rule["resources"]) in (list(wanted.plurals), ["secrets"])
+        assert sorted(rule["resources"]) in (list(expected.plurals), ["secrets"])
     metrics = yaml.safe_load(only("ConfigMap", found, f"{NAME}-kube-state-metrics")["data"]["config.yaml"])
-    by_plural = sorted(metrics["spec"]["resources"], key=lambda one: one["resourcePlural"])
+    by_plural = sorted(metrics["spec"]["resources"], key=lambda resource: resource["resourcePlural"])
     assert by_plural == kube_state_metrics(catalog)["spec"]["resources"]
-    assert setting(found) == groups
+    assert kind_groups_setting(found) == groups
     assert only("ClusterRole", found, SECRETS_ROLE)
     assert SECRETS_ROLE not in [item["roleRef"]["name"] for item in found if "roleRef" in item]
 
@@ -88,8 +88,8 @@ def test_each_guide_enables_its_group_without_replacing_the_list():
 
 
 def test_an_unknown_group_is_refused():
-    assert "database" in refusal({**BASE, "enableGroups": {"database": True}})
-    assert all(group in refusal({**BASE, "kindGroups": ["database"]}) for group in GROUPS)
+    assert "database" in render_error({**BASE, "enableGroups": {"database": True}})
+    assert all(group in render_error({**BASE, "kindGroups": ["database"]}) for group in GROUPS)
     with pytest.raises(ValueError, match="databases"):
         parse_groups("none,databases")
 
@@ -103,14 +103,15 @@ def test_the_components_of_an_overlay_do_the_same(groups, tmp_path):
         "components": [f"metacontroller/overlays/{group}" for group in groups],
     }
     (tmp_path / "kustomization.yaml").write_text(yaml.safe_dump(own))
-    built = subprocess.run([KUBECTL, "kustomize", tmp_path], capture_output=True, text=True, check=False)
-    assert built.returncode == 0, built.stderr
-    found, wanted = list(yaml.load_all(built.stdout, yaml.CSafeLoader)), with_groups(groups, OVERLAYS["direct"])
-    assert setting(found) == groups
-    assert rights(found, "") == rights(wanted, "")
+    found, expected = kustomize(tmp_path), with_groups(groups, OVERLAYS["direct"])
+    assert kind_groups_setting(found) == groups
+    assert rights(found, "") == rights(expected, "")
     for kind in ("CompositeController", "ValidatingAdmissionPolicy"):
-        assert names(kind, found) == names(kind, wanted)
-    for item in (*of("CompositeController", wanted), only("ValidatingAdmissionPolicy", wanted, "names.arubacloud.com")):
+        assert names(kind, found) == names(kind, expected)
+    for item in (
+        *of_kind("CompositeController", expected),
+        only("ValidatingAdmissionPolicy", expected, "names.arubacloud.com"),
+    ):
         assert only(item["kind"], found, item["metadata"]["name"])["spec"] == item["spec"]
 
 
@@ -122,8 +123,8 @@ def test_the_command_manifests_prints_the_groups_on_request(capsysbinary):
 
     assert len(printed("crds")) == len(list(discover(())))
     assert len(printed("crds", "--kind-groups", "databases")) == len(list(discover(["databases"])))
-    found, wanted = printed("controllers", "--kind-groups", ",".join(SOME)), operator_names(discover())
-    assert len(of("CompositeController", found)) == len(wanted.plurals)
-    bound = [rights(found, item["roleRef"]["name"]) for item in of("ClusterRoleBinding", found)]
-    assert set().union(*bound) == set(permissions_in(webhooks_rbac(wanted)))
+    found, expected = printed("controllers", "--kind-groups", ",".join(ALL_GROUPS)), operator_names(discover())
+    assert len(of_kind("CompositeController", found)) == len(expected.plurals)
+    bound = [rights(found, item["roleRef"]["name"]) for item in of_kind("ClusterRoleBinding", found)]
+    assert set().union(*bound) == set(permissions_in(webhooks_rbac(expected)))
     assert only("ClusterRole", found, SECRETS_ROLE)

@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from tests.manifests.chart.charted import MODES, NAME, at, notes, objects, only, refusal
+from tests.manifests.chart.rendering import MODES, NAME, merged, nested, notes, only, render, render_error
 from tests.support.pages import steps
-from tools.charts import CHART, REPO_ROOT, merge_values
+from tools.charts import CHART, REPO_ROOT
 
 GUIDES = [
     f"docs/operate/{name}.md" for name in ("install-with-helm", "vault", "tls", "teams-cloud", "rotate", "uninstall")
@@ -26,9 +26,9 @@ VALUES = {
 
 @pytest.mark.parametrize("file", ["aruba-values.yaml", "vault.yaml", "tls.yaml", "teams.yaml"])
 def test_the_values_of_the_page_render(file):
-    values = merge_values(VALUES["aruba-values.yaml"], VALUES[file])
-    assert refusal(values) == ""
-    assert only("Deployment", objects(values))["metadata"]["name"] == NAME
+    values = merged(VALUES["aruba-values.yaml"], VALUES[file])
+    assert render_error(values) == ""
+    assert only("Deployment", render(values))["metadata"]["name"] == NAME
 
 
 def values_in(text: str) -> list[str]:
@@ -45,22 +45,22 @@ def test_commands_set_only_existing_values(page):
     words = [word for word in values_in((REPO_ROOT / page).read_text()) if word != "commandArgs"]
     assert words
     for word in words:
-        place = schema
+        node = schema
         for part in word.split("."):
-            place = place["properties"][part]
+            node = node["properties"][part]
 
 
 def test_the_command_of_the_readme_renders():
     text = (CHART / "README.md").read_text()
     values: dict = {}
     for path, value in re.findall(r"--set ([\w.]+)=(\S+)", text.partition("## Values")[0]):
-        values = merge_values(values, at(path, value))
-    assert refusal(values) == ""
+        values = merged(values, nested(path, value))
+    assert render_error(values) == ""
 
 
 def test_the_pages_use_the_charts_names():
     operate = (REPO_ROOT / "docs" / "operate" / "monitor.md").read_text()
-    found = objects(MODES["token"])
+    found = render(MODES["token"])
     for name in (f"{NAME}-kube-state-metrics", "aruba-cloud-operator-view", NAME):
         assert name in operate + PAGE
         assert [item for item in found if item["metadata"]["name"] == name]
@@ -71,9 +71,9 @@ def test_the_pages_use_the_charts_names():
 def test_the_commands_of_page_and_notes_exist(command, capsys):
     texts = PAGE + notes(MODES["token"]) + notes(MODES["off"])
     assert f"aruba-hooks {command}" in texts or f"kubectl aruba {command}" in texts
-    with pytest.raises(SystemExit) as ended:
+    with pytest.raises(SystemExit) as exited:
         main([command, "--help"])
-    assert ended.value.code == 0
+    assert exited.value.code == 0
 
 
 @pytest.mark.field_case(107)
@@ -81,5 +81,5 @@ def test_the_migration_protects_the_crds_first():
     """Helm keeps an annotated CRD when an upgrade drops it. The release may be uninstalled only after that."""
     page = (REPO_ROOT / "docs" / "cloud" / "from-go-operator.md").read_text()
     order = ["helm.sh/resource-policy=keep\n", "--set crds.enabled=false\n", "$ helm uninstall arubacloud-operator"]
-    places = [page.index(command) for command in order]
-    assert places == sorted(places)
+    positions = [page.index(command) for command in order]
+    assert positions == sorted(positions)

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import yaml
 
-from tests.manifests.chart.charted import MODES, objects
+from tests.manifests.chart.rendering import MODES, merged, render
 from tests.support.pages import steps
-from tools.charts import merge_values
 
 VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}
 
@@ -15,8 +14,8 @@ def test_openshift_can_choose_the_user():
     (values,) = [
         yaml.safe_load(step.text) for step in steps("docs/reference/installation.md") if step.file == "openshift.yaml"
     ]
-    made = objects(merge_values(MODES["token"], values | {"metacontroller": {"enabled": True}}))
-    pods = [item["spec"]["template"]["spec"] for item in made if item["kind"] in ("Deployment", "StatefulSet")]
+    created = render(merged(MODES["token"], values | {"metacontroller": {"enabled": True}}))
+    pods = [item["spec"]["template"]["spec"] for item in created if item["kind"] in ("Deployment", "StatefulSet")]
     assert len(pods) == 2
     for pod in pods:
         assert pod["securityContext"] == {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}}

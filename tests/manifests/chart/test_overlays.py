@@ -5,8 +5,6 @@ from __future__ import annotations
 import json
 import re
 import shutil
-import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
@@ -14,29 +12,23 @@ import pytest
 import yaml
 
 from hooks.cli import generate
-from tests.manifests.chart.charted import NAME, objects, of, only
-from tests.manifests.chart.test_render import CLUSTER_WIDE, FOREIGN, complaints
+from tests.manifests.chart.rendering import NAME, merged, of_kind, only, pod_spec, render
+from tests.manifests.chart.test_render import CLUSTER_WIDE, KINDS_WITHOUT_SCHEMA, schema_errors
+from tests.manifests.commands import kustomize
 from tests.support.pages import steps
 from tests.support.types import Object
 from tools import overlays
-from tools.charts import NAMESPACE, REPO_ROOT, merge_values
+from tools.charts import NAMESPACE, REPO_ROOT
 
-KUBECTL = Path(sys.executable).parent / "kubectl"
 GUIDE = "docs/operate/install-without-helm.md"
 PAGE = "".join((REPO_ROOT / page).read_text() for page in (GUIDE, "docs/reference/installation.md"))
 BLOCKS = dict(re.findall(r"```yaml\n# (\S+/kustomization\.yaml)\n(.*?)```", PAGE, re.DOTALL))
-HELMS = {"app.kubernetes.io/managed-by", "helm.sh/chart"}
-EACH = pytest.mark.parametrize("overlay", overlays.OVERLAYS)
-
-
-def build(folder: Path) -> list[Object]:
-    done = subprocess.run([KUBECTL, "kustomize", folder], capture_output=True, text=True, check=False, timeout=60)
-    assert done.returncode == 0, done.stderr
-    return list(yaml.load_all(done.stdout, yaml.CSafeLoader))
+HELM_LABELS = {"app.kubernetes.io/managed-by", "helm.sh/chart"}
+FOR_EACH_OVERLAY = pytest.mark.parametrize("overlay", overlays.OVERLAYS)
 
 
 @pytest.fixture
-def place(tmp_path: Path) -> Path:
+def workspace(tmp_path: Path) -> Path:
     """Creates a folder with the overlays and the page's kustomizations."""
     shutil.copytree(REPO_ROOT / overlays.FOLDER, tmp_path / overlays.FOLDER)
     for path, text in BLOCKS.items():
@@ -45,7 +37,7 @@ def place(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def named(found: list[Object]) -> dict[tuple[str, str], Object]:
+def by_kind_and_name(found: list[Object]) -> dict[tuple[str, str], Object]:
     return {(item["kind"], item["metadata"]["name"]): item for item in found}
 
 
@@ -65,30 +57,30 @@ def test_the_committed_files_are_current():
     assert overlays.find_outdated(REPO_ROOT, overlays.generate_files()) == []
 
 
-@EACH
+@FOR_EACH_OVERLAY
 def test_they_have_the_charts_objects_without_helms_labels(overlay):
-    wanted = objects(overlays.OVERLAYS[overlay])
-    for item in wanted:
+    expected = render(overlays.OVERLAYS[overlay])
+    for item in expected:
         for templated in (item, item["spec"]["template"] if item["kind"] == "Deployment" else {}):
             labels = templated.get("metadata", {}).get("labels", {})
-            assert not labels or labels.keys() >= HELMS
-            for label in HELMS:
+            assert not labels or labels.keys() >= HELM_LABELS
+            for label in HELM_LABELS:
                 labels.pop(label, None)
-    assert named(build(REPO_ROOT / overlays.FOLDER / overlay)) == named(wanted)
+    assert by_kind_and_name(kustomize(REPO_ROOT / overlays.FOLDER / overlay)) == by_kind_and_name(expected)
 
 
-@EACH
+@FOR_EACH_OVERLAY
 def test_they_contain_no_crds_namespaces_or_secrets(overlay):
-    found = build(REPO_ROOT / overlays.FOLDER / overlay)
+    found = kustomize(REPO_ROOT / overlays.FOLDER / overlay)
     assert {item["kind"] for item in found} & {"CustomResourceDefinition", "Namespace", "Secret"} == set()
     assert {item["kind"] for item in found} >= {"CompositeController", "Deployment", "Service", "ClusterRole"}
 
 
-@EACH
+@FOR_EACH_OVERLAY
 def test_all_selectors_match_the_pods(overlay):
-    found = build(REPO_ROOT / overlays.FOLDER / overlay)
+    found = kustomize(REPO_ROOT / overlays.FOLDER / overlay)
     labels = only("Deployment", found)["spec"]["template"]["metadata"]["labels"].items()
-    selectors = [service["spec"]["selector"] for service in of("Service", found)]
+    selectors = [service["spec"]["selector"] for service in of_kind("Service", found)]
     selectors += [
         only(kind, found)["spec"]["selector"]["matchLabels"] for kind in ("Deployment", "PodDisruptionBudget")
     ]
@@ -98,6 +90,7 @@ def test_all_selectors_match_the_pods(overlay):
         assert selector.items() <= labels
 
 
+@pytest.mark.sweep
 def test_write_updates_files_and_removes_others(tmp_path, capsys):
     assert overlays.main([], tmp_path) == 1
     assert f"{overlays.FOLDER}/direct/operator.yaml: differs" in capsys.readouterr().out
@@ -110,6 +103,7 @@ def test_write_updates_files_and_removes_others(tmp_path, capsys):
     assert overlays.main(["--wrong"], tmp_path) == 2
 
 
+@pytest.mark.sweep
 def test_an_unknown_template_is_an_error(monkeypatch):
     monkeypatch.setattr(
         overlays, "TEMPLATE_ORDER", tuple(name for name in overlays.TEMPLATE_ORDER if name != "networkpolicy")
@@ -118,54 +112,62 @@ def test_an_unknown_template_is_an_error(monkeypatch):
         overlays.generate_files()
 
 
+@pytest.mark.sweep
 def test_generate_does_not_change_them(tmp_path):
     overlays.write_files(tmp_path, overlays.generate_files())
     marked = tmp_path / overlays.FOLDER / "direct" / "more.yaml"
     marked.write_text("# Generated by `python -m hooks generate`\n")
-    files = generate.generate_files()
-    generate.write_files(tmp_path, files)
+    render_files = generate.generate_files()
+    generate.write_files(tmp_path, render_files)
     assert marked.exists()
-    assert list(generate.find_outdated(tmp_path, files)) == []
+    assert list(generate.find_outdated(tmp_path, render_files)) == []
 
 
 # customized overlays
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("folder", [*(f"{overlays.FOLDER}/{name}" for name in overlays.OVERLAYS), "aruba", "elsewhere"])
-def test_kubernetes_accepts_every_object(place, folder):
-    found = [item for item in build(place / folder) if item["kind"] not in FOREIGN]
+def test_kubernetes_accepts_every_object(workspace, folder):
+    found = [item for item in kustomize(workspace / folder) if item["kind"] not in KINDS_WITHOUT_SCHEMA]
     assert found
     for item in found:
-        assert complaints(json.dumps(item, sort_keys=True)) == (), item["kind"]
+        assert schema_errors(json.dumps(item, sort_keys=True)) == (), item["kind"]
 
 
-def test_a_user_can_set_image_and_settings(place):
-    found = build(place / "aruba")
-    (container,) = only("Deployment", found)["spec"]["template"]["spec"]["containers"]
+def test_a_user_can_set_image_and_settings(workspace):
+    found = kustomize(workspace / "aruba")
+    (container,) = pod_spec(found)["containers"]
     assert container["image"] == "registry.example/team/aruba-cloud-operator:0.1.0"
-    before = only("ConfigMap", build(REPO_ROOT / overlays.FOLDER / "direct"), NAME)["data"]
+    before = only("ConfigMap", kustomize(REPO_ROOT / overlays.FOLDER / "direct"), NAME)["data"]
     assert only("ConfigMap", found, NAME)["data"] == {**before, "mode": "observe"}
 
 
 def test_the_page_has_the_current_version():
-    about = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
+    chart = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
     (image,) = yaml.safe_load(BLOCKS["aruba/kustomization.yaml"])["images"]
     assert image["name"] == overlays.IMAGE_NAME
-    assert image["newTag"] == about["appVersion"]
+    assert image["newTag"] == chart["appVersion"]
 
 
-def test_another_namespace_gives_the_same_result_as_the_chart(place):
+def test_another_namespace_gives_the_same_result_as_the_chart(workspace):
     """The old name of the Namespace appears nowhere, not even in URLs."""
-    found = build(place / "elsewhere")
+    found = kustomize(workspace / "elsewhere")
     assert not [text for item in found for text in texts(item) if NAMESPACE in text]
-    wanted = objects(merge_values(overlays.OVERLAYS["direct"], {}), namespace="clouds")
-    spec = {name: item["spec"] for (kind, name), item in named(wanted).items() if kind == "CompositeController"}
-    assert {item["metadata"]["name"]: item["spec"] for item in of("CompositeController", found)} == spec
+    expected = render(merged(overlays.OVERLAYS["direct"], {}), namespace="clouds")
+    spec = {
+        name: item["spec"] for (kind, name), item in by_kind_and_name(expected).items() if kind == "CompositeController"
+    }
+    assert {item["metadata"]["name"]: item["spec"] for item in of_kind("CompositeController", found)} == spec
     for item in found:
         if item["kind"] not in CLUSTER_WIDE:
             assert item["metadata"]["namespace"] == "clouds", item["kind"]
-    bindings = {name: item["subjects"] for (kind, name), item in named(wanted).items() if kind == "ClusterRoleBinding"}
-    assert {item["metadata"]["name"]: item["subjects"] for item in of("ClusterRoleBinding", found)} == bindings
+    bindings = {
+        name: item["subjects"]
+        for (kind, name), item in by_kind_and_name(expected).items()
+        if kind == "ClusterRoleBinding"
+    }
+    assert {item["metadata"]["name"]: item["subjects"] for item in of_kind("ClusterRoleBinding", found)} == bindings
 
 
 # the page
@@ -177,18 +179,18 @@ def secrets(item: Any) -> set[str]:
         return {name for value in item for name in secrets(value)}
     if not isinstance(item, dict):
         return set()
-    here = {item[key]["name"] for key in ("secret", "secretRef", "secretKeyRef") if "name" in (item.get(key) or {})}
-    here |= {item["secret"]["secretName"]} if "secretName" in (item.get("secret") or {}) else set()
-    return here | {name for value in item.values() for name in secrets(value)}
+    names = {item[key]["name"] for key in ("secret", "secretRef", "secretKeyRef") if "name" in (item.get(key) or {})}
+    names |= {item["secret"]["secretName"]} if "secretName" in (item.get("secret") or {}) else set()
+    return names | {name for value in item.values() for name in secrets(value)}
 
 
-@EACH
+@FOR_EACH_OVERLAY
 def test_the_page_creates_every_secret(overlay):
-    wanted = secrets(build(REPO_ROOT / overlays.FOLDER / overlay))
+    expected = secrets(kustomize(REPO_ROOT / overlays.FOLDER / overlay))
     created = "".join(
         step.text for step in steps("docs/operate/install-with-helm.md") if "Aruba operator" in step.section
     )
-    assert wanted == set(re.findall(r"create secret generic (\S+)", created))
+    assert expected == set(re.findall(r"create secret generic (\S+)", created))
 
 
 @pytest.mark.parametrize("name", ["client-id", "client-secret", "role-id", "role-secret"])
@@ -200,17 +202,17 @@ def commands() -> list[str]:
     return [line for step in steps(GUIDE) if not step.file for line in step.text.splitlines()]
 
 
-def test_the_page_applies_existing_folders_in_the_right_order(place):
+def test_the_page_applies_existing_folders_in_the_right_order(workspace):
     folders = [line.split()[-1] for line in commands() if line.startswith("kubectl apply -k")]
     assert folders == ["engine", "crds", "aruba", "component-operator/crds", "component"]
     for folder in folders:
         assert (REPO_ROOT / folder).is_dir() or f"{folder}/kustomization.yaml" in BLOCKS
-    taken = [line for line in commands() if " delete " in line]
-    assert [line.split()[-1] for line in taken] == ["aruba", "component"], "the CRDs are kept"
+    deletions = [line for line in commands() if " delete " in line]
+    assert [line.split()[-1] for line in deletions] == ["aruba", "component"], "the CRDs are kept"
 
 
 def test_the_commands_use_the_overlays_names():
-    found = named(build(REPO_ROOT / overlays.FOLDER / "direct"))
+    found = by_kind_and_name(kustomize(REPO_ROOT / overlays.FOLDER / "direct"))
     for line in (line for line in commands() if "component" not in line):
         for kind, name in re.findall(r"(deployment)/(\S+)", line):
             assert (kind.capitalize(), name) in found

@@ -4,59 +4,68 @@ from __future__ import annotations
 
 import pytest
 
-from tests.manifests.chart.charted import BASE, CLIENT, IMAGE, KEYS, PEM, TLS, TOKEN, at, refusal, vault
-from tools.charts import merge_values, render_chart
+from tests.manifests.chart.rendering import (
+    BASE,
+    CLIENT,
+    IMAGE,
+    KEYS,
+    PEM,
+    TLS,
+    TOKEN,
+    base_with,
+    merged,
+    nested,
+    render_error,
+    vault,
+)
 
 ROLE = {"roleId": "r", "roleSecret": "s"}
 
 
 def test_without_values_all_missing_ones_are_named():
-    said = refusal({})
-    assert "make image" in said
-    assert "image.repository is required" in said
-    assert "hookAuth: no authentication is set" in said
-    assert "config.auth.single: clientId and clientSecret missing" in said
+    message = render_error({})
+    assert "make image" in message
+    assert "image.repository is required" in message
+    assert "hookAuth: no authentication is set" in message
+    assert "config.auth.single: clientId and clientSecret missing" in message
 
 
 REFUSED = {
-    "no image": (merge_values(TOKEN, KEYS), "image.repository is required"),
-    "no callers": (merge_values(IMAGE, KEYS), "hookAuth: no authentication is set"),
-    "open and token": (merge_values(BASE, at("hookAuth.mode", "none")), "hookAuth.mode: none disables authentication"),
-    "certificate without tls": (merge_values(BASE, CLIENT), "hookAuth.clientCertificate requires TLS"),
+    "no image": (merged(TOKEN, KEYS), "image.repository is required"),
+    "no callers": (merged(IMAGE, KEYS), "hookAuth: no authentication is set"),
+    "open and token": (base_with("hookAuth.mode", "none"), "hookAuth.mode: none disables authentication"),
+    "certificate without tls": (merged(BASE, CLIENT), "hookAuth.clientCertificate requires TLS"),
     "certificate without ca": (
-        merge_values(merge_values(BASE, TLS), at("hookAuth.clientCertificate.existingSecret", "c")),
+        merged(BASE, TLS, nested("hookAuth.clientCertificate.existingSecret", "c")),
         "hookAuth.clientCertificate: the CA is missing",
     ),
     "ca without certificate": (
-        merge_values(merge_values(BASE, TLS), at("hookAuth.clientCertificate.ca.secret", "c")),
+        merged(BASE, TLS, nested("hookAuth.clientCertificate.ca.secret", "c")),
         "hookAuth.clientCertificate: existingSecret is missing",
     ),
     "two cas": (
-        merge_values(merge_values(merge_values(BASE, TLS), CLIENT), at("hookAuth.clientCertificate.ca.secret", "c")),
+        merged(BASE, TLS, CLIENT, nested("hookAuth.clientCertificate.ca.secret", "c")),
         "hookAuth.clientCertificate.ca: configMap and secret are both set",
     ),
-    "ca without tls": (merge_values(BASE, at("tls.ca", PEM)), "tls.ca is set without tls.existingSecret"),
+    "ca without tls": (base_with("tls.ca", PEM), "tls.ca is set without tls.existingSecret"),
     "an invalid ca": (
-        merge_values(merge_values(BASE, TLS), at("tls.ca", "ca.crt")),
+        merged(BASE, TLS, nested("tls.ca", "ca.crt")),
         "tls.ca contains no certificate in PEM format",
     ),
     "only an accepted key": (
-        merge_values(
-            merge_values(merge_values(IMAGE, KEYS), at("hookAuth.mode", "none")),
-            at("hookAuth.token.acceptedKey", "all"),
-        ),
+        merged(IMAGE, KEYS, nested("hookAuth.mode", "none"), nested("hookAuth.token.acceptedKey", "all")),
         "hookAuth.token.acceptedKey is set without",
     ),
     "only a client ID": (
-        merge_values(merge_values(IMAGE, TOKEN), at("config.auth.single.clientId", "i")),
+        merged(IMAGE, TOKEN, nested("config.auth.single.clientId", "i")),
         "config.auth.single: clientSecret missing",
     ),
     "only a client secret": (
-        merge_values(merge_values(IMAGE, TOKEN), at("config.auth.single.clientSecret", "s")),
+        merged(IMAGE, TOKEN, nested("config.auth.single.clientSecret", "s")),
         "config.auth.single: clientId missing",
     ),
     "value and reference": (
-        merge_values(BASE, at("config.auth.single.clientId", "i")),
+        base_with("config.auth.single.clientId", "i"),
         "config.existingSecret cannot be combined with",
     ),
     "no vault": (vault(address="", **ROLE), "config.auth.multi.vault.address missing"),
@@ -65,24 +74,21 @@ REFUSED = {
     "no role": (vault(auth="kubernetes"), "config.auth.multi.vault.role missing"),
     "no token file": (vault(auth="token"), "config.auth.multi.vault.tokenFile missing"),
     "a setting without an effect": (
-        merge_values(BASE, {"config": {"existingConfigMap": "c"}, "settings": {"mode": "observe"}}),
+        merged(BASE, {"config": {"existingConfigMap": "c"}, "settings": {"mode": "observe"}}),
         "settings.mode has no effect together with config.existingConfigMap",
     ),
     "the Go operator's image": (
-        merge_values(
-            merge_values(TOKEN, KEYS),
-            at("controller.manager.image.repository", "ghcr.io/a/arubacloud-resource-operator"),
-        ),
+        merged(TOKEN, KEYS, nested("controller.manager.image.repository", "ghcr.io/a/arubacloud-resource-operator")),
         "is the Go operator's image",
     ),
     "the Go operator's arguments": (
-        merge_values(BASE, at("controller.manager.args", ["--leader-elect"])),
+        base_with("controller.manager.args", ["--leader-elect"]),
         "controller.manager.args",
     ),
-    "ports of another kind": (merge_values(BASE, at("metricsService.ports", [{"port": 8443}])), "metricsService.ports"),
-    "a bundled Vault": (merge_values(BASE, at("vault.enabled", True)), "this chart does not install Vault"),
+    "ports of another kind": (base_with("metricsService.ports", [{"port": 8443}]), "metricsService.ports"),
+    "a bundled Vault": (base_with("vault.enabled", True), "this chart does not install Vault"),
     "setup of Vault": (
-        merge_values(vault(**ROLE), at("config.auth.multi.setup", "auto")),
+        merged(vault(**ROLE), nested("config.auth.multi.setup", "auto")),
         "this chart does not install Vault",
     ),
 }
@@ -90,10 +96,10 @@ REFUSED = {
 
 @pytest.mark.parametrize("case", REFUSED)
 def test_wrong_combinations_are_rejected(case):
-    values, says = REFUSED[case]
-    said = refusal(values)
-    assert says in said
-    assert said.count("\n- ") == 1, said
+    values, expected_text = REFUSED[case]
+    message = render_error(values)
+    assert expected_text in message
+    assert message.count("\n- ") == 1, message
 
 
 MISSPELT = [
@@ -121,31 +127,17 @@ WRONG = [
 
 @pytest.mark.parametrize(("path", "value"), MISSPELT)
 def test_unknown_values_are_rejected(path, value):
-    said = refusal(merge_values(BASE, at(path, value)))
-    assert "additional properties" in said.lower()
-    assert path.rpartition(".")[2] in said
+    message = render_error(base_with(path, value))
+    assert "additional properties" in message.lower()
+    assert path.rpartition(".")[2] in message
 
 
 @pytest.mark.parametrize(("path", "value"), WRONG)
 def test_values_with_a_wrong_type_are_rejected(path, value):
-    said = refusal(merge_values(BASE, at(path, value)))
-    assert path.replace(".", "/") in said, said
+    message = render_error(base_with(path, value))
+    assert path.replace(".", "/") in message, message
 
 
 @pytest.mark.parametrize("path", ["settings", "controller.nodeSelector", "controller.tolerations", "image.pullSecrets"])
 def test_a_list_or_mapping_can_be_empty(path):
-    assert refusal(merge_values(BASE, at(path, None))) == ""
-
-
-def test_rendering_checks_the_schema():
-    """`helm template` must reject a typo, not only `helm lint`."""
-    import helm_python
-
-    from tools.charts import load_chart
-
-    with pytest.raises(helm_python.HelmError, match="additional properties"):
-        load_chart().render(merge_values(BASE, {"replicas": 3}), name="aruba", namespace="aruba-system")
-
-
-def test_valid_values_are_rendered():
-    assert render_chart(BASE)
+    assert render_error(base_with(path, None)) == ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from hooks import __version__
-from tests.manifests.chart.charted import KEYS, TOKEN, at, objects
+from tests.manifests.chart.rendering import KEYS, TOKEN, nested, render
 from tools.charts import REPO_ROOT
 from tools.release.chart_archive import copy_with_image
 
@@ -24,19 +24,19 @@ def chart(request, tmp_path_factory):
     ("values", "expected"),
     [
         ({}, f"{RELEASED}@{OURS}"),
-        (at("image.tag", "9"), f"{RELEASED}:9"),
-        (at("image", {"tag": "9", "digest": OTHER}), f"{RELEASED}@{OTHER}"),
-        (at("image.registry", "mirror.example/cache/"), f"mirror.example/cache/owner/operator@{OURS}"),
+        (nested("image.tag", "9"), f"{RELEASED}:9"),
+        (nested("image", {"tag": "9", "digest": OTHER}), f"{RELEASED}@{OTHER}"),
+        (nested("image.registry", "mirror.example/cache/"), f"mirror.example/cache/owner/operator@{OURS}"),
         (
-            at("image.registry", "a.example") | at("global.imageRegistry", "b.example"),
+            nested("image.registry", "a.example") | nested("global.imageRegistry", "b.example"),
             f"b.example/owner/operator@{OURS}",
         ),
-        (at("image.repository", "own.example/operator"), f"own.example/operator:{__version__}"),
-        (at("image", {"registry": "own.example", "repository": "operator", "tag": "9"}), "own.example/operator:9"),
+        (nested("image.repository", "own.example/operator"), f"own.example/operator:{__version__}"),
+        (nested("image", {"registry": "own.example", "repository": "operator", "tag": "9"}), "own.example/operator:9"),
     ],
 )
 def test_every_pod_gets_the_selected_image(chart, values, expected):
     required = TOKEN | KEYS if chart.name == "aruba-cloud-operator" else TOKEN
-    found = [item for item in objects(required | values, chart=chart) if item["kind"] in ("Deployment", "Job", "Pod")]
+    found = [item for item in render(required | values, chart=chart) if item["kind"] in ("Deployment", "Job", "Pod")]
     pods = [item["spec"].get("template", item)["spec"] for item in found]
     assert {container["image"] for pod in pods for container in pod["containers"]} == {expected}

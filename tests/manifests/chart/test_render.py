@@ -9,12 +9,12 @@ import kubernetes_validate
 import pytest
 import yaml
 
-from tests.manifests.chart.charted import BASE, MODES, OFF, PEM, at, objects, of, only
+from tests.manifests.chart.rendering import BASE, MODES, OFF, PEM, base_with, merged, of_kind, only, pod_spec, render
 from tests.support import kinds
-from tools.charts import CHART, NAMESPACE, load_chart, merge_values, render_chart
+from tools.charts import CHART, NAMESPACE, load_chart, render_chart
 
 VERSIONS = ("1.30", "1.33", "1.37")
-FOREIGN = {"CompositeController", "DecoratorController", "ServiceMonitor"}
+KINDS_WITHOUT_SCHEMA = {"CompositeController", "DecoratorController", "ServiceMonitor"}
 """Kinds of other projects, without a schema in Kubernetes."""
 CLUSTER_WIDE = {
     "ClusterRole",
@@ -27,34 +27,36 @@ CLUSTER_WIDE = {
 
 
 @cache
-def complaints(item: str) -> tuple[str, ...]:
+def schema_errors(item: str) -> tuple[str, ...]:
     """Returns the errors of each Kubernetes version for an object. Most installations share most objects."""
     found = []
     for version in VERSIONS:
         try:
             kubernetes_validate.validate(json.loads(item), version, strict=True)
-        except kubernetes_validate.ValidationError as said:
-            found.append(f"{version}: {said.message}")
+        except kubernetes_validate.ValidationError as error:
+            found.append(f"{version}: {error.message}")
     return tuple(found)
 
 
 @pytest.mark.parametrize("mode", MODES)
 def test_kubernetes_accepts_every_object(mode):
-    found = [item for item in objects(MODES[mode]) if item["kind"] not in FOREIGN | {"CustomResourceDefinition"}]
+    found = [
+        item for item in render(MODES[mode]) if item["kind"] not in KINDS_WITHOUT_SCHEMA | {"CustomResourceDefinition"}
+    ]
     assert found
     for item in found:
-        assert complaints(json.dumps(item, sort_keys=True)) == (), item["kind"]
+        assert schema_errors(json.dumps(item, sort_keys=True)) == (), item["kind"]
 
 
 def test_the_validation_finds_a_misspelt_field():
-    item = only("Deployment", objects(BASE))
+    item = only("Deployment", render(BASE))
     item["spec"]["template"]["spec"]["containers"][0]["readynessProbe"] = {}
-    assert len(complaints(json.dumps(item))) == len(VERSIONS)
+    assert len(schema_errors(json.dumps(item))) == len(VERSIONS)
 
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_kubernetes_accepts_the_crds(version):
-    found = of("CustomResourceDefinition", objects(BASE))
+    found = of_kind("CustomResourceDefinition", render(BASE))
     assert len(found) == len(kinds.CORE_KINDS)
     for item in found:
         kubernetes_validate.validate(item, version, strict=True)
@@ -67,7 +69,7 @@ def test_rendering_is_reproducible(mode):
 
 @pytest.mark.parametrize("mode", MODES)
 def test_every_object_is_unique_and_in_the_right_namespace(mode):
-    found = objects(MODES[mode])
+    found = render(MODES[mode])
     keys = [(item["kind"], item["metadata"]["name"]) for item in found]
     assert len(keys) == len(set(keys))
     for item in found:
@@ -85,14 +87,14 @@ def test_templates_use_no_random_values_and_no_lookups():
 
 
 def test_without_options_only_the_webhooks_remain():
-    kinds = sorted(item["kind"] for item in objects(merge_values(BASE, OFF)))
+    kinds = sorted(item["kind"] for item in render(merged(BASE, OFF)))
     assert kinds == ["ConfigMap", "Deployment", "Service", "Service"]
 
 
 def test_default_objects():
-    kinds = {item["kind"] for item in objects(BASE)}
+    kinds = {item["kind"] for item in render(BASE)}
     assert not {"ServiceMonitor", "Secret"} & kinds
-    assert [p["metadata"]["name"] for p in of("ValidatingAdmissionPolicy", objects(BASE))] == [
+    assert [p["metadata"]["name"] for p in of_kind("ValidatingAdmissionPolicy", render(BASE))] == [
         "deletion-protection.arubacloud.com",
         "in-use.arubacloud.com",
         "cascade-orphan.arubacloud.com",
@@ -102,69 +104,67 @@ def test_default_objects():
 
 
 def test_another_release_name_and_namespace():
-    found = objects(BASE, namespace="elsewhere", name="second")
+    found = render(BASE, namespace="elsewhere", name="second")
     assert only("ClusterRoleBinding", found)["subjects"][0]["namespace"] == "elsewhere"
-    hook = of("CompositeController", found)[0]["spec"]["hooks"]["sync"]["webhook"]
+    hook = of_kind("CompositeController", found)[0]["spec"]["hooks"]["sync"]["webhook"]
     assert hook["url"].startswith("http://aruba-cloud-operator-hooks.elsewhere.svc:8080/v2/")
     assert hook["authorization"]["secretRef"]["namespace"] == "elsewhere"
 
 
 def test_all_selectors_match():
-    found = objects(MODES["on"])
+    found = render(MODES["on"])
     labels = only("Deployment", found)["spec"]["template"]["metadata"]["labels"]
-    for service in of("Service", found):
+    for service in of_kind("Service", found):
         assert service["spec"]["selector"].items() <= labels.items()
-    wanted = only("ServiceMonitor", found)["spec"]["selector"]["matchLabels"]
+    expected = only("ServiceMonitor", found)["spec"]["selector"]["matchLabels"]
     matching = [
-        s["metadata"]["name"] for s in of("Service", found) if wanted.items() <= s["metadata"]["labels"].items()
+        s["metadata"]["name"] for s in of_kind("Service", found) if expected.items() <= s["metadata"]["labels"].items()
     ]
     assert matching == ["aruba-cloud-operator-hooks-metrics"]
-    for policy in (*of("NetworkPolicy", found), *of("PodDisruptionBudget", found)):
+    for policy in (*of_kind("NetworkPolicy", found), *of_kind("PodDisruptionBudget", found)):
         spec = policy["spec"]
         assert (spec.get("podSelector") or spec["selector"])["matchLabels"].items() <= labels.items()
 
 
 def test_additional_pod_labels_cannot_break_the_selector():
-    said = merge_values(BASE, {"controller": {"podLabels": {"app.kubernetes.io/name": "other", "team": "a"}}})
-    spec = only("Deployment", objects(said))["spec"]
+    values = merged(BASE, {"controller": {"podLabels": {"app.kubernetes.io/name": "other", "team": "a"}}})
+    spec = only("Deployment", render(values))["spec"]
     assert spec["selector"]["matchLabels"].items() <= spec["template"]["metadata"]["labels"].items()
     assert spec["template"]["metadata"]["labels"]["team"] == "a"
 
 
 def test_the_network_policy_allows_metacontroller_and_only_named_readers_of_metrics():
-    (first,) = only("NetworkPolicy", objects(BASE))["spec"]["ingress"]
+    (first,) = only("NetworkPolicy", render(BASE))["spec"]["ingress"]
     assert first["from"] == [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "metacontroller"}}}]
     assert first["ports"] == [{"port": "hooks", "protocol": "TCP"}]
     peers = [{"podSelector": {}}]
-    _, second = only("NetworkPolicy", objects(merge_values(BASE, at("networkPolicy.metricsFrom", peers))))["spec"][
-        "ingress"
-    ]
+    _, second = only("NetworkPolicy", render(base_with("networkPolicy.metricsFrom", peers)))["spec"]["ingress"]
     assert second == {"from": peers, "ports": [{"port": "metrics", "protocol": "TCP"}]}
 
 
 @pytest.mark.parametrize("replicas", [1, 2])
 def test_the_disruption_budget_never_blocks_a_drain(replicas):
-    budget = only("PodDisruptionBudget", objects(merge_values(BASE, at("controller.replicas", replicas))))
+    budget = only("PodDisruptionBudget", render(base_with("controller.replicas", replicas)))
     assert budget["spec"]["maxUnavailable"] == 1
     assert "minAvailable" not in budget["spec"]
 
 
 def test_the_image_follows_the_charts_version_by_default():
     def image(values):
-        return only("Deployment", objects(values))["spec"]["template"]["spec"]["containers"][0]["image"]
+        return pod_spec(render(values))["containers"][0]["image"]
 
-    about = yaml.safe_load((CHART / "Chart.yaml").read_text())
-    assert image(BASE) == f"registry.example/team/aruba:{about['appVersion']}"
-    assert image(merge_values(BASE, at("image.tag", "9"))) == "registry.example/team/aruba:9"
+    chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
+    assert image(BASE) == f"registry.example/team/aruba:{chart['appVersion']}"
+    assert image(base_with("image.tag", "9")) == "registry.example/team/aruba:9"
     digest = f"sha256:{'b' * 64}"
-    assert image(merge_values(BASE, at("image.digest", digest))) == f"registry.example/team/aruba@{digest}"
-    theirs = {"controller": {"manager": {"image": {"repository": "theirs", "tag": "7"}}}}
-    assert image(merge_values(BASE, theirs)) == f"registry.example/team/aruba:{about['appVersion']}"
+    assert image(base_with("image.digest", digest)) == f"registry.example/team/aruba@{digest}"
+    go_operator_values = {"controller": {"manager": {"image": {"repository": "theirs", "tag": "7"}}}}
+    assert image(merged(BASE, go_operator_values)) == f"registry.example/team/aruba:{chart['appVersion']}"
 
 
 def test_helm_lint_reports_nothing():
     import helm_python
 
-    report = helm_python.lint(str(CHART), merge_values(BASE, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True)
+    report = helm_python.lint(str(CHART), merged(BASE, {"tls": {"existingSecret": "t", "ca": PEM}}), strict=True)
     assert report["errors"] == []
     assert [m for m in report["messages"] if m["severity"] > 1] == []

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from tests.manifests.chart.charted import BASE, MODES, objects, only
-from tools.charts import merge_values
+from tests.manifests.chart.rendering import BASE, MODES, merged, only, pod_spec, render
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
 CAPABILITIES = {"NET_BIND_SERVICE"}
 HOST = ("hostNetwork", "hostPID", "hostIPC")
 
 
-def faults(pod: dict) -> list[str]:
+def pod_security_violations(pod: dict) -> list[str]:
     """Returns the violated rules of the level. Settings of a container have priority over those of the Pod."""
     shared = pod.get("securityContext", {})
     found = [word for word in HOST if pod.get(word)]
@@ -32,28 +31,28 @@ def faults(pod: dict) -> list[str]:
             "host ports": not any(port.get("hostPort") for port in container.get("ports", [])),
             "proc mount": own.get("procMount", "Default") == "Default",
         }
-        found += [rule for rule, kept in rules.items() if not kept]
+        found += [rule for rule, satisfied in rules.items() if not satisfied]
     return found
 
 
 def pod(values) -> dict:
-    return only("Deployment", objects(values))["spec"]["template"]["spec"]
+    return pod_spec(render(values))
 
 
 @pytest.mark.parametrize("mode", MODES)
 def test_the_pods_comply(mode):
-    assert faults(pod(MODES[mode])) == []
+    assert pod_security_violations(pod(MODES[mode])) == []
 
 
 @pytest.mark.parametrize("mode", MODES)
 def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
-    said = pod(MODES[mode])
-    assert said["securityContext"]["runAsUser"] == 65532
-    assert said["containers"][0]["securityContext"]["readOnlyRootFilesystem"] is True
+    spec = pod(MODES[mode])
+    assert spec["securityContext"]["runAsUser"] == 65532
+    assert spec["containers"][0]["securityContext"]["readOnlyRootFilesystem"] is True
 
 
 @pytest.mark.parametrize(
-    ("said", "rule"),
+    ("values", "rule"),
     [
         ({"manager": {"containerSecurityContext": {"allowPrivilegeEscalation": True}}}, "privilege escalation"),
         ({"manager": {"containerSecurityContext": {"capabilities": {"drop": []}}}}, "capabilities"),
@@ -62,15 +61,15 @@ def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
         ({"extraVolumes": [{"name": "host", "hostPath": {"path": "/"}}]}, "volume host"),
     ],
 )
-def test_the_check_finds_violations(said, rule):
-    assert faults(pod(merge_values(BASE, {"controller": said}))) == [rule]
+def test_the_check_finds_violations(values, rule):
+    assert pod_security_violations(pod(merged(BASE, {"controller": values}))) == [rule]
 
 
 def test_user_and_group_can_be_removed():
     values = {"controller": {"podSecurityContext": {"runAsUser": None, "runAsGroup": None, "fsGroup": None}}}
-    said = pod(merge_values(BASE, values))
-    assert said["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}
-    assert faults(said) == []
+    spec = pod(merged(BASE, values))
+    assert spec["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}
+    assert pod_security_violations(spec) == []
 
 
 def test_only_the_group_can_read_secrets():
@@ -89,11 +88,11 @@ def test_probes_and_metrics_need_no_token():
 
 @pytest.mark.parametrize(("kind", "section"), [("Deployment", "controller"), ("StatefulSet", "metacontroller")])
 def test_a_slow_start_is_not_killed_and_each_probe_has_a_value(kind, section):
-    values = merge_values(BASE, {"metacontroller": {"enabled": True}})
-    changed = merge_values(
+    values = merged(BASE, {"metacontroller": {"enabled": True}})
+    changed = merged(
         values, {section: {"livenessProbe": {"periodSeconds": 77}, "readinessProbe": {"exec": {"command": ["true"]}}}}
     )
-    [container] = only(kind, objects(changed))["spec"]["template"]["spec"]["containers"]
+    [container] = only(kind, render(changed))["spec"]["template"]["spec"]["containers"]
     assert container["startupProbe"]["failureThreshold"] * container["startupProbe"]["periodSeconds"] == 600
     assert (container["livenessProbe"]["periodSeconds"], container["livenessProbe"]["httpGet"]["path"]) == (
         77,
@@ -106,14 +105,14 @@ def test_a_slow_start_is_not_killed_and_each_probe_has_a_value(kind, section):
 
 def test_a_memory_request_of_the_user_gets_no_lower_limit():
     own = {"metacontroller": {"enabled": True, "resources": {"requests": {"memory": "4Gi"}}}}
-    [container] = only("StatefulSet", objects(merge_values(BASE, own)))["spec"]["template"]["spec"]["containers"]
+    [container] = only("StatefulSet", render(merged(BASE, own)))["spec"]["template"]["spec"]["containers"]
     assert "limits" not in container["resources"]
 
 
 def test_the_grace_period_is_long_enough():
     from hooks.server.lifecycle import SHUTDOWN_TIMEOUT
 
-    said = pod(BASE)
-    pause = said["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
+    spec = pod(BASE)
+    pause = spec["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
     assert pause > 0
-    assert said["terminationGracePeriodSeconds"] >= pause + SHUTDOWN_TIMEOUT * 2
+    assert spec["terminationGracePeriodSeconds"] >= pause + SHUTDOWN_TIMEOUT * 2

@@ -7,13 +7,13 @@ import shutil
 import pytest
 import yaml
 
-from tests.manifests.chart.charted import BASE, IMAGE, TOKEN, at, objects, only
+from tests.manifests.chart.rendering import BASE, IMAGE, TOKEN, base_with, merged, nested, only, render
 from tests.support.releases import extract_release
-from tools.charts import CHART, COMPONENT, merge_values
+from tools.charts import CHART, COMPONENT
 
-UNSET = at("options.httpSources", None)
+UNSET = nested("options.httpSources", None)
 """A new list stays unset, and the process then has the same default."""
-TOKEN_HOST = at("config.auth.idp", "https://mylogin.aruba.it/auth")
+TOKEN_HOST = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 """The value that the upgrade guide tells users to set, because the old default names a host that Aruba has left."""
 
 
@@ -25,23 +25,25 @@ def test_the_values_of_a_release_give_the_same_objects(tmp_path, commit, chart, 
     file = f"helm/{chart.name}/values.yaml"
     reused = shutil.copytree(chart, tmp_path / "new" / chart.name)
     shutil.copy(extract_release(commit, tmp_path, file) / file, reused)
-    values = merge_values(values, TOKEN_HOST) if chart == CHART else values
-    assert objects(values, chart=reused) == objects(values if chart == CHART else values | UNSET, chart=chart)
+    values = merged(values, TOKEN_HOST) if chart == CHART else values
+    assert render(values, chart=reused) == render(values if chart == CHART else values | UNSET, chart=chart)
 
 
 @pytest.mark.parametrize("chart", [CHART, COMPONENT[2]])
 def test_each_template_fills_in_the_defaults(chart):
     """Helm promises no order of templates."""
-    files = (chart / "templates").rglob("[!_]*.*")
-    assert [file.name for file in files if '.defaults" . -}}' not in "".join(file.read_text().splitlines()[:2])] == []
+    render_files = (chart / "templates").rglob("[!_]*.*")
+    assert [
+        file.name for file in render_files if '.defaults" . -}}' not in "".join(file.read_text().splitlines()[:2])
+    ] == []
     assert "required" not in yaml.safe_load((chart / "values.schema.json").read_text())
 
 
 @pytest.mark.parametrize("path", ["controller", "config.auth.multi", "hookAuth.clientCertificate.ca", "config.gateway"])
 def test_an_empty_section_has_its_defaults(path):
-    assert objects(merge_values(BASE, at(path, None))) == objects(BASE)
+    assert render(base_with(path, None)) == render(BASE)
 
 
-def test_a_mapping_that_the_user_removed_stays_away():
-    made = only("Deployment", objects(merge_values(BASE, at("controller.podSecurityContext", None))))
-    assert not made["spec"]["template"]["spec"].get("securityContext")
+def test_a_mapping_that_the_user_removed_is_not_restored():
+    created = only("Deployment", render(base_with("controller.podSecurityContext", None)))
+    assert not created["spec"]["template"]["spec"].get("securityContext")

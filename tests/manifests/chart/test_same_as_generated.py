@@ -10,8 +10,8 @@ from hooks.aruba.names import operator_names
 from hooks.manifests import composite_controllers, metacontroller_rbac, metacontroller_secrets, webhooks_rbac
 from hooks.manifests.chart_templates import KEEP_ANNOTATION
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
-from tests.manifests.chart.charted import BASE, MODES, NAME, PEM, at, objects, of, only
-from tools.charts import NAMESPACE, REPO_ROOT, merge_values
+from tests.manifests.chart.rendering import BASE, MODES, NAME, PEM, base_with, of_kind, only, render
+from tools.charts import NAMESPACE, REPO_ROOT
 
 BEARER = SecretLocation(NAMESPACE, "hook-token", "token")
 CLIENT = SecretLocation(NAMESPACE, "hook-client")
@@ -19,7 +19,7 @@ HTTP, HTTPS = (f"{scheme}://{NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (
 
 
 @pytest.mark.parametrize(
-    ("mode", "base", "trust"),
+    ("mode", "base", "auth"),
     [
         ("token", HTTP, WebhookAuth(bearer=BEARER)),
         ("open", HTTP, WebhookAuth()),
@@ -29,21 +29,21 @@ HTTP, HTTPS = (f"{scheme}://{NAME}.{NAMESPACE}.svc:{port}" for scheme, port in (
         ("upstream single", f"http://{NAME}.{NAMESPACE}.svc.cluster.local:8080", WebhookAuth(bearer=BEARER)),
     ],
 )
-def test_the_controllers(catalog, mode, base, trust):
-    found = of("CompositeController", objects(MODES[mode]))
-    wanted = composite_controllers(operator_names(catalog, base), auth=trust)
+def test_the_controllers_are_the_generated_ones(catalog, mode, base, auth):
+    found = of_kind("CompositeController", render(MODES[mode]))
+    expected = composite_controllers(operator_names(catalog, base), auth=auth)
     for item in found:
         assert item["metadata"].pop("labels")["app.kubernetes.io/managed-by"] == "Helm"
-    assert found == wanted
+    assert found == expected
 
 
 def test_the_resync_period_can_be_set(catalog):
-    found = of("CompositeController", objects(merge_values(BASE, at("compositeControllers.resyncPeriodSeconds", 600))))
+    found = of_kind("CompositeController", render(base_with("compositeControllers.resyncPeriodSeconds", 600)))
     assert [item["spec"]["resyncPeriodSeconds"] for item in found] == [600] * len(list(catalog))
 
 
-def test_the_crds(catalog):
-    found = of("CustomResourceDefinition", objects(BASE))
+def test_the_crds_are_the_generated_ones(catalog):
+    found = of_kind("CustomResourceDefinition", render(BASE))
     for kind in catalog:
         committed = yaml.safe_load((REPO_ROOT / "crds" / f"{kind.names.plural}.yaml").read_text())
         item = only("CustomResourceDefinition", found, committed["metadata"]["name"])
@@ -53,29 +53,29 @@ def test_the_crds(catalog):
 
 
 def roles(found):
-    return {item["metadata"]["name"]: item["rules"] for item in of("ClusterRole", found)}
+    return {item["metadata"]["name"]: item["rules"] for item in of_kind("ClusterRole", found)}
 
 
-def test_the_rights(catalog):
-    found = roles(objects(BASE))
+def test_the_roles_are_the_generated_ones(catalog):
+    found = roles(render(BASE))
     account, hooks, binding = webhooks_rbac(operator_names(catalog))
     (metacontroller,) = metacontroller_rbac(operator_names(catalog))
-    for wanted in (hooks, metacontroller, metacontroller_secrets(operator_names(catalog))):
-        assert found[wanted["metadata"]["name"]] == wanted["rules"]
-    made = only("ClusterRoleBinding", objects(BASE))
-    assert made["roleRef"] == binding["roleRef"]
-    assert made["subjects"] == binding["subjects"]
-    assert only("ServiceAccount", objects(BASE))["metadata"]["name"] == account["metadata"]["name"]
+    for expected in (hooks, metacontroller, metacontroller_secrets(operator_names(catalog))):
+        assert found[expected["metadata"]["name"]] == expected["rules"]
+    created = only("ClusterRoleBinding", render(BASE))
+    assert created["roleRef"] == binding["roleRef"]
+    assert created["subjects"] == binding["subjects"]
+    assert only("ServiceAccount", render(BASE))["metadata"]["name"] == account["metadata"]["name"]
 
 
 def test_metacontroller_reads_secrets_only_if_a_controller_names_one():
-    assert "aruba-cloud-operator-metacontroller-secrets" not in roles(objects(MODES["open"]))
-    assert "aruba-cloud-operator-metacontroller-secrets" in roles(objects(MODES["client certificate"]))
+    assert "aruba-cloud-operator-metacontroller-secrets" not in roles(render(MODES["open"]))
+    assert "aruba-cloud-operator-metacontroller-secrets" in roles(render(MODES["client certificate"]))
 
 
 @pytest.mark.parametrize("mode", MODES)
 def test_no_role_has_wildcards_and_the_webhooks_cannot_read_secrets(mode):
-    for item in of("ClusterRole", objects(MODES[mode])):
+    for item in of_kind("ClusterRole", render(MODES[mode])):
         words = {word for rule in item["rules"] for words in rule.values() for word in words}
         assert "*" not in words
         if not item["metadata"]["name"].endswith("-secrets"):
@@ -83,21 +83,21 @@ def test_no_role_has_wildcards_and_the_webhooks_cannot_read_secrets(mode):
 
 
 def test_the_roles_view_and_edit_include_the_operators_kinds(catalog):
-    found = {item["metadata"]["name"]: item for item in of("ClusterRole", objects(BASE))}
+    found = {item["metadata"]["name"]: item for item in of_kind("ClusterRole", render(BASE))}
     plurals = {kind.names.plural for kind in catalog}
     for role, labels in (("view", {"view"}), ("edit", {"edit", "admin"})):
         item = found[f"aruba-cloud-operator-{role}"]
         aggregated = {key.rpartition("-to-")[2] for key in item["metadata"]["labels"] if "aggregate-to" in key}
         assert aggregated == labels
-        may = {(name, verb) for rule in item["rules"] for name in rule["resources"] for verb in rule["verbs"]}
-        assert {name for name, verb in may if verb == "list" and "/" not in name} == plurals
-        assert {name for name, verb in may if verb == "delete"} == (plurals if role == "edit" else set())
-        assert not [name for name, verb in may if "/status" in name and verb not in ("get", "list", "watch")]
+        permissions = {(name, verb) for rule in item["rules"] for name in rule["resources"] for verb in rule["verbs"]}
+        assert {name for name, verb in permissions if verb == "list" and "/" not in name} == plurals
+        assert {name for name, verb in permissions if verb == "delete"} == (plurals if role == "edit" else set())
+        assert not [name for name, verb in permissions if "/status" in name and verb not in ("get", "list", "watch")]
 
 
 def test_metacontrollers_account_gets_its_roles(catalog):
-    found = objects(MODES["on"])
-    bindings = {item["metadata"]["name"]: item for item in of("ClusterRoleBinding", found)}
+    found = render(MODES["on"])
+    bindings = {item["metadata"]["name"]: item for item in of_kind("ClusterRoleBinding", found)}
     for name in ("aruba-cloud-operator-metacontroller", "aruba-cloud-operator-metacontroller-secrets"):
         assert bindings[name]["roleRef"]["name"] == name
         assert bindings[name]["subjects"] == [
@@ -106,7 +106,7 @@ def test_metacontrollers_account_gets_its_roles(catalog):
 
 
 def test_the_configuration_of_kube_state_metrics(catalog):
-    text = only("ConfigMap", objects(BASE), f"{NAME}-kube-state-metrics")["data"]["config.yaml"]
+    text = only("ConfigMap", render(BASE), f"{NAME}-kube-state-metrics")["data"]["config.yaml"]
     assert yaml.safe_load(text) == kube_state_metrics(catalog)
     kinds = {item["groupVersionKind"]["kind"] for item in yaml.safe_load(text)["spec"]["resources"]}
     assert kinds == {str(kind) for kind in catalog}
@@ -115,7 +115,7 @@ def test_the_configuration_of_kube_state_metrics(catalog):
 def test_the_versions_match_the_project():
     import tomllib
 
-    about = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
+    chart = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
     version = tomllib.loads((REPO_ROOT / "pyproject.toml").read_text())["project"]["version"]
-    assert about["version"] == about["appVersion"] == version
-    assert about["kubeVersion"] == ">=1.30.0-0"
+    assert chart["version"] == chart["appVersion"] == version
+    assert chart["kubeVersion"] == ">=1.30.0-0"

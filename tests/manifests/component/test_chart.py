@@ -16,11 +16,22 @@ from hooks.component.manifests.values import VALUES
 from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
 from hooks.component.settings import Settings
 from hooks.manifests import all_controllers
-from tests.manifests.chart.charted import CLIENT, IMAGE, TLS, TOKEN, at, objects, of, only
-from tests.manifests.chart.test_render import FOREIGN, complaints
-from tests.manifests.chart.test_restricted import faults
+from tests.manifests.chart.rendering import (
+    CLIENT,
+    IMAGE,
+    TLS,
+    TOKEN,
+    merged,
+    nested,
+    of_kind,
+    only,
+    pod_spec,
+    render,
+)
+from tests.manifests.chart.test_render import KINDS_WITHOUT_SCHEMA, schema_errors
+from tests.manifests.chart.test_restricted import pod_security_violations
 from tests.support.pages import steps
-from tools.charts import COMPONENT, REPO_ROOT, merge_values, render_chart
+from tools.charts import COMPONENT, REPO_ROOT, render_chart
 
 CHART = COMPONENT[2]
 BASE = IMAGE | TOKEN
@@ -31,8 +42,8 @@ PAGE = {
     if step.file in ("component-values.yaml", "monitoring.yaml", "namespaces.yaml")
 }
 RESTRICTED = PAGE["component-values.yaml"] | PAGE["namespaces.yaml"] | {"metacontroller": {}}
-MONITORING = merge_values(PAGE["monitoring.yaml"], at("prometheusRule.docsURL", ""))
-EVERYTHING = merge_values(RESTRICTED | MONITORING | TLS, CLIENT | at("rbac.aggregate", True))
+MONITORING = merged(PAGE["monitoring.yaml"], nested("prometheusRule.docsURL", ""))
+EVERYTHING = merged(RESTRICTED | MONITORING | TLS, CLIENT | nested("rbac.aggregate", True))
 CHANGED = {
     "mode": "observe",
     "default_service_account": "deployer",
@@ -53,15 +64,11 @@ CHANGED = {
 
 
 def installed(values):
-    return objects(merge_values(BASE, values), *COMPONENT)
-
-
-def pod(found):
-    return only("Deployment", found)["spec"]["template"]["spec"]
+    return render(merged(BASE, values), *COMPONENT)
 
 
 def settings(found):
-    loaded = Settings.load({}, {}, {item["name"]: item["value"] for item in pod(found)["containers"][0]["env"]})
+    loaded = Settings.load({}, {}, {item["name"]: item["value"] for item in pod_spec(found)["containers"][0]["env"]})
     assert loaded.faults == loaded.warnings == ()
     return loaded.settings
 
@@ -69,20 +76,20 @@ def settings(found):
 def test_kubernetes_and_helm_lint_accept_everything():
     found = installed(EVERYTHING)
     for item in found:
-        if item["kind"] not in FOREIGN | {"PrometheusRule", "CustomResourceDefinition"}:
-            assert complaints(json.dumps(item, sort_keys=True)) == (), item["kind"]
-    assert faults(pod(found)) == faults(only("Pod", found)["spec"]) == []
+        if item["kind"] not in KINDS_WITHOUT_SCHEMA | {"PrometheusRule", "CustomResourceDefinition"}:
+            assert schema_errors(json.dumps(item, sort_keys=True)) == (), item["kind"]
+    assert pod_security_violations(pod_spec(found)) == pod_security_violations(only("Pod", found)["spec"]) == []
     assert helm_python.lint(str(CHART), EVERYTHING, strict=True)["errors"] == []
 
 
 def test_the_defaults_are_those_of_the_process_and_the_key_is_beside_the_release():
-    assert settings(objects(BASE, "elsewhere", "other", CHART)) == Settings(namespace="elsewhere")
+    assert settings(render(BASE, "elsewhere", "other", CHART)) == Settings(namespace="elsewhere")
 
 
 def test_values_reach_every_setting():
     assert {spec.name for spec in Settings.all_fields()} == {*CHANGED, "hook_auth", "hook_token"}
     values = {"options": {to_camel(name): value for name, value in CHANGED.items()}, "hookAuth": {"mode": "none"}}
-    assert settings(objects(IMAGE | values, *COMPONENT)) == replace(Settings(hook_auth="none"), **CHANGED)
+    assert settings(render(IMAGE | values, *COMPONENT)) == replace(Settings(hook_auth="none"), **CHANGED)
 
 
 def test_the_page_names_the_value_of_every_setting():
@@ -94,7 +101,7 @@ def test_the_page_names_the_value_of_every_setting():
 
 
 def test_the_controllers_are_the_generated_ones():
-    found = objects(IMAGE | at("hookAuth.mode", "none"), *COMPONENT)
+    found = render(IMAGE | nested("hookAuth.mode", "none"), *COMPONENT)
     assert controller_specs(found) == controller_specs(all_controllers(operator_names()))
 
 
@@ -104,7 +111,7 @@ def controller_specs(found):
 
 
 def test_only_tmp_is_writable():
-    spec = pod(installed({}))
+    spec = pod_spec(installed({}))
     (container,) = spec["containers"]
     assert container["securityContext"]["readOnlyRootFilesystem"]
     assert [mount for mount in container["volumeMounts"] if not mount.get("readOnly")] == [
@@ -115,10 +122,10 @@ def test_only_tmp_is_writable():
 
 def test_no_release_can_replace_the_key_or_delete_the_crds():
     assert render_chart(EVERYTHING, *COMPONENT) == render_chart(EVERYTHING, *COMPONENT)
-    assert of("Secret", installed(EVERYTHING)) == []
-    crds = of("CustomResourceDefinition", installed({}))
+    assert of_kind("Secret", installed(EVERYTHING)) == []
+    crds = of_kind("CustomResourceDefinition", installed({}))
     assert [crd["metadata"]["annotations"]["helm.sh/resource-policy"] for crd in crds] == ["keep"] * 3
-    assert of("CustomResourceDefinition", installed(at("crds.install", False))) == []
+    assert of_kind("CustomResourceDefinition", installed(nested("crds.install", False))) == []
 
 
 @pytest.mark.parametrize("namespaces", [[], ["shop", "123", "component-system"]])
@@ -130,13 +137,13 @@ def test_the_rights_are_those_that_other_tests_give_the_hooks(namespaces):
             if "Role" in item["kind"] and item["metadata"]["name"].startswith(ACCOUNT)
         }
 
-    found = rights(installed(RESTRICTED | at("rbac.namespaces", namespaces)))
+    found = rights(installed(RESTRICTED | nested("rbac.namespaces", namespaces)))
     assert found == rights(operator_rbac(operator_names(), namespaces))
     assert ("*" in str(found)) == (not namespaces)
 
 
 def test_metacontroller_may_watch_the_watched_resources():
-    role = only("ClusterRole", installed(at("options.watched", CHANGED["watched"])), METACONTROLLER_ROLE)
+    role = only("ClusterRole", installed(nested("options.watched", CHANGED["watched"])), METACONTROLLER_ROLE)
     assert role["rules"][-2:] == [
         {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["get", "list", "watch"]},
         {"apiGroups": ["networking.k8s.io"], "resources": ["ingresses"], "verbs": ["get", "list", "watch"]},
@@ -145,7 +152,7 @@ def test_metacontroller_may_watch_the_watched_resources():
 
 def test_no_service_selects_the_check_before_an_uninstallation():
     found = installed({})
-    for service in of("Service", found):
+    for service in of_kind("Service", found):
         assert not service["spec"]["selector"].items() <= only("Pod", found)["metadata"]["labels"].items()
 
 
@@ -174,4 +181,4 @@ def test_monitoring_is_optional_and_has_the_files_unchanged():
 )
 def test_values_that_cannot_work_or_are_not_safe_are_refused(path, value, message):
     with pytest.raises(helm_python.HelmError, match=message):
-        installed(at(path, value))
+        installed(nested(path, value))

@@ -7,9 +7,9 @@ import pytest
 
 from hooks.component.manifests import crds
 from hooks.manifests.pages import iter_fields
-from tests.manifests.component.served import HERE, component, create, made, serving
+from tests.manifests.component.local_api import NAMESPACE_PATH, component, component_api, create, custom_object
 from tests.manifests.objects import schema_of
-from tests.manifests.structural import complaints
+from tests.manifests.structural import structural_errors
 
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds()}
 TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"}
@@ -18,7 +18,7 @@ TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,application/jso
 @pytest.mark.parametrize("kind", CRDS)
 def test_kubernetes_accepts_every_crd(kind):
     kubernetes_validate.validate(CRDS[kind], kubernetes_validate.latest_version(), strict=True)
-    assert complaints(schema_of(CRDS[kind])) == []
+    assert structural_errors(schema_of(CRDS[kind])) == []
 
 
 def test_the_names_are_the_published_ones():
@@ -45,42 +45,42 @@ def test_every_field_is_described(kind):
 
 @pytest.mark.component_scenario(4)
 async def test_a_new_component_has_observed_nothing():
-    async with serving() as client:
-        answer = await create(client, component())
-        assert answer.json()["status"] == {"observedGeneration": -1}
+    async with component_api() as client:
+        response = await create(client, component())
+        assert response.json()["status"] == {"observedGeneration": -1}
 
 
 @pytest.mark.component_scenario(6)
 async def test_columns():
-    async with serving() as client:
+    async with component_api() as client:
         await create(client, component())
         ready = {"type": "Ready", "status": "Unknown", "reason": "Restarting"}
         status = {"observedGeneration": 1, "state": "Processing", "conditions": [ready]}
-        answer = await client.patch(
-            f"{HERE}/components/shop/status",
+        response = await client.patch(
+            f"{NAMESPACE_PATH}/components/shop/status",
             json={"status": status},
             headers={"content-type": "application/merge-patch+json"},
         )
-        assert answer.status_code == 200, answer.text
-        table = (await client.get(f"{HERE}/components", headers=TABLE)).json()
+        assert response.status_code == 200, response.text
+        table = (await client.get(f"{NAMESPACE_PATH}/components", headers=TABLE)).json()
     assert [column["name"] for column in table["columnDefinitions"]] == ["Name", "State", "Reason", "Age", "Message"]
     assert table["rows"][0]["cells"][:3] == ["shop", "Processing", "Restarting"]
 
 
 async def test_a_blueprint_has_a_status_of_its_own():
     """Metacontroller needs this subresource to start the controller of a kind."""
-    async with serving() as client:
-        await create(client, made("Blueprint", spec={"files": {}}))
-        blueprint = (await client.get(f"{HERE}/blueprints/shop")).json()
+    async with component_api() as client:
+        await create(client, custom_object("Blueprint", spec={"files": {}}))
+        blueprint = (await client.get(f"{NAMESPACE_PATH}/blueprints/shop")).json()
         blueprint["status"] = {"observedGeneration": 1}
-        assert (await client.put(f"{HERE}/blueprints/shop/status", json=blueprint)).status_code == 200
+        assert (await client.put(f"{NAMESPACE_PATH}/blueprints/shop/status", json=blueprint)).status_code == 200
 
 
 async def test_versions_can_be_selected_by_blueprint():
-    async with serving() as client:
+    async with component_api() as client:
         for name, blueprint in (("one", "shop"), ("two", "other")):
             spec = {"blueprint": blueprint, "digest": "1", "revision": "generation:1"}
-            version = made("BlueprintVersion", spec=spec) | {"metadata": {"name": name}}
+            version = custom_object("BlueprintVersion", spec=spec) | {"metadata": {"name": name}}
             assert (await create(client, version)).status_code == 201
-        found = await client.get(f"{HERE}/blueprintversions", params={"fieldSelector": "spec.blueprint=shop"})
+        found = await client.get(f"{NAMESPACE_PATH}/blueprintversions", params={"fieldSelector": "spec.blueprint=shop"})
     assert [item["metadata"]["name"] for item in found.json()["items"]] == ["one"]

@@ -8,17 +8,17 @@ import pytest
 
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.spec import ComponentSpec
-from tests.manifests.component.served import component, create, made, serving
+from tests.manifests.component.local_api import component, component_api, create, custom_object
 
 SOURCES = ("blueprint", "httpRepository", "fluxGitRepository", "fluxOciRepository", "fluxBucket", "fluxHelmChart")
 
 
-async def refusals(*things: dict[str, Any]) -> list[str]:
+async def refusals(*resources: dict[str, Any]) -> list[str]:
     """Returns the API server's message about each object. Empty if it accepts the object."""
-    async with serving() as client:
-        answers = [await create(client, thing, dryRun="All") for thing in things]
-    assert {answer.status_code for answer in answers} <= {201, 422}
-    return [answer.json().get("message", "") for answer in answers]
+    async with component_api() as client:
+        responses = [await create(client, resource, dryRun="All") for resource in resources]
+    assert {response.status_code for response in responses} <= {201, 422}
+    return [response.json().get("message", "") for response in responses]
 
 
 @pytest.mark.component_scenario(1)
@@ -33,24 +33,24 @@ async def test_one_source_is_accepted():
 
 @pytest.mark.component_scenario(1)
 async def test_no_source_or_several_are_refused():
-    """A Component has exactly one source (O#82)."""
+    """A Component has exactly one source."""
     several = ((), ("blueprint", "fluxBucket"), SOURCES[2:])
-    things = [component(sourceRef={source: {"name": "shop"} for source in sources}) for sources in several]
-    for message in await refusals(*things):
+    resources = [component(sourceRef={source: {"name": "shop"} for source in sources}) for sources in several]
+    for message in await refusals(*resources):
         assert f"Exactly one of {', '.join(SOURCES[:-1])} and {SOURCES[-1]} must be set" in message
 
 
 @pytest.mark.parametrize("field", ["requeueInterval", "retryInterval", "timeout"])
 @pytest.mark.component_scenario(2)
 async def test_durations(field):
-    right, wrong = ("10m", "1h30m", "0.5h", "100ms", "5µs"), ("10", "10 m", "-1m", "", "1d")
-    assert await refusals(*(component(**{field: text}) for text in right)) == [""] * len(right)
-    for message in await refusals(*(component(**{field: text}) for text in wrong)):
+    valid, invalid = ("10m", "1h30m", "0.5h", "100ms", "5µs"), ("10", "10 m", "-1m", "", "1d")
+    assert await refusals(*(component(**{field: text}) for text in valid)) == [""] * len(valid)
+    for message in await refusals(*(component(**{field: text}) for text in invalid)):
         assert f"spec.{field} in body should match" in message
 
 
 @pytest.mark.parametrize(
-    ("field", "right", "wrong"),
+    ("field", "valid", "invalid"),
     [
         ("adoptionPolicy", ("Never", "IfUnowned", "Always"), ("Foo", "if-unowned")),
         ("updatePolicy", ("Recreate", "Replace", "SsaMerge", "SsaOverride"), ("Merge",)),
@@ -59,9 +59,9 @@ async def test_durations(field):
     ],
 )
 @pytest.mark.component_scenario(3)
-async def test_policies(field, right, wrong):
-    assert await refusals(*(component(**{field: word}) for word in right)) == [""] * len(right)
-    for message in await refusals(*(component(**{field: word}) for word in wrong)):
+async def test_policies(field, valid, invalid):
+    assert await refusals(*(component(**{field: word}) for word in valid)) == [""] * len(valid)
+    for message in await refusals(*(component(**{field: word}) for word in invalid)):
         assert f"spec.{field}: Unsupported value" in message
 
 
@@ -82,16 +82,18 @@ async def test_policies(field, right, wrong):
 )
 async def test_odd_but_valid_specs(spec):
     """The API server accepts them and adds nothing, and the operator can read them."""
-    thing = component(**spec)
-    async with serving() as client:
-        answer = await create(client, thing)
-    assert answer.status_code == 201, answer.text
-    assert answer.json()["spec"] == thing["spec"]
-    ComponentSpec.model_validate(thing["spec"])
+    resource = component(**spec)
+    async with component_api() as client:
+        response = await create(client, resource)
+    assert response.status_code == 201, response.text
+    assert response.json()["spec"] == resource["spec"]
+    ComponentSpec.model_validate(resource["spec"])
 
 
 async def test_empty_objects_are_valid():
-    assert await refusals(made("Component"), made("Blueprint"), made("Blueprint", spec={})) == ["", "", ""]
+    assert await refusals(
+        custom_object("Component"), custom_object("Blueprint"), custom_object("Blueprint", spec={})
+    ) == ["", "", ""]
     assert BlueprintSpec.model_validate({}).files is None
 
 
@@ -101,11 +103,13 @@ async def test_an_inventory_of_another_version_of_the_operator_is_valid():
     names = {"group": "", "version": "v1", "kind": "ConfigMap", "name": "greeting", "digest": ""}
     item = {**names, **policies, **orders, "phase": "Resting", "status": "Fine"}
     status = {"observedGeneration": 1, "inventory": [item]}
-    async with serving() as client:
-        kept = (await create(client, component())).json() | {"status": status}
-        answer = await client.put("/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/shop/status", json=kept)
-    assert answer.status_code == 200, answer.text
-    assert answer.json()["status"] == status
+    async with component_api() as client:
+        stored = (await create(client, component())).json() | {"status": status}
+        response = await client.put(
+            "/apis/core.cs.sap.com/v1alpha1/namespaces/default/components/shop/status", json=stored
+        )
+    assert response.status_code == 200, response.text
+    assert response.json()["status"] == status
 
 
 async def test_required_fields():

@@ -20,9 +20,9 @@ from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, FLUX_API_VERSION, KEY_SECRET, NAMESPACE, operator_names
 from hooks.manifests import all_controllers, composite_controllers
-from tests.manifests.chart.charted import of
+from tests.manifests.chart.rendering import of_kind
 from tests.manifests.component.test_chart import EVERYTHING
-from tests.manifests.component.test_chart import installed as charted
+from tests.manifests.component.test_chart import installed as render_chart_objects
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
 
@@ -130,13 +130,13 @@ async def test_permissions_to_impersonate_and_to_watch():
 
 
 async def test_what_the_chart_installs():
-    installation, found = ComponentInstallation(), charted(EVERYTHING)
-    (hooks,), (service,) = of("Deployment", found), of("Service", found, ACCOUNT)
+    installation, found = ComponentInstallation(), render_chart_objects(EVERYTHING)
+    (hooks,), (service,) = of_kind("Deployment", found), of_kind("Service", found, ACCOUNT)
     home, port = f"/api/v1/namespaces/{NAMESPACE}", service["spec"]["ports"][0]["port"]
     installation.paths |= {
         installed.DEPLOYMENTS: {"items": [hooks | {"status": {"readyReplicas": 9}}]},
-        installed.COMPOSITES: {"items": of("CompositeController", found)},
-        DECORATORS: {"items": of("DecoratorController", found)},
+        installed.COMPOSITES: {"items": of_kind("CompositeController", found)},
+        DECORATORS: {"items": of_kind("DecoratorController", found)},
         f"{home}/services/{ACCOUNT}": service,
         f"{home}/configmaps/client-ca": {"data": {"ca.crt": "PEM"}},
         f"{home}/services/https:{ACCOUNT}:{port}/proxy/readyz": installed.readiness(),

@@ -5,7 +5,7 @@ from __future__ import annotations
 import copy
 import json
 from collections.abc import Mapping
-from functools import cache
+from functools import cache, reduce
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any
@@ -20,11 +20,20 @@ NAME = "aruba-cloud-operator-hooks"
 PEM = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
 
 
-def at(path: str, value: Any) -> Object:
+def nested(path: str, value: Any) -> Object:
     """Returns `{"a": {"b": value}}` for `a.b`."""
     for part in reversed(path.split(".")):
         value = {part: value}
     return value
+
+
+def merged(*values: Object) -> Object:
+    """Merges values as Helm merges several values files."""
+    return reduce(merge_values, values)
+
+
+def base_with(path: str, value: Any) -> Object:
+    return merged(BASE, nested(path, value))
 
 
 IMAGE = {"image": {"repository": "registry.example/team/aruba"}}
@@ -32,12 +41,14 @@ TOKEN = {"hookAuth": {"token": {"existingSecret": "hook-token"}}}
 KEYS = {"config": {"existingSecret": "aruba-keys"}}
 TLS = {"tls": {"existingSecret": "hooks-tls", "ca": PEM}}
 CLIENT = {"hookAuth": {"clientCertificate": {"existingSecret": "hook-client", "ca": {"configMap": "client-ca"}}}}
-BASE = merge_values(merge_values(IMAGE, TOKEN), KEYS)
+BASE = merged(IMAGE, TOKEN, KEYS)
+"""The smallest set of values that the chart accepts."""
 
 
 def vault(**more: Any) -> Object:
-    said = {"address": "https://vault.example:8200", **more}
-    return merge_values(merge_values(IMAGE, TOKEN), {"config": {"auth": {"mode": "multi", "multi": {"vault": said}}}})
+    """Returns the values of an installation that reads its credentials from Vault."""
+    settings = {"address": "https://vault.example:8200", **more}
+    return merged(IMAGE, TOKEN, {"config": {"auth": {"mode": "multi", "multi": {"vault": settings}}}})
 
 
 ROLE_FROM = {
@@ -123,54 +134,54 @@ UPSTREAM_MULTI = {
 
 
 def _modes() -> dict[str, Object]:
-    upstream = merge_values(yaml.safe_load(UPSTREAM_SINGLE), TOKEN)
+    upstream = merged(yaml.safe_load(UPSTREAM_SINGLE), TOKEN)
     direct = {"config": {"auth": {"single": {"clientId": "cmp-key", "clientSecret": "not-a-secret"}}}}
     return {
         "token": BASE,
-        "keys in values": merge_values(merge_values(IMAGE, TOKEN), direct),
-        "open": merge_values(merge_values(IMAGE, KEYS), {"hookAuth": {"mode": "none"}}),
+        "keys in values": merged(IMAGE, TOKEN, direct),
+        "open": merged(IMAGE, KEYS, {"hookAuth": {"mode": "none"}}),
         "approle": vault(roleId="role", roleSecret="secret"),
         "approle from secrets": vault(**ROLE_FROM, kvPrefix="aruba", roleNamespace="platform"),
-        "approle existing": merge_values(vault(), KEYS),
+        "approle existing": merged(vault(), KEYS),
         "kubernetes": vault(auth="kubernetes", role="aruba", ca={"configMap": "vault-ca"}),
         "token file": vault(auth="token", tokenFile="/vault/secrets/token", ca={"secret": "vault-ca", "key": "ca.pem"}),
-        "tls": merge_values(BASE, TLS),
-        "client certificate": merge_values(merge_values(merge_values(IMAGE, KEYS), TLS), CLIENT),
-        "all trust": merge_values(merge_values(merge_values(BASE, TLS), CLIENT), {"hookAuth": {"edition": 2}}),
-        "existing config": merge_values(BASE, {"config": {"existingConfigMap": "aruba-config"}}),
-        "off": merge_values(BASE, OFF),
-        "on": merge_values(merge_values(merge_values(BASE, TLS), CLIENT), ON),
+        "tls": merged(BASE, TLS),
+        "client certificate": merged(IMAGE, KEYS, TLS, CLIENT),
+        "all trust": merged(BASE, TLS, CLIENT, {"hookAuth": {"edition": 2}}),
+        "existing config": merged(BASE, {"config": {"existingConfigMap": "aruba-config"}}),
+        "off": merged(BASE, OFF),
+        "on": merged(BASE, TLS, CLIENT, ON),
         "upstream single": upstream,
-        "upstream multi": merge_values(upstream, UPSTREAM_MULTI),
-        "groups": merge_values(BASE, {"kindGroups": list(discover().groups)}),
-        "one replica": merge_values(BASE, {"controller": {"replicas": 1}}),
-        "stopped": merge_values(BASE, {"controller": {"replicas": 0}}),
+        "upstream multi": merged(upstream, UPSTREAM_MULTI),
+        "groups": merged(BASE, {"kindGroups": list(discover().groups)}),
+        "one replica": merged(BASE, {"controller": {"replicas": 1}}),
+        "stopped": merged(BASE, {"controller": {"replicas": 0}}),
     }
 
 
 MODES: Mapping[str, Object] = MappingProxyType(_modes())
-"""All installations that differ from each other in kind."""
+"""The values of the installations that the tests cover, by name."""
 
 
 @cache
-def _once(values: str, namespace: str, name: str, chart: Path) -> Mapping[str, str]:
+def _render_cached(values: str, namespace: str, name: str, chart: Path) -> Mapping[str, str]:
     return MappingProxyType(render_chart(json.loads(values), namespace, name, chart))
 
 
-def files(values: Mapping[str, Any]) -> Mapping[str, str]:
+def render_files(values: Mapping[str, Any]) -> Mapping[str, str]:
     """Returns the text of each file. The same values are rendered only once."""
-    return _once(json.dumps(values, sort_keys=True), NAMESPACE, "aruba", CHART)
+    return _render_cached(json.dumps(values, sort_keys=True), NAMESPACE, "aruba", CHART)
 
 
-def objects(
+def render(
     values: Mapping[str, Any], namespace: str = NAMESPACE, name: str = "aruba", chart: Path = CHART
 ) -> list[Object]:
     """Returns all objects that are applied. The CRDs are shared between calls, so a test must not change them."""
-    made: list[Object] = []
-    for file, text in _once(json.dumps(values, sort_keys=True), namespace, name, chart).items():
+    result: list[Object] = []
+    for file, text in _render_cached(json.dumps(values, sort_keys=True), namespace, name, chart).items():
         if not file.endswith("NOTES.txt"):
-            made += _read(text) if file.endswith("crds.yaml") else copy.deepcopy(_read(text))
-    return made
+            result += _read(text) if file.endswith("crds.yaml") else copy.deepcopy(_read(text))
+    return result
 
 
 @cache
@@ -179,22 +190,26 @@ def _read(text: str) -> list[Object]:
 
 
 def notes(values: Mapping[str, Any]) -> str:
-    return next(text for file, text in files(values).items() if file.endswith("NOTES.txt"))
+    return next(text for file, text in render_files(values).items() if file.endswith("NOTES.txt"))
 
 
-def of(kind: str, found: list[Object], name: str = "") -> list[Object]:
+def of_kind(kind: str, found: list[Object], name: str = "") -> list[Object]:
     return [item for item in found if item["kind"] == kind and name in ("", item["metadata"]["name"])]
 
 
 def only(kind: str, found: list[Object], name: str = "") -> Object:
-    (item,) = of(kind, found, name)
+    (item,) = of_kind(kind, found, name)
     return item
 
 
-def refusal(values: Mapping[str, Any]) -> str:
+def pod_spec(found: list[Object]) -> Object:
+    return only("Deployment", found)["spec"]["template"]["spec"]
+
+
+def render_error(values: Mapping[str, Any]) -> str:
     """Returns the chart's error message, or an empty text if it renders."""
     try:
-        files(values)
-    except helm_python.HelmError as said:
-        return str(said)
+        render_files(values)
+    except helm_python.HelmError as error:
+        return str(error)
     return ""

@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from tests.manifests.chart.charted import BASE, PEM, at, objects, of, only, refusal
-from tests.manifests.chart.test_render import complaints
-from tools.charts import NAMESPACE, merge_values
+from tests.manifests.chart.rendering import BASE, PEM, merged, nested, of_kind, only, pod_spec, render, render_error
+from tests.manifests.chart.test_render import schema_errors
+from tools.charts import NAMESPACE
 
 POD = {
     "runtimeClassName": "gvisor",
@@ -16,7 +16,7 @@ POD = {
     "dnsConfig": {"nameservers": ["192.0.2.1"]},
     "hostAliases": [{"ip": "192.0.2.2", "hostnames": ["vault.example"]}],
 }
-ALL = merge_values(
+ALL_OPTIONS = merged(
     BASE,
     {
         "enabled": True,
@@ -39,9 +39,9 @@ ALL = merge_values(
     ("kind", "image"), [("Deployment", "aruba:1"), ("StatefulSet", "metacontroller/metacontroller:v4.17.2")]
 )
 def test_both_workloads_get_registry_pull_secrets_and_pod_values(kind, image):
-    item = only(kind, objects(ALL))
+    item = only(kind, render(ALL_OPTIONS))
     pod = item["spec"]["template"]
-    assert complaints(json.dumps(item)) == ()
+    assert schema_errors(json.dumps(item)) == ()
     assert POD.items() <= pod["spec"].items()
     assert pod["spec"]["imagePullSecrets"] == [{"name": "a"}, {"name": "b"}]
     assert pod["spec"]["containers"][0]["image"] == f"mirror.example/{image}"
@@ -49,25 +49,25 @@ def test_both_workloads_get_registry_pull_secrets_and_pod_values(kind, image):
 
 
 def test_names_labels_and_extra_objects():
-    found = objects(ALL)
+    found = render(ALL_OPTIONS)
     deployment = only("Deployment", found, "cloud")
     assert (deployment["metadata"]["annotations"], deployment["spec"]["revisionHistoryLimit"]) == ({"a": "b"}, 0)
     unlabelled = {item["kind"] for item in found if item["metadata"].get("labels", {}).get("team") != "1"}
     assert unlabelled == {"CustomResourceDefinition", "Extra"}
-    assert [item["metadata"]["name"] for item in of("Extra", found)] == ["aruba", NAMESPACE]
+    assert [item["metadata"]["name"] for item in of_kind("Extra", found)] == ["aruba", NAMESPACE]
 
 
 def test_the_certificate_is_mounted_and_valid_for_the_url():
-    found = objects(ALL)
+    found = render(ALL_OPTIONS)
     spec = only("Certificate", found)["spec"]
-    url = of("CompositeController", found)[0]["spec"]["hooks"]["sync"]["webhook"]["url"]
+    url = of_kind("CompositeController", found)[0]["spec"]["hooks"]["sync"]["webhook"]["url"]
     assert url.startswith(f"https://{spec['dnsNames'][0]}:8443/")
-    volumes = only("Deployment", found)["spec"]["template"]["spec"]["volumes"]
+    volumes = pod_spec(found)["volumes"]
     assert [volume["secret"]["secretName"] for volume in volumes if volume["name"] == "tls"] == [spec["secretName"]]
 
 
 def test_only_the_charts_metacontroller_may_call():
-    found = objects(ALL)
+    found = render(ALL_OPTIONS)
     (rule,) = only("NetworkPolicy", found)["spec"]["ingress"]
     assert rule["from"] == [{"podSelector": only("StatefulSet", found)["spec"]["selector"]}]
 
@@ -83,4 +83,4 @@ def test_only_the_charts_metacontroller_may_call():
     ],
 )
 def test_contradictions_are_refused(path, value, message):
-    assert message in refusal(merge_values(ALL, at(path, value)))
+    assert message in render_error(merged(ALL_OPTIONS, nested(path, value)))

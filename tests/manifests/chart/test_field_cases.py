@@ -1,4 +1,4 @@
-"""Field cases that concern the chart. Case 109 is in test_settings.py."""
+"""The chart avoids the failures of similar operators that tests/behaviour/field-cases.md lists."""
 
 from __future__ import annotations
 
@@ -12,16 +12,29 @@ from hooks.aruba.manifests.chart import FOLDER, chart_files
 from hooks.aruba.settings import Settings
 from hooks.cli.generate import find_outdated
 from hooks.manifests import WEBHOOK_TIMEOUT
-from tests.manifests.chart.charted import BASE, MODES, UPSTREAM_SINGLE, at, notes, objects, of, only, refusal, vault
+from tests.manifests.chart.rendering import (
+    BASE,
+    MODES,
+    UPSTREAM_SINGLE,
+    base_with,
+    merged,
+    notes,
+    of_kind,
+    only,
+    pod_spec,
+    render,
+    render_error,
+    vault,
+)
 from tests.support import kinds
-from tools.charts import CHART, REPO_ROOT, load_chart, merge_values
+from tools.charts import CHART, REPO_ROOT, load_chart
 
 
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.field_case(61, 107)
 def test_uninstalling_runs_no_hooks(mode):
     """A Helm hook that deletes objects, or an object with a finalizer, could reach the cloud or block."""
-    for item in objects(MODES[mode]):
+    for item in render(MODES[mode]):
         annotations = item["metadata"].get("annotations", {})
         assert not [key for key in annotations if key.startswith("helm.sh/hook")]
         assert "finalizers" not in item["metadata"]
@@ -31,15 +44,15 @@ def test_uninstalling_runs_no_hooks(mode):
 
 @pytest.mark.field_case(61)
 def test_the_notes_explain_how_to_uninstall():
-    said = " ".join(notes(BASE).split())
-    assert "`helm uninstall` keeps the CRDs and the objects, and deletes nothing in the cloud" in said
-    assert "their finalizer blocks the deletion" in said
-    assert "delete the objects first, while it still runs" in said
+    text = " ".join(notes(BASE).split())
+    assert "`helm uninstall` keeps the CRDs and the objects, and deletes nothing in the cloud" in text
+    assert "their finalizer blocks the deletion" in text
+    assert "delete the objects first, while it still runs" in text
 
 
 @pytest.mark.field_case(107)
 def test_the_crds_stay_after_an_uninstallation():
-    found = of("CustomResourceDefinition", objects(BASE))
+    found = of_kind("CustomResourceDefinition", render(BASE))
     assert len(found) == len(kinds.CORE_KINDS)
     for item in found:
         assert item["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
@@ -52,7 +65,7 @@ def test_no_value_removes_the_resource_policy():
     ] == []
 
 
-FILLED = {
+CREDENTIAL_VALUES = {
     "single": MODES["keys in values"],
     "multi direct": vault(roleId="r", roleSecret="s"),
     "multi by Secret": MODES["approle from secrets"],
@@ -65,20 +78,20 @@ FILLED = {
 }
 
 
-@pytest.mark.parametrize("way", FILLED)
+@pytest.mark.parametrize("variant", CREDENTIAL_VALUES)
 @pytest.mark.field_case(108)
-def test_no_object_refers_to_a_secret_without_a_name(way):
-    found = objects(FILLED[way])
-    for volume in only("Deployment", found)["spec"]["template"]["spec"]["volumes"]:
+def test_no_object_refers_to_a_secret_without_a_name(variant):
+    found = render(CREDENTIAL_VALUES[variant])
+    for volume in pod_spec(found)["volumes"]:
         for source in volume.get("projected", {}).get("sources", []):
             assert source["secret"]["name"]
             assert all(item["key"] for item in source["secret"].get("items", []))
 
 
-@pytest.mark.parametrize("way", ["multi direct", "multi with empty references"])
+@pytest.mark.parametrize("variant", ["multi direct", "multi with empty references"])
 @pytest.mark.field_case(108)
-def test_an_empty_reference_leaves_the_value_in_force(way):
-    assert only("Secret", objects(FILLED[way]))["stringData"] == {"role-id": "r", "role-secret": "s"}
+def test_an_empty_reference_leaves_the_value_in_force(variant):
+    assert only("Secret", render(CREDENTIAL_VALUES[variant]))["stringData"] == {"role-id": "r", "role-secret": "s"}
 
 
 @pytest.mark.parametrize(
@@ -87,35 +100,35 @@ def test_an_empty_reference_leaves_the_value_in_force(way):
 @pytest.mark.parametrize("name", ["roleIdFrom", "roleSecretFrom"])
 @pytest.mark.field_case(108)
 def test_an_incomplete_secret_reference_is_rejected(name, ref, missing):
-    said = refusal(vault(roleId="r", roleSecret="s", **{name: {"secretKeyRef": ref}}))
-    assert f"config.auth.multi.vault.{name}.secretKeyRef: {missing}: set both name and key" in said
+    text = render_error(vault(roleId="r", roleSecret="s", **{name: {"secretKeyRef": ref}}))
+    assert f"config.auth.multi.vault.{name}.secretKeyRef: {missing}: set both name and key" in text
 
 
 @pytest.mark.field_case(108)
 def test_a_reference_replaces_the_value():
-    found = objects(vault(roleId="r", roleSecret="s", roleIdFrom={"secretKeyRef": {"name": "n", "key": "k"}}))
+    found = render(vault(roleId="r", roleSecret="s", roleIdFrom={"secretKeyRef": {"name": "n", "key": "k"}}))
     assert only("Secret", found)["stringData"] == {"role-secret": "s"}
 
 
 @pytest.mark.field_case(111)
 def test_the_documentation_of_the_values_is_current():
-    files = chart_files(discover())
-    assert [path for path, text in files.items() if (REPO_ROOT / path).read_text() != text] == []
-    assert [d for d in find_outdated(REPO_ROOT, files) if d.path.startswith(FOLDER)] == []
+    render_files = chart_files(discover())
+    assert [path for path, text in render_files.items() if (REPO_ROOT / path).read_text() != text] == []
+    assert [d for d in find_outdated(REPO_ROOT, render_files) if d.path.startswith(FOLDER)] == []
 
 
 @pytest.mark.field_case(111)
 def test_defaults_are_those_of_the_settings():
-    said, ours = load_chart().values, Settings()
-    auth = said["config"]["auth"]
-    assert (said["config"]["gateway"], auth["idp"], auth["realm"]) == (
+    values, ours = load_chart().values, Settings()
+    auth = values["config"]["auth"]
+    assert (values["config"]["gateway"], auth["idp"], auth["realm"]) == (
         ours.api_gateway,
         ours.keycloak_url,
         ours.realm_api,
     )
     vault = auth["multi"]["vault"]
     assert (vault["kvMount"], vault["rolePath"], vault["auth"]) == (ours.kv_mount, ours.role_path, ours.vault_auth)
-    assert said["image"] == {
+    assert values["image"] == {
         "registry": "",
         "repository": "",
         "tag": "",
@@ -127,25 +140,25 @@ def test_defaults_are_those_of_the_settings():
 
 @pytest.mark.field_case(111)
 def test_the_pages_have_the_charts_defaults():
-    said = load_chart().values["config"]
+    config = load_chart().values["config"]
     settings = (REPO_ROOT / "docs" / "reference" / "settings.md").read_text()
     for key, value in (
-        ("api-gateway", said["gateway"]),
-        ("keycloak-url", said["auth"]["idp"]),
-        ("realm-api", said["auth"]["realm"]),
+        ("api-gateway", config["gateway"]),
+        ("keycloak-url", config["auth"]["idp"]),
+        ("realm-api", config["auth"]["realm"]),
     ):
         assert f"| `{key}` | `ARUBA_{key.upper().replace('-', '_')}` | `{value}` |" in settings
     assert (
-        f"kvMount: {said['auth']['multi']['vault']['kvMount']}"
+        f"kvMount: {config['auth']['multi']['vault']['kvMount']}"
         in (REPO_ROOT / "docs" / "operate" / "vault.md").read_text()
     )
-    assert said["auth"]["idp"] in (CHART / "README.md").read_text()
+    assert config["auth"]["idp"] in (CHART / "README.md").read_text()
 
 
 @pytest.mark.field_case(111)
 def test_the_image_is_never_latest():
     for mode in MODES:
-        image = only("Deployment", objects(MODES[mode]))["spec"]["template"]["spec"]["containers"][0]["image"]
+        image = pod_spec(render(MODES[mode]))["containers"][0]["image"]
         assert not image.endswith(":latest")
         assert re.search(r"[:@]\S+$", image)
 
@@ -153,7 +166,7 @@ def test_the_image_is_never_latest():
 @pytest.mark.parametrize("mode", ["token", "all trust", "on"])
 @pytest.mark.field_case(112)
 def test_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
-    for item in of("CompositeController", objects(MODES[mode])):
+    for item in of_kind("CompositeController", render(MODES[mode])):
         assert item["spec"]["generateSelector"] is True
         hooks = item["spec"]["hooks"]
         assert hooks.keys() == {"sync", "finalize", "customize"}
@@ -164,10 +177,10 @@ def test_all_controllers_use_hook_version_2_and_the_right_timeout(mode):
 
 @pytest.mark.field_case(112)
 def test_the_notes_name_metacontrollers_version_and_flags():
-    said = " ".join(notes(BASE).split())
-    assert "4.17.2 or later" in said
-    assert "default of 5 requests a second" in said
-    assert "--client-go-qps=500 --client-go-burst=1000" in said
+    text = " ".join(notes(BASE).split())
+    assert "4.17.2 or later" in text
+    assert "default of 5 requests a second" in text
+    assert "--client-go-qps=500 --client-go-burst=1000" in text
     assert "4.17.2 or later" in (CHART / "README.md").read_text()
 
 
@@ -175,27 +188,27 @@ def test_the_notes_name_metacontrollers_version_and_flags():
 def test_an_upgrade_includes_the_crds():
     """Helm installs the folder crds/ only once and never upgrades it. New fields would then be dropped silently."""
     assert [crd for crd in load_chart().crds if "arubacloud.com" in crd["data"]] == []
-    assert len(of("CustomResourceDefinition", objects(BASE))) == len(kinds.CORE_KINDS)
-    assert of("CustomResourceDefinition", objects(merge_values(BASE, at("crds.enabled", False)))) == []
+    assert len(of_kind("CustomResourceDefinition", render(BASE))) == len(kinds.CORE_KINDS)
+    assert of_kind("CustomResourceDefinition", render(base_with("crds.enabled", False))) == []
 
 
 def test_a_values_file_of_the_go_operators_chart_works():
-    values = merge_values(yaml.safe_load(UPSTREAM_SINGLE), {"hookAuth": {"token": {"existingSecret": "hook-token"}}})
-    deployment = only("Deployment", objects(values))["spec"]
+    values = merged(yaml.safe_load(UPSTREAM_SINGLE), {"hookAuth": {"token": {"existingSecret": "hook-token"}}})
+    deployment = only("Deployment", render(values))["spec"]
     pod = deployment["template"]["spec"]
     assert deployment["replicas"] == 1
     assert pod["containers"][0]["image"] == "registry.example/team/aruba:0.1.0"
     assert pod["containers"][0]["resources"]["limits"] == {"cpu": "500m", "memory": "128Mi"}
-    assert only("Secret", objects(values))["stringData"] == {"client-id": "cmp-key", "client-secret": "not-a-secret"}
+    assert only("Secret", render(values))["stringData"] == {"client-id": "cmp-key", "client-secret": "not-a-secret"}
 
 
 @pytest.mark.parametrize("mode", MODES)
 def test_the_notes_are_complete(mode):
-    said = notes(MODES[mode])
-    assert "<no value>" not in said
-    assert "{{" not in said
-    assert "aruba-hooks doctor" in said
-    assert ("WARNING: hookAuth.mode is none" in said) == (mode == "open")
+    text = notes(MODES[mode])
+    assert "<no value>" not in text
+    assert "{{" not in text
+    assert "aruba-hooks doctor" in text
+    assert ("WARNING: hookAuth.mode is none" in text) == (mode == "open")
 
 
 @pytest.mark.parametrize(
@@ -207,5 +220,5 @@ def test_the_notes_are_complete(mode):
     ],
 )
 def test_the_request_limit_counts_unless_the_user_has_arguments_of_their_own(given, flags):
-    workload = only("StatefulSet", objects(merge_values(BASE, {"metacontroller": {"enabled": True, **given}})))
+    workload = only("StatefulSet", render(merged(BASE, {"metacontroller": {"enabled": True, **given}})))
     assert workload["spec"]["template"]["spec"]["containers"][0]["args"] == flags.split()

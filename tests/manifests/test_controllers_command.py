@@ -15,7 +15,7 @@ from tests.support import kinds
 BASE = "https://hooks.test:8443"
 
 
-def printed(capsys, *words):
+def run_controllers(capsys, *words):
     assert main(["controllers", *words]) == 0
     items = list(yaml.safe_load_all(capsys.readouterr().out))
     return tuple([item for item in items if item["kind"] == kind] for kind in ("CompositeController", "ClusterRole"))
@@ -28,7 +28,7 @@ def ca(tmp_path) -> Path:
 
 
 def test_without_arguments_the_output_is_the_committed_file(capsys):
-    controllers, roles = printed(capsys)
+    controllers, roles = run_controllers(capsys)
     committed = yaml.safe_load_all(Path("metacontroller/compositecontrollers.yaml").read_text())
     assert controllers == list(committed)
     assert roles == []
@@ -36,7 +36,7 @@ def test_without_arguments_the_output_is_the_committed_file(capsys):
 
 def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
     words = ["--base-url", f"{BASE}/", "--ca-file", str(ca), "--bearer-secret", "aruba-system/hook-token"]
-    controllers, _ = printed(capsys, *words, "--client-secret", "aruba-system/hook-client", "--edition", "2 a")
+    controllers, _ = run_controllers(capsys, *words, "--client-secret", "aruba-system/hook-client", "--edition", "2 a")
     hooks = [(c, name, hook) for c in controllers for name, hook in c["spec"]["hooks"].items()]
     assert len(hooks) == 3 * len(kinds.CORE_KINDS)
     for controller, name, hook in hooks:
@@ -52,14 +52,14 @@ def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
 
 def test_metacontroller_can_read_secrets_only_if_a_controller_needs_one(capsys, ca):
     """Its cache would watch all Secrets (mc §1.3), so the right is granted only if needed, and only for reading."""
-    assert printed(capsys, "--base-url", BASE, "--ca-file", str(ca))[1] == []
-    (role,) = printed(capsys, "--bearer-secret", "a/b:c")[1]
+    assert run_controllers(capsys, "--base-url", BASE, "--ca-file", str(ca))[1] == []
+    (role,) = run_controllers(capsys, "--bearer-secret", "a/b:c")[1]
     assert role["rules"] == [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["get", "list", "watch"]}]
     assert role["metadata"]["labels"] == {"rbac.arubacloud.com/aggregate-to-metacontroller": "true"}
 
 
 @pytest.mark.parametrize(
-    ("words", "says"),
+    ("words", "expected_text"),
     [
         (["--ca-file", "README.md", "--base-url", BASE], "PEM"),
         (["--ca-file", "/nowhere", "--base-url", BASE], "PEM"),
@@ -68,19 +68,19 @@ def test_metacontroller_can_read_secrets_only_if_a_controller_needs_one(capsys, 
         (["--base-url", f"{BASE}?x=1"], "--base-url"),
     ],
 )
-def test_invalid_combinations_are_rejected_with_one_line(capsys, words, says):
+def test_invalid_combinations_are_rejected_with_one_line(capsys, words, expected_text):
     assert main(["controllers", *words]) == 2
-    told = capsys.readouterr()
-    assert told.out == ""
-    assert told.err.count("\n") == 1
-    assert says in told.err
+    output = capsys.readouterr()
+    assert output.out == ""
+    assert output.err.count("\n") == 1
+    assert expected_text in output.err
 
 
 @pytest.mark.parametrize("words", [["--bearer-secret", "x"], ["--client-secret", "a/b/c"], ["--resync-period", "0"]])
 def test_unknown_arguments_end_with_2(capsys, words):
-    with pytest.raises(SystemExit) as ended:
+    with pytest.raises(SystemExit) as exited:
         main(["controllers", *words])
-    assert ended.value.code == 2
+    assert exited.value.code == 2
 
 
 def test_the_commands_in_the_documentation_work(capsys, ca, monkeypatch):

@@ -14,33 +14,33 @@ from hooks.fakes.loopback import Loopback
 from tests.support.time import LoopClock
 
 CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
-HERE = "/apis/core.cs.sap.com/v1alpha1/namespaces/default"
+NAMESPACE_PATH = "/apis/core.cs.sap.com/v1alpha1/namespaces/default"
 FROM_BLUEPRINT = {"sourceRef": {"blueprint": {"name": "shop"}}}
 
 
 @asynccontextmanager
-async def serving() -> AsyncIterator[AsyncClient]:
+async def component_api() -> AsyncIterator[AsyncClient]:
     """Returns a client of a new API with the CRDs."""
     api = KubernetesApi(LoopClock(), seeded_random(7))
     async with AsyncClient(transport=Loopback({"k8s": api.app}), base_url="http://k8s", timeout=30) as client:
         for crd in crds():
-            made = await client.post(CRDS, json=crd)
-            assert made.status_code == 201, made.text
+            custom_object = await client.post(CRDS, json=crd)
+            assert custom_object.status_code == 201, custom_object.text
         yield client
         await api.aclose()
 
 
-async def create(client: AsyncClient, thing: dict[str, Any], **params: str) -> Response:
+async def create(client: AsyncClient, resource: dict[str, Any], **params: str) -> Response:
     """Creates an object like `kubectl create`, which refuses unknown fields."""
     return await client.post(
-        f"{HERE}/{thing['kind'].lower()}s", json=thing, params={"fieldValidation": "Strict", **params}
+        f"{NAMESPACE_PATH}/{resource['kind'].lower()}s", json=resource, params={"fieldValidation": "Strict", **params}
     )
 
 
 def component(**spec: Any) -> dict[str, Any]:
     """Returns a Component with these fields, beside its source."""
-    return made("Component", spec={**FROM_BLUEPRINT, **spec})
+    return custom_object("Component", spec={**FROM_BLUEPRINT, **spec})
 
 
-def made(kind: str, **parts: Any) -> dict[str, Any]:
+def custom_object(kind: str, **parts: Any) -> dict[str, Any]:
     return {"apiVersion": "core.cs.sap.com/v1alpha1", "kind": kind, "metadata": {"name": "shop"}, **parts}
